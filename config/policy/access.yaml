@@ -95,7 +95,9 @@ spec:
   - name: secrets
     expression: >-
       [variables.target.?tls.?secret.?name, variables.target.?auth.?secret.?name].filter(n, n.hasValue()).map(n, n.value())
-  # An object by its key may be anybody's, so that is a right on the whole destination; the latest backup may be any of this namespace.
+  - name: sourceNamespace
+    expression: variables.source.?latest.?namespace.orValue(request.namespace)
+  # An object by its key may be anybody's, so that is a right on the whole destination; the latest backup may be any of its namespace.
   - name: mayRead
     expression: >-
       has(variables.source.object)
@@ -104,12 +106,12 @@ spec:
       : has(variables.source.backup)
       ? authorizer.group('rekindle.dev').resource('etcdbackups').namespace(request.namespace).name(variables.source.backup.name)
           .check('restore').allowed()
-      : authorizer.group('rekindle.dev').resource('etcdbackups').namespace(request.namespace).check('restore').allowed()
+      : authorizer.group('rekindle.dev').resource('etcdbackups').namespace(variables.sourceNamespace).check('restore').allowed()
   - name: read
     expression: >-
       has(variables.source.object) ? 'etcdbackupdestinations.rekindle.dev ' + variables.source.object.destination.name
       : has(variables.source.backup) ? 'etcdbackups.rekindle.dev ' + variables.source.backup.name + ' in namespace ' + request.namespace
-      : 'all etcdbackups.rekindle.dev in namespace ' + request.namespace
+      : 'all etcdbackups.rekindle.dev in namespace ' + variables.sourceNamespace
   validations:
   - expression: >-
       authorizer.group(variables.group).resource(variables.resource).namespace(request.namespace).name(variables.name)

@@ -8,6 +8,7 @@ resources:
 - controller-only.yaml
 - access.yaml
 - schedule-access.yaml
+- retention-warning.yaml
 - bootstrap-guard.yaml
 replacements:
 - source:

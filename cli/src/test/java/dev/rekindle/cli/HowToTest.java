@@ -255,6 +255,18 @@ class HowToTest {
         }
     }
 
+    @Test
+    void backsUpToADirectory() throws IOException {
+        try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start()) {
+            meanings.put("http://127\\.0\\.0\\.1:2379", etcd.clientUrl());
+            meanings.put("file:///mnt/backups/prod/", directory.toUri().toString());
+
+            runAll("file.md");
+
+            assertThat(directory).isDirectoryContaining("glob:**.manifest.json");
+        }
+    }
+
     private void runAll(String page) throws IOException {
         for (String command : commands(page)) {
             run(command);

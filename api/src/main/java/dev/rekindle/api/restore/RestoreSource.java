@@ -54,22 +54,35 @@ public record RestoreSource(
             reason = "FieldValueInvalid",
             fieldPath = ".destination")
     public record Latest(
-            @JsonPropertyDescription("Name of an EtcdBackupSchedule in this namespace. Example: prod-hourly.")
-            @DnsName
-            @Nullable String schedule,
+            @JsonPropertyDescription("Name of an EtcdBackupSchedule. Example: prod-hourly.") @DnsName @Nullable String schedule,
 
             @JsonPropertyDescription("What the etcd is called, as its backups have it. Example: prod.")
             @DnsLabel
             @Nullable String cluster,
 
             @JsonPropertyDescription(
-                    "Look into this destination's catalogue in place of the EtcdBackups of this namespace, which may be lost.")
+                    "Look into this destination's catalogue in place of the EtcdBackups, which may be lost.")
             @Nullable DestinationReference destination,
 
             @JsonPropertyDescription(
                     "The newest that was complete before this moment, such as that of an accident. Example: 2026-11-27T03:00:00Z.")
             @Timestamp
-            @Nullable Instant before) {}
+            @Nullable Instant before,
+
+            @JsonPropertyDescription(
+                    "The namespace in which the etcd was backed up, for a clone or after a rename. You need the verb restore on the EtcdBackups of that namespace, and foreignCluster: Allow. Left out: this one. Example: shop.")
+            @DnsLabel
+            @Nullable String namespace) {
+
+        /** In the namespace of the restore. */
+        public Latest(
+                @Nullable String schedule,
+                @Nullable String cluster,
+                @Nullable DestinationReference destination,
+                @Nullable Instant before) {
+            this(schedule, cluster, destination, before, null);
+        }
+    }
 
     /** An object by its key. */
     @ApiObject

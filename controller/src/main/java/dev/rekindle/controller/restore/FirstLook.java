@@ -1,5 +1,7 @@
 package dev.rekindle.controller.restore;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.EtcdRestoreStatus;
@@ -153,9 +155,9 @@ final class FirstLook {
         if (source.object() != null) {
             return source.object().destination().name() + ": " + source.object().key();
         }
-        return source.latest() != null && source.latest().schedule() != null
-                ? "the latest of EtcdBackupSchedule/" + source.latest().schedule()
-                : "the latest of "
-                        + (source.latest() == null ? "" : source.latest().cluster());
+        RestoreSource.Latest latest = requireNonNull(source.latest());
+        return "the latest of "
+                + (latest.schedule() == null ? latest.cluster() : "EtcdBackupSchedule/" + latest.schedule())
+                + (latest.namespace() == null ? "" : " in namespace " + latest.namespace());
     }
 }

@@ -3,13 +3,14 @@ package dev.rekindle.controller.schedule;
 import dev.rekindle.api.backup.StoredObjectReport;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.RestoreSource;
+import dev.rekindle.controller.kube.Pages;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Which backups restores of a namespace need now.
+ * Which backups of a namespace restores need now, clones into other namespaces included.
  *
  * @param open those that are not over
  */
@@ -20,10 +21,16 @@ record BackupsInUse(List<EtcdRestore> open) {
     }
 
     static BackupsInUse of(KubernetesClient client, String namespace) {
-        return new BackupsInUse(client.resources(EtcdRestore.class)
-                .inNamespace(namespace)
-                .list()
-                .getItems());
+        return new BackupsInUse(Pages.of(client.resources(EtcdRestore.class).inAnyNamespace())
+                .filter(restore -> !isOver(restore) && readsFrom(restore, namespace))
+                .toList());
+    }
+
+    private static boolean readsFrom(EtcdRestore restore, String namespace) {
+        RestoreSource source = restore.getSpec().source();
+        return namespace.equals(restore.getMetadata().getNamespace())
+                || (source.latest() != null && namespace.equals(source.latest().namespace()))
+                || (source.object() != null && source.object().key().startsWith(namespace + "/"));
     }
 
     /** Why a backup has to stay for now; empty where no restore may need it. */

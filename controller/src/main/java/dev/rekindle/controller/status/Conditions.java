@@ -74,7 +74,10 @@ public record Conditions(List<Condition> before, long generation, Instant now) {
                 one(Condition.STALLED, holds, reason, message));
     }
 
+    /** Ready always has the message. The other two have it only while they are true, so that kubectl describe does not repeat it. */
     private Condition one(String type, String holds, Reason reason, String message) {
-        return condition(type, type.equals(holds) ? ConditionStatus.TRUE : ConditionStatus.FALSE, reason, message);
+        return type.equals(holds)
+                ? condition(type, ConditionStatus.TRUE, reason, message)
+                : condition(type, ConditionStatus.FALSE, reason, type.equals(Condition.READY) ? message : "");
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.backup.BackupPhase;
 import dev.rekindle.api.backup.DeletionPolicy;
+import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.schedule.RetentionAction;
 import dev.rekindle.api.schedule.RetentionReport;
 import dev.rekindle.testing.EtcdProcess;
@@ -99,6 +100,27 @@ class RetentionPassTest {
             assertThat(scene.names()).contains(scene.name(8));
             assertThat(report(scene).decisions())
                     .anySatisfy(one -> assertThat(one.reason()).contains("EtcdRestore/back may still read it"));
+
+            // So does what a clone into another namespace may read.
+            scene.site.apply("""
+                    apiVersion: rekindle.dev/v1alpha1
+                    kind: EtcdRestore
+                    metadata: {name: clone, namespace: default}
+                    spec:
+                      source: {latest: {cluster: etcd, namespace: %s}}
+                      target: {statefulSet: {name: etcd}}
+                    """.formatted(scene.site.namespace()));
+            assertThat(BackupsInUse.of(scene.site.client(), scene.site.namespace())
+                            .open())
+                    .extracting(restore -> restore.getMetadata().getName())
+                    .containsExactlyInAnyOrder("back", "clone");
+            assertThat(BackupsInUse.of(scene.site.client(), "elsewhere").open()).isEmpty();
+            scene.site
+                    .client()
+                    .resources(EtcdRestore.class)
+                    .inNamespace("default")
+                    .withName("clone")
+                    .delete();
 
             // What somebody has written over is no reason for another to go.
             String newest = Objects.requireNonNull(

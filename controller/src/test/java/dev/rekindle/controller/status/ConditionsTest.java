@@ -40,7 +40,7 @@ class ConditionsTest {
 
         assertThat(after).extracting(Condition::lastTransitionTime).containsOnly(EARLY);
         assertThat(after).extracting(Condition::observedGeneration).containsOnly(2L);
-        assertThat(after).extracting(Condition::message).containsOnly("streaming");
+        assertThat(after).extracting(Condition::message).containsExactly("streaming", "streaming", "");
     }
 
     @Test

@@ -125,6 +125,20 @@ class AccessTest {
                 .isEmpty();
     }
 
+    @Test
+    void theLatestOfAnotherNamespaceNeedsTheVerbThere() {
+        Map<String, Object> wanted =
+                Requests.restore("etcd", Map.of("latest", Map.of("cluster", "prod", "namespace", "shop")));
+        PolicyRule backups = rule("rekindle.dev", "restore", "etcdbackups", "");
+        ApiUser user = user(ASKS_TO_RESTORE, RESTORES_ETCD, backups);
+
+        assertThat(refusal(user, wanted))
+                .contains("needs the verb restore on all etcdbackups.rekindle.dev in namespace shop");
+
+        grantInTheCluster(user, backups);
+        assertThat(refusal(user, wanted)).isEmpty();
+    }
+
     /** A key may lead to the snapshot of another tenant, so a right in a namespace is not enough. */
     @Test
     void anObjectByItsKeyNeedsTheVerbOnTheDestination() {

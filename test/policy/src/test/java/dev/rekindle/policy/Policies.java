@@ -2,6 +2,7 @@ package dev.rekindle.policy;
 
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.Command;
+import dev.rekindle.testing.CommandResult;
 import dev.rekindle.testing.TestCache;
 import dev.rekindle.testing.kubernetes.ApiUser;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
@@ -152,7 +153,17 @@ final class Policies {
         }
     }
 
+    /** The warnings that kubectl prints when it applies a file in a dry run. */
+    String warnings(Path file) {
+        return run("apply", "--dry-run=server", "-n", namespace, "-f", file.toString())
+                .err();
+    }
+
     private String kubectl(String... arguments) {
+        return run(arguments).out();
+    }
+
+    private CommandResult run(String... arguments) {
         return Command.of(TestCache.binary("kube-api", "kubectl"), arguments)
                 .environment(
                         "KUBECACHEDIR",
@@ -160,8 +171,7 @@ final class Policies {
                 .environment("KUBECONFIG", api.server().kubeconfig(api.admin()).toString())
                 .within(Duration.ofMinutes(2))
                 .run()
-                .orFail()
-                .out();
+                .orFail();
     }
 
     String namespace() {

@@ -1,5 +1,6 @@
 package dev.rekindle.controller.restore.source;
 
+import static java.util.Objects.requireNonNullElse;
 import dev.rekindle.api.Condition;
 import dev.rekindle.api.ConditionStatus;
 import dev.rekindle.api.Reason;
@@ -35,12 +36,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Which object a source means: by the EtcdBackups of the restore's own namespace, or by a destination's catalogue below that namespace's name. */
+/** Which object a source means: by the EtcdBackups of a namespace, or by a destination's catalogue below that namespace's name. */
 final class SourceLookup {
     /** Which schedule has made an EtcdBackup. */
     private static final String SCHEDULE = "rekindle.dev/schedule";
 
-    private static final String OF_ANOTHER = "; a backup of another namespace is restored with source.object";
+    private static final String OF_ANOTHER = "; a backup of another namespace is restored with latest.namespace or source.object";
 
     private static final Comparator<EtcdBackup> NEWEST_FIRST = Comparator.comparing(SourceLookup::completion)
             .thenComparing(backup -> backup.getMetadata().getName())
@@ -63,10 +64,7 @@ final class SourceLookup {
             return backup(namespace, source.backup());
         }
         if (source.latest() != null) {
-            RestoreSource.Latest latest = source.latest();
-            return latest.destination() == null
-                    ? latestBackup(namespace, latest)
-                    : latestObject(namespace, latest, latest.destination().name());
+            return latest(source.latest(), namespace);
         }
         RestoreSource.ObjectReference object = Optional.ofNullable(source.object())
                 .orElseThrow(() -> new IllegalArgumentException("a source is a backup, the latest or an object"));
@@ -82,7 +80,13 @@ final class SourceLookup {
                         object.hashCheck() == HashCheck.SKIP, object.missingIncrements() == MissingIncrements.ALLOW));
     }
 
-    private Wanted backup(String namespace, RestoreSource.BackupReference reference) throws ProblemException {
+    /** Admission has checked that the author of the restore may read the backups of {@code latest.namespace}. */
+private Wanted latest(RestoreSource.Latest latest, String ownNamespace) throws ProblemException, IOException {
+String namespace = requireNonNullElse(latest.namespace(), ownNamespace);
+return latest.destination() == null ? latestBackup(namespace, latest) : latestObject(namespace, latest, latest.destination().name());
+}
+
+private Wanted backup(String namespace, RestoreSource.BackupReference reference) throws ProblemException {
         String name = reference.name();
         EtcdBackup backup = client.resources(EtcdBackup.class)
                 .inNamespace(namespace)

@@ -1,5 +1,6 @@
 package dev.rekindle.e2e.restore;
 
+import java.util.List;
 import dev.rekindle.testing.Command;
 import dev.rekindle.testing.CommandResult;
 import dev.rekindle.testing.TestCache;
@@ -19,7 +20,8 @@ import java.util.stream.Collectors;
  */
 record HowTo(String text) {
     private static final Path ROOT = Path.of("..", "..").toAbsolutePath().normalize();
-    private static final Duration PATIENCE = Duration.ofMinutes(8);
+    private static final Pattern BLOCK = Pattern.compile("(?ms)^```\\w*\n(.*?)^```$");
+private static final Duration PATIENCE = Duration.ofMinutes(8);
 
     /** The page of this name, such as {@code kubernetes}. */
     static HowTo page(String name) {
@@ -41,7 +43,13 @@ record HowTo(String text) {
                 .collect(Collectors.joining("\n"));
     }
 
-    /** Runs commands, all of which have to succeed; returns what they print. */
+    /** The fenced blocks between a heading and the next, whatever their language. */
+List<String> blocks(String heading) {
+String section = text.split(Pattern.quote("\n" + heading + "\n"), 2)[1].split("\n##", 2)[0];
+return BLOCK.matcher(section).results().map(block -> block.group(1)).toList();
+}
+
+/** Runs commands, all of which have to succeed; returns what they print. */
     static String run(String commands) {
         String out = tryOut(commands).orFail().out();
         System.out.println(out);
