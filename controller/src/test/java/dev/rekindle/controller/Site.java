@@ -14,6 +14,7 @@ import dev.rekindle.testing.store.S3Bucket;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.NonDeletingOperation;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -85,7 +86,7 @@ public final class Site implements AutoCloseable {
                         .endMetadata()
                         .withStringData(values)
                         .build())
-                .create();
+                .createOr(NonDeletingOperation::update);
     }
 
     /** Changes the secret key that a destination has. */

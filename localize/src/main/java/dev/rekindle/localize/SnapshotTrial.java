@@ -61,7 +61,7 @@ record SnapshotTrial(long bytes, boolean whole) {
 
     private static SnapshotSource limited(SnapshotSource source, HttpLimits limits) {
         return switch (source) {
-            case HttpSource http -> new HttpSource(http.url(), http.headers(), limits, http.authority());
+            case HttpSource http -> http.within(limits);
             case UnpackedSource packed -> new UnpackedSource(limited(packed.stored(), limits), packed.storedSha256());
             case DecodedSource decoded -> new DecodedSource(limited(decoded.stored(), limits), decoded.encoding());
             default -> source;

@@ -7,12 +7,14 @@ import dev.rekindle.localize.failure.UsageException;
 import dev.rekindle.localize.materialize.PasswordReset;
 import dev.rekindle.localize.source.FileSource;
 import dev.rekindle.localize.source.HttpSource;
+import dev.rekindle.localize.source.Renewal;
 import dev.rekindle.localize.source.SnapshotSource;
 import dev.rekindle.snapshot.EtcdMinor;
 import dev.rekindle.snapshot.TrailerPolicy;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +48,8 @@ import java.util.OptionalLong;
  * expectation would not be checked. No message repeats the content of {@code url},
  * of a header, of {@code data-key} or of {@code login-hash}.
  *
+ * <p>If the store refuses {@code url} in the middle of a download, it and the headers are read again until they are new.
+ *
  * <p>{@code login-user} and {@code login-hash} belong together. The user must be in the snapshot, and keeps its roles; all other users keep their
  * passwords, and authentication stays on or off as it was. Every member of the cluster has to get the same two values: etcd copies no user from
  * one member to another, and each checks passwords by itself.
@@ -70,6 +74,9 @@ public record Ticket(
         TrailerPolicy trailer,
         Acceptance.EmptyKeyspace emptyKeyspace,
         Optional<PasswordReset> password) {
+    /** A kubelet takes up to a minute and a half to show a changed Secret. */
+    private static final Duration RENEWAL = Duration.ofMinutes(3);
+
     private static final String GZIP = "gzip";
     private static final String PACKED = "packed";
     private static final String AES = "aes256-gcm-hkdf-1mb";
@@ -99,7 +106,7 @@ public record Ticket(
             throw files.wrong("bump-revision", "0 or a positive whole number");
         }
         Ticket ticket = new Ticket(
-                decoded(files, source(files), expectations),
+                decoded(files, source(files, new Renewal(() -> newest(directory), RENEWAL)), expectations),
                 expectations,
                 existingData(files),
                 bump.orElse(0) == 0 ? OptionalLong.empty() : bump,
@@ -112,7 +119,18 @@ public record Ticket(
         return ticket;
     }
 
-    private static Optional<SnapshotSource> source(TicketFiles files) throws UsageException {
+    /** Only the URL and the headers are read again: what is expected of the snapshot never changes during a download. */
+    private static Optional<HttpSource> newest(Path directory) {
+        try {
+            return source(TicketFiles.read(directory), Renewal.NONE)
+                    .filter(HttpSource.class::isInstance)
+                    .map(HttpSource.class::cast);
+        } catch (UsageException _) {
+            return Optional.empty(); // the kubelet may be replacing the files
+        }
+    }
+
+    private static Optional<SnapshotSource> source(TicketFiles files, Renewal renewal) throws UsageException {
         Optional<String> url = files.text("url");
         Map<String, String> headers = files.headers();
         Optional<String> authority = files.text("ca");
@@ -124,7 +142,7 @@ public record Ticket(
             return Optional.of(new FileSource(path(files, uri)));
         }
         try {
-            HttpSource source = HttpSource.of(uri, headers);
+            HttpSource source = HttpSource.of(uri, headers).renewedBy(renewal);
             return Optional.of(authority.isPresent() ? source.trusting(authority.get()) : source);
         } catch (IllegalArgumentException e) {
             throw new UsageException("ticket: " + e.getMessage());

@@ -14,7 +14,7 @@ import java.util.TreeMap;
  *
  * @param url {@code https}, {@code http} or {@code file}; its query may be a signature
  * @param headers to be sent with every request, by name; ranges may be added
- * @param expires when the store stops honouring it, by its own clock; empty for files
+ * @param expires from when on the store may refuse it, by its own clock; empty for files
  */
 public record ReadTicket(URI url, SortedMap<String, String> headers, Optional<Instant> expires) {
 

@@ -9,8 +9,10 @@ import dev.rekindle.localize.decode.DecodedSource;
 import dev.rekindle.localize.decode.Encoding;
 import dev.rekindle.localize.source.FileSource;
 import dev.rekindle.localize.source.HttpSource;
+import dev.rekindle.localize.source.Renewal;
 import dev.rekindle.localize.source.SnapshotSource;
 import dev.rekindle.objectstore.ObjectStore;
+import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.ReadTicket;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.text.TypedText;
@@ -26,11 +28,12 @@ import java.util.OptionalLong;
 /** The snapshot in a backup as a restore reads it: by parallel ranges, with a ticket for that one version of that one object and nothing else. */
 public final class TicketSource {
     private static final Duration LIFE = Duration.ofHours(1);
+    private static final Duration RENEWAL = Duration.ofSeconds(10);
 
     private TicketSource() {}
 
     /**
-     * Asks the store for a ticket, good for an hour; the store may be closed while the source is still read.
+     * Asks the store for a ticket, and for the next one when that expires; the store may be closed while the source is still read.
      *
      * @param place the URL that the backup was found by, which may name the authority of the store's certificate
      * @param key what decrypts it; empty where it is not encrypted
@@ -49,9 +52,22 @@ public final class TicketSource {
         if ("file".equals(ticket.url().getScheme())) {
             return new FileSource(Path.of(ticket.url()));
         }
-        HttpSource source = HttpSource.of(ticket.url(), ticket.headers());
+        var directory = new StoreUrl(
+                place.scheme(), place.bucket(), StoreUrl.parse(store.location()).path(), place.parameters());
+        HttpSource source = HttpSource.of(ticket.url(), ticket.headers())
+                .renewedBy(new Renewal(() -> renewed(directory, object, console), RENEWAL));
         Optional<Path> authority = place.authority(console.environment());
         return authority.isPresent() ? source.trusting(TypedText.decode(Files.readAllBytes(authority.get()))) : source;
+    }
+
+    /** The store is opened again, which also fetches new credentials. */
+    private static Optional<HttpSource> renewed(StoreUrl directory, StoredObject object, Console console) {
+        try (ObjectStore store = directory.openDirectory(console.environment())) {
+            ReadTicket ticket = store.ticket(object.key(), object.version(), LIFE);
+            return Optional.of(HttpSource.of(ticket.url(), ticket.headers()));
+        } catch (ObjectStoreException _) {
+            return Optional.empty(); // the download reports the store's refusal
+        }
     }
 
     private static SnapshotSource decoded(SnapshotSource stored, Manifest manifest, Optional<DataKey> key)

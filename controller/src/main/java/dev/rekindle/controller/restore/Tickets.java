@@ -4,10 +4,11 @@ import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.controller.restore.preflight.LivingEtcd;
 import dev.rekindle.controller.restore.run.Restoration;
 import dev.rekindle.controller.restore.run.TicketValues;
+import dev.rekindle.controller.restore.source.IssuedTicket;
 import dev.rekindle.controller.restore.source.SnapshotSources;
 import dev.rekindle.controller.status.ProblemException;
 import java.time.Duration;
-import java.util.SortedMap;
+import java.util.Map;
 
 /** What the pods of a restore are to read: the snapshot, and which etcd will start from it, where that is known. */
 public final class Tickets implements TicketValues {
@@ -27,10 +28,10 @@ public final class Tickets implements TicketValues {
     }
 
     @Override
-    public SortedMap<String, String> ticket(EtcdRestore restore, Duration life) throws ProblemException {
-        SortedMap<String, String> values = sources.ticket(restore, life);
-        living.version(restore, targets.observe(restore))
-                .ifPresent(version -> values.put("target-version", version.toString()));
-        return values;
+    public IssuedTicket ticket(EtcdRestore restore, Duration life) throws ProblemException {
+        IssuedTicket ticket = sources.ticket(restore, life);
+        return living.version(restore, targets.observe(restore))
+                .map(version -> ticket.with(Map.of("target-version", version.toString())))
+                .orElse(ticket);
     }
 }

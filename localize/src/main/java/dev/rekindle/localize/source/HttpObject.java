@@ -11,12 +11,14 @@ import java.net.http.HttpResponse.ResponseInfo;
 import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 
 /** One object behind a URL: makes single GETs, watches them, and tells passing failures from lasting ones. For several threads. */
 final class HttpObject implements AutoCloseable {
@@ -25,12 +27,17 @@ final class HttpObject implements AutoCloseable {
     private static final Duration UNLIMITED = Duration.ofDays(365);
     private static final int ERROR_BYTES = 4 << 10;
 
+    /** Stores answer an expired signature, session or token with one of these. */
+    private static final Set<Integer> REFUSALS = Set.of(400, 401, 403);
+
     private final HttpSource source;
+    private final CurrentTicket ticket;
     private final ExecutorService executor;
     private final HttpClient client;
 
     HttpObject(HttpSource source) {
         this.source = source;
+        this.ticket = new CurrentTicket(source);
         this.executor = Executors.newCachedThreadPool(
                 Thread.ofPlatform().name("restore-http-", 0).daemon().factory());
         // One connection per range: HTTP/2 would put all of them on one, with one congestion window.
@@ -55,9 +62,8 @@ final class HttpObject implements AutoCloseable {
      */
     ObjectHead range(long first, long last, Optional<ObjectHead> pinned, ByteSink sink)
             throws PassingFailure, RestoreException, InterruptedException {
-        HttpRequest.Builder request = request(pinned).header("Range", "bytes=" + first + "-" + last);
         return exchange(
-                request.build(),
+                used -> request(used, pinned).header("Range", "bytes=" + first + "-" + last),
                 new RangeAnswer(source.describe(), first, last, pinned),
                 sink,
                 source.limits().patience());
@@ -66,27 +72,44 @@ final class HttpObject implements AutoCloseable {
     /** GETs everything; all of it goes to the sink. */
     ObjectHead whole(Optional<ObjectHead> pinned, ByteSink sink)
             throws PassingFailure, RestoreException, InterruptedException {
-        return exchange(request(pinned).build(), new WholeAnswer(source.describe(), pinned), sink, UNLIMITED);
+        return exchange(used -> request(used, pinned), new WholeAnswer(source.describe(), pinned), sink, UNLIMITED);
     }
 
-    private HttpRequest.Builder request(Optional<ObjectHead> pinned) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(source.url()).GET();
-        source.headers().forEach(request::setHeader);
+    private static HttpRequest.Builder request(HttpSource used, Optional<ObjectHead> pinned) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(used.url()).GET();
+        used.headers().forEach(request::setHeader);
         request.setHeader("Accept-Encoding", "identity");
         pinned.flatMap(ObjectHead::entityTag).ifPresent(tag -> request.setHeader("If-Match", tag));
         return request;
     }
 
-    private ObjectHead exchange(HttpRequest request, Answer answer, ByteSink sink, Duration allowed)
+    /** A refusal has no bytes for the sink, so the same request can be sent again with the next ticket. */
+    private ObjectHead exchange(
+            Function<HttpSource, HttpRequest.Builder> request, Answer answer, ByteSink sink, Duration allowed)
             throws PassingFailure, RestoreException, InterruptedException {
-        BodyReceiver receiver = new BodyReceiver(sink);
-        ErrorBody error = new ErrorBody(ERROR_BYTES);
+        while (true) {
+            HttpSource used = ticket.get();
+            ErrorBody error = new ErrorBody(ERROR_BYTES);
+            HttpResponse<Void> response =
+                    send(request.apply(used).build(), answer, new BodyReceiver(sink), error, allowed);
+            if (!REFUSALS.contains(response.statusCode())) {
+                ticket.markAccepted();
+            } else if (ticket.replace(used)) {
+                continue;
+            } else {
+                requireUnexpired(used, response);
+            }
+            return answer.judge(response.statusCode(), response.headers(), error.code());
+        }
+    }
+
+    private HttpResponse<Void> send(
+            HttpRequest request, Answer answer, BodyReceiver receiver, ErrorBody error, Duration allowed)
+            throws PassingFailure, RestoreException, InterruptedException {
         CompletableFuture<HttpResponse<Void>> future =
                 client.sendAsync(request, info -> body(answer, info, receiver, error));
         try {
-            HttpResponse<Void> response = await(future, receiver, allowed);
-            requireUnexpired(response);
-            return answer.judge(response.statusCode(), response.headers(), error.code());
+            return await(future, receiver, allowed);
         } catch (ExecutionException e) {
             throw failure(e.getCause() == null ? e : e.getCause());
         } finally {
@@ -95,11 +118,10 @@ final class HttpObject implements AutoCloseable {
         }
     }
 
-    private void requireUnexpired(HttpResponse<Void> response) throws EnvironmentException {
+    private void requireUnexpired(HttpSource used, HttpResponse<Void> response) throws EnvironmentException {
         int status = response.statusCode();
-        Optional<SignedUrlLife> life = SignedUrlLife.of(source.url());
-        boolean refused = status == 400 || status == 401 || status == 403;
-        if (refused && life.isPresent() && life.get().endedBefore(response.headers())) {
+        Optional<SignedUrlLife> life = SignedUrlLife.of(used.url());
+        if (life.isPresent() && life.get().endedBefore(response.headers())) {
             throw new EnvironmentException(
                     Reason.SOURCE_EXPIRED,
                     source.describe() + ": this presigned URL ended at "

@@ -16,8 +16,10 @@ import java.util.Set;
  * @param headers sent with every request
  * @param limits memory and patience
  * @param authority whom to trust where it is not whom the JDK trusts
+ * @param renewal where the next URL and headers come from when these expire
  */
-public record HttpSource(URI url, Map<String, String> headers, HttpLimits limits, Optional<Authority> authority)
+public record HttpSource(
+        URI url, Map<String, String> headers, HttpLimits limits, Optional<Authority> authority, Renewal renewal)
         implements SnapshotSource {
     /** Ours, or the HTTP client's own. {@code If-Match} is not: a presigned URL may demand it, to pin an object without a version id. */
     private static final Set<String> RESERVED = Set.of(
@@ -51,7 +53,7 @@ public record HttpSource(URI url, Map<String, String> headers, HttpLimits limits
 
     /** Trusting whom the JDK trusts. */
     public HttpSource(URI url, Map<String, String> headers, HttpLimits limits) {
-        this(url, headers, limits, Optional.empty());
+        this(url, headers, limits, Optional.empty(), Renewal.NONE);
     }
 
     /** With the usual limits. */
@@ -61,7 +63,17 @@ public record HttpSource(URI url, Map<String, String> headers, HttpLimits limits
 
     /** The same, trusting only servers whose certificate leads to one of these, in PEM. */
     public HttpSource trusting(String pem) {
-        return new HttpSource(url, headers, limits, Optional.of(Authority.of(pem)));
+        return new HttpSource(url, headers, limits, Optional.of(Authority.of(pem)), renewal);
+    }
+
+    /** The same with other limits. */
+    public HttpSource within(HttpLimits other) {
+        return new HttpSource(url, headers, other, authority, renewal);
+    }
+
+    /** The same, going on with the next ticket when this one expires. */
+    public HttpSource renewedBy(Renewal other) {
+        return new HttpSource(url, headers, limits, authority, other);
     }
 
     private static void requireHeader(String name, String value) {

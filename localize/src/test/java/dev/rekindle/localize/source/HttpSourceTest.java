@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.rekindle.localize.Ticket;
 import dev.rekindle.localize.failure.EnvironmentException;
 import dev.rekindle.localize.failure.Reason;
 import dev.rekindle.localize.source.ObjectServer.Misdeed;
@@ -15,14 +16,18 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -164,6 +169,34 @@ class HttpSourceTest {
         assertThatExceptionOfType(EnvironmentException.class)
                 .isThrownBy(() -> read(server))
                 .satisfies(e -> assertThat(e.reason()).isEqualTo(Reason.SOURCE_FORBIDDEN));
+    }
+
+    @Test
+    void goesOnFromWhereItWasWithTheNextTicketOfADirectory(@TempDir Path ticket) throws Exception {
+        Files.writeString(ticket.resolve("url"), server.url().toString());
+        var source = (HttpSource) Ticket.read(ticket).source().orElseThrow();
+
+        try (SnapshotStream stream = source.within(LIMITS).open()) {
+            server.expire();
+            Files.writeString(ticket.resolve("url"), server.url() + "-next");
+
+            assertThat(mismatch(rest(stream), content)).isEqualTo(NO_MISMATCH);
+        }
+        assertThat(server.requests()).as("served ranges").hasSize(13).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void takesNoTicketOfAnotherObjectAndGivesUp() throws Exception {
+        HttpSource other = HttpSource.of(server.url().resolve("other.db?signed"), Map.of());
+        var renewal = new Renewal(() -> Optional.of(other), Duration.ofSeconds(1));
+
+        try (SnapshotStream stream = source(server, LIMITS).renewedBy(renewal).open()) {
+            server.expire();
+
+            assertThatExceptionOfType(EnvironmentException.class)
+                    .isThrownBy(() -> rest(stream))
+                    .satisfies(e -> assertThat(e.reason()).isEqualTo(Reason.SOURCE_FORBIDDEN));
+        }
     }
 
     @Test
@@ -327,12 +360,16 @@ class HttpSourceTest {
     }
 
     private static byte[] read(ObjectServer server, HttpLimits limits) throws Exception {
+        try (SnapshotStream stream = source(server, limits).open()) {
+            return rest(stream);
+        }
+    }
+
+    private static byte[] rest(SnapshotStream stream) throws Exception {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         ByteBuffer buffer = ByteBuffer.allocate(7_777);
-        try (SnapshotStream stream = source(server, limits).open()) {
-            while (stream.read(buffer.clear()) >= 0) {
-                all.write(buffer.array(), 0, buffer.position());
-            }
+        while (stream.read(buffer.clear()) >= 0) {
+            all.write(buffer.array(), 0, buffer.position());
         }
         return all.toByteArray();
     }

@@ -30,6 +30,7 @@ final class ObjectServer implements AutoCloseable {
     private byte[] content;
     private String entityTag = ENTITY_TAG;
     private Ranges ranges = Ranges.SERVED;
+    private boolean expired;
 
     /** Whether the server knows ranges. */
     enum Ranges {
@@ -88,6 +89,11 @@ final class ObjectServer implements AutoCloseable {
         return this;
     }
 
+    /** From now on {@link #url} is refused, and the same URL with a longer query is not. */
+    synchronized void expire() {
+        expired = true;
+    }
+
     URI url() {
         return URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/bucket/snapshot.db?" + SIGNATURE);
     }
@@ -98,6 +104,9 @@ final class ObjectServer implements AutoCloseable {
     }
 
     private synchronized Misdeed begin(HttpExchange exchange) {
+        if (expired && exchange.getRequestURI().getRawQuery().equals(SIGNATURE)) {
+            return new Misdeed.Status(403);
+        }
         requests.add(String.valueOf(exchange.getRequestHeaders().getFirst("Range")));
         Misdeed misdeed = misdeeds.isEmpty() ? new Misdeed.None() : misdeeds.poll();
         if (misdeed instanceof Misdeed.Replace replace) {

@@ -10,6 +10,8 @@ import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
+import software.amazon.awssdk.auth.credentials.AwsCredentials;
+import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
 import software.amazon.awssdk.services.s3.presigner.S3Presigner;
 import software.amazon.awssdk.services.s3.presigner.model.PresignedGetObjectRequest;
 
@@ -19,6 +21,9 @@ final class Ticketing {
     private static final Duration LONGEST = Duration.ofDays(7);
 
     private static final Duration SHORTEST = Duration.ofSeconds(1);
+
+    /** What is counted on of a session whose end is not known, such as one from a file. AWS replaces sessions at least so long before they end. */
+    private static final Duration UNKNOWN_SESSION = Duration.ofMinutes(5);
 
     private final S3Presigner presigner;
     private final Keys keys;
@@ -33,8 +38,8 @@ final class Ticketing {
     }
 
     ReadTicket ticket(ObjectKey key, S3Version version, Duration life) {
-        Optional<Duration> session =
-                keys.resolveCredentials().expirationTime().map(end -> Duration.between(clock.instant(), end));
+        AwsCredentials credentials = keys.resolveCredentials();
+        Optional<Duration> session = credentials.expirationTime().map(end -> Duration.between(clock.instant(), end));
         Duration granted = shorter(shorter(life, LONGEST), session.orElse(LONGEST));
         PresignedGetObjectRequest signed = presigner.presignGetObject(
                 presign -> presign.signatureDuration(granted.compareTo(SHORTEST) < 0 ? SHORTEST : granted)
@@ -45,7 +50,9 @@ final class Ticketing {
                 headers.put(name, String.join(",", values));
             }
         });
-        Instant expires = signed.expiration();
+        Instant expires = credentials instanceof AwsSessionCredentials && session.isEmpty()
+                ? clock.instant().plus(shorter(granted, UNKNOWN_SESSION))
+                : signed.expiration();
         return new ReadTicket(url(signed), headers, Optional.of(expires));
     }
 

@@ -2,6 +2,7 @@ package dev.rekindle.controller.restore.run;
 
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.EtcdRestore;
+import dev.rekindle.controller.restore.source.IssuedTicket;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.status.Recorded;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -21,7 +22,12 @@ final class TicketSecret {
     /** Until when its URL is good. */
     static final String GOOD_UNTIL = "rekindle.dev/ticket-good-until";
 
-    /** Long enough for a pod that waits for a node or an image; each run of the init container reads it anew. */
+    private static final String ISSUED = "rekindle.dev/ticket-issued";
+
+    /** Credentials that are about to end give ever shorter tickets. */
+    private static final Duration SHORTEST_USE = Duration.ofSeconds(10);
+
+    /** What is asked for. Temporary credentials grant less. */
     static final Duration LIFE = Duration.ofHours(1);
 
     private final KubernetesClient client;
@@ -47,17 +53,20 @@ final class TicketSecret {
                             + " EtcdRestore of another name");
         }
         Instant now = clock.instant();
-        if (found.filter(ticket -> isFresh(goodUntil(ticket), now)).isPresent()) {
+        if (found.filter(ticket -> isFresh(time(ticket, ISSUED), time(ticket, GOOD_UNTIL), now))
+                .isPresent()) {
             return;
         }
+        IssuedTicket ticket = values.ticket(restore, LIFE);
         Secret wanted = new SecretBuilder()
                 .withMetadata(Owned.by(restore, nameOf(restore)))
                 .editMetadata()
+                .addToAnnotations(ISSUED, now.truncatedTo(ChronoUnit.SECONDS).toString())
                 .addToAnnotations(
                         GOOD_UNTIL,
-                        now.plus(LIFE).truncatedTo(ChronoUnit.SECONDS).toString())
+                        now.plus(ticket.life()).truncatedTo(ChronoUnit.SECONDS).toString())
                 .endMetadata()
-                .withStringData(values.ticket(restore, LIFE))
+                .withStringData(ticket.files())
                 .build();
         if (found.isPresent()) {
             wanted.getMetadata().setResourceVersion(found.get().getMetadata().getResourceVersion());
@@ -68,8 +77,10 @@ final class TicketSecret {
     }
 
     /** Whether more than half of its life is left. No store takes a URL that was signed by a clock that was ahead. */
-    static boolean isFresh(Instant goodUntil, Instant now) {
-        return new Recorded(goodUntil.minus(LIFE)).left(LIFE.dividedBy(2), now).isPositive();
+    static boolean isFresh(Instant issued, Instant goodUntil, Instant now) {
+        Duration half = Duration.between(issued, goodUntil).dividedBy(2);
+        Duration use = half.compareTo(SHORTEST_USE) < 0 ? SHORTEST_USE : half;
+        return now.isBefore(goodUntil) && new Recorded(issued).left(use, now).isPositive();
     }
 
     /** Removes it, if it is this restore's. */
@@ -88,10 +99,10 @@ final class TicketSecret {
                 .withName(nameOf(restore));
     }
 
-    private static Instant goodUntil(Secret secret) {
+    private static Instant time(Secret secret, String annotation) {
         String text = Optional.ofNullable(secret.getMetadata().getAnnotations())
                 .orElse(Map.of())
-                .getOrDefault(GOOD_UNTIL, "");
+                .getOrDefault(annotation, "");
         try {
             return Instant.parse(text);
         } catch (DateTimeParseException e) {

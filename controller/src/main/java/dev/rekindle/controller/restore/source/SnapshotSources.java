@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.SortedMap;
 
 /** Finds what a restore brings back, and lets pods read it. Writes nothing anywhere. Safe for use by several threads. */
 public final class SnapshotSources {
@@ -112,14 +111,14 @@ public final class SnapshotSources {
      * @param life how long the object may be read; a store may grant less
      * @throws ProblemException where the object is not what was pinned any more, or cannot be read
      */
-    public SortedMap<String, String> ticket(EtcdRestore restore, Duration life) throws ProblemException {
+    public IssuedTicket ticket(EtcdRestore restore, Duration life) throws ProblemException {
         Pinned pinned = Pinned.of(restore);
         try (OpenDestination open = destinations.open(
                         pinned.object().destination(), restore.getMetadata().getNamespace());
                 var _ = destinations.enter(open)) {
-            SortedMap<String, String> values = new Ticketing(open, pinned).values(life, authority.of(open.name()));
-            values.putAll(passwords.values(restore, pinned));
-            return values;
+            return new Ticketing(open, pinned)
+                    .issue(life, authority.of(open.name()))
+                    .with(passwords.values(restore, pinned));
         } catch (IOException e) {
             throw Problems.of(e, Reason.OBJECT_NOT_FOUND);
         }

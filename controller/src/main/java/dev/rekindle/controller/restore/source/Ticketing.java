@@ -11,6 +11,7 @@ import dev.rekindle.objectstore.ObjectVersion;
 import dev.rekindle.objectstore.ReadTicket;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -26,11 +27,11 @@ final class Ticketing {
     }
 
     /**
-     * The values by file name.
+     * A ticket for at most this long.
      *
      * @param authority certificates that the store's must lead to
      */
-    SortedMap<String, String> values(Duration life, Optional<String> authority) throws ProblemException, IOException {
+    IssuedTicket issue(Duration life, Optional<String> authority) throws ProblemException, IOException {
         Optional<Manifest> manifest = new ChosenManifest(destination, pinned.object(), pinned.snapshot()).read();
         var values = new TreeMap<String, String>();
         if (manifest.isPresent()) {
@@ -46,7 +47,11 @@ final class Ticketing {
         values.put("existing-data", pinned.existingData() == ExistingData.ARCHIVE ? "Archive" : "Refuse");
         values.put("bump-revision", String.valueOf(pinned.bump()));
         values.put("cluster-token", pinned.token());
-        return values;
+        return new IssuedTicket(
+                values,
+                ticket.expires()
+                        .map(end -> Duration.between(Instant.now(), end))
+                        .orElse(life));
     }
 
     /** Of a snapshot without manifest: its length, its digest where a person knows it, and whether it is packed. */

@@ -232,9 +232,9 @@ class LivingEtcdTest {
             running(etcd, UNTAGGED);
             EtcdRestore restore = pinned("told", SPEC + "existingData: Archive\n");
 
-            assertThat(tickets().ticket(restore, Duration.ofMinutes(5))).containsEntry("target-version", "3.6");
+            assertThat(tickets().ticket(restore, Duration.ofMinutes(5)).files()).containsEntry("target-version", "3.6");
             etcd.stop();
-            assertThat(tickets().ticket(restore, Duration.ofMinutes(5))).doesNotContainKey("target-version");
+            assertThat(tickets().ticket(restore, Duration.ofMinutes(5)).files()).doesNotContainKey("target-version");
         }
     }
 
@@ -249,7 +249,8 @@ class LivingEtcdTest {
                 foreignCluster: Allow
                 """.formatted(scene.namespace()));
 
-        SortedMap<String, String> ticket = tickets().ticket(restore, Duration.ofMinutes(5));
+        SortedMap<String, String> ticket =
+                tickets().ticket(restore, Duration.ofMinutes(5)).files();
         try (var plan = ClusterPlan.loopback(1)) {
             var localize = new LocalizeRun(work, plan);
             CommandResult end = localize.run(ticket);
@@ -311,8 +312,9 @@ class LivingEtcdTest {
     }
 
     private void restoreElsewhere(String key, String more) throws Exception {
-        SortedMap<String, String> ticket =
-                tickets().ticket(pinned("elsewhere", elsewhere(key, more)), Duration.ofMinutes(5));
+        SortedMap<String, String> ticket = tickets()
+                .ticket(pinned("elsewhere", elsewhere(key, more)), Duration.ofMinutes(5))
+                .files();
         try (var plan = ClusterPlan.loopback(1)) {
             var localize = new LocalizeRun(work, plan);
             localize.run(ticket).orFail();
@@ -389,7 +391,9 @@ class LivingEtcdTest {
                 .withName(name)
                 .get();
         ChosenSnapshot chosen = scene.sources().choose(restore, Optional.empty());
-        return tickets().ticket(scene.with(restore, PreflightTest.pinned(chosen)), Duration.ofMinutes(5));
+        return tickets()
+                .ticket(scene.with(restore, PreflightTest.pinned(chosen)), Duration.ofMinutes(5))
+                .files();
     }
 
     private EtcdRestore pinned(String name, String spec) throws ProblemException {

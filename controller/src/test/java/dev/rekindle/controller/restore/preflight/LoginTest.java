@@ -92,14 +92,16 @@ class LoginTest {
         Verdict verdict = scene.look(restore);
         assertThat(verdict).isInstanceOf(Verdict.Clear.class);
         EtcdRestore pinned = scene.with(restore, PreflightTest.pinned(((Verdict.Clear) verdict).snapshot()));
-        SortedMap<String, String> first = scene.sources().ticket(pinned, Duration.ofMinutes(5));
-        SortedMap<String, String> second = scene.sources().ticket(pinned, Duration.ofMinutes(5));
+        SortedMap<String, String> first =
+                scene.sources().ticket(pinned, Duration.ofMinutes(5)).files();
+        SortedMap<String, String> second =
+                scene.sources().ticket(pinned, Duration.ofMinutes(5)).files();
 
         assertThat(first).containsEntry("login-user", "root");
         assertThat(first.get("login-hash")).startsWith("$2a$10$").isEqualTo(second.get("login-hash"));
         secret("back-ticket", first);
         login("etcd-root", "root", "changed while members are restored");
-        assertThat(scene.sources().ticket(pinned, Duration.ofMinutes(5)))
+        assertThat(scene.sources().ticket(pinned, Duration.ofMinutes(5)).files())
                 .containsEntry("login-hash", first.get("login-hash"));
         assertThat(((Verdict.Clear) verdict).report().toString()).doesNotContain(NOW, "$2a$");
     }
@@ -112,7 +114,7 @@ class LoginTest {
         EtcdRestore pinned =
                 scene.with(restore, PreflightTest.pinned(scene.sources().choose(restore, Optional.empty())));
 
-        assertThat(scene.sources().ticket(pinned, Duration.ofMinutes(5)))
+        assertThat(scene.sources().ticket(pinned, Duration.ofMinutes(5)).files())
                 .doesNotContainKeys("login-user", "login-hash");
     }
 

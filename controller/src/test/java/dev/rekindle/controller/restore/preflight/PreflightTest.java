@@ -302,7 +302,7 @@ class PreflightTest {
         ChosenSnapshot chosen = scene.sources().choose(restore, Optional.empty());
         EtcdRestore pinned = scene.with(restore, pinned(chosen));
 
-        SortedMap<String, String> ticket = scene.sources().ticket(pinned, Duration.ofMinutes(5));
+        SortedMap<String, String> ticket = scene.sources().ticket(pinned, Duration.ofMinutes(5)).files();
 
         assertThat(read(ticket)).isEqualTo(Files.readAllBytes(SNAPSHOT.file()));
         assertThat(ticket)

@@ -95,7 +95,8 @@ class SnapshotSourcesTest {
         EtcdRestore restore = object("back", stored.key(), "");
         EtcdRestore pinned =
                 scene.with(restore, PreflightTest.pinned(scene.sources().choose(restore, Optional.empty())));
-        assertThat(scene.sources().ticket(pinned, Duration.ofMinutes(1))).containsKey("url");
+        assertThat(scene.sources().ticket(pinned, Duration.ofMinutes(1)).files())
+                .containsKey("url");
 
         put(String.valueOf(stored.manifestKey()), "{}".getBytes(StandardCharsets.UTF_8));
 
@@ -105,31 +106,38 @@ class SnapshotSourcesTest {
     }
 
     @Test
-void theLatestOfAnotherNamespaceIsTakenIfTheDestinationPermitsBoth() throws ProblemException {
-StoredObjectReport stored = scene.stored("etcd", "nightly", SNAPSHOT, UnaryOperator.identity());
-scene.backup("nightly", "etcd", stored, RestoreScene.TAKEN);
-String here = scene.namespace();
-List<EtcdRestore> clones = List.of(
-of("by-resource", "{latest: {cluster: etcd, namespace: %s}}".formatted(here)),
-of("by-store", "{latest: {cluster: etcd, namespace: %s, destination: {name: %s}}}".formatted(here, here)));
-for (EtcdRestore clone : clones) {
-clone.getMetadata().setNamespace("staging");
-assertThat(scene.sources().choose(clone, Optional.empty()).object().key()).isEqualTo(stored.key());
-}
-assertThat(refusalOf("not-its-own", "{latest: {cluster: etcd, namespace: shop}}")).isEqualTo(Reason.BACKUP_NOT_FOUND);
+    void theLatestOfAnotherNamespaceIsTakenIfTheDestinationPermitsBoth() throws ProblemException {
+        StoredObjectReport stored = scene.stored("etcd", "nightly", SNAPSHOT, UnaryOperator.identity());
+        scene.backup("nightly", "etcd", stored, RestoreScene.TAKEN);
+        String here = scene.namespace();
+        List<EtcdRestore> clones = List.of(
+                of("by-resource", "{latest: {cluster: etcd, namespace: %s}}".formatted(here)),
+                of(
+                        "by-store",
+                        "{latest: {cluster: etcd, namespace: %s, destination: {name: %s}}}".formatted(here, here)));
+        for (EtcdRestore clone : clones) {
+            clone.getMetadata().setNamespace("staging");
+            assertThat(scene.sources().choose(clone, Optional.empty()).object().key())
+                    .isEqualTo(stored.key());
+        }
+        assertThat(refusalOf("not-its-own", "{latest: {cluster: etcd, namespace: shop}}"))
+                .isEqualTo(Reason.BACKUP_NOT_FOUND);
 
-// From here on the destination permits this namespace alone.
-scene.discovers();
-scene.discovered(0);
-for (EtcdRestore clone : clones) {
-assertThatExceptionOfType(ProblemException.class).isThrownBy(() -> scene.sources().choose(clone, Optional.empty()))
-.withMessageContaining("namespace staging may not use destination");
-}
-assertThat(refusalOf("of-a-stranger", "{latest: {cluster: etcd, namespace: shop, destination: {name: %s}}}".formatted(here)))
-.isEqualTo(Reason.DESTINATION_NOT_PERMITTED);
-}
+        // From here on the destination permits this namespace alone.
+        scene.discovers();
+        scene.discovered(0);
+        for (EtcdRestore clone : clones) {
+            assertThatExceptionOfType(ProblemException.class)
+                    .isThrownBy(() -> scene.sources().choose(clone, Optional.empty()))
+                    .withMessageContaining("namespace staging may not use destination");
+        }
+        assertThat(refusalOf(
+                        "of-a-stranger",
+                        "{latest: {cluster: etcd, namespace: shop, destination: {name: %s}}}".formatted(here)))
+                .isEqualTo(Reason.DESTINATION_NOT_PERMITTED);
+    }
 
-@Test
+    @Test
     void whatMayStillBeDiscoveredIsWaitedFor() throws ProblemException {
         StoredObjectReport stored = scene.stored("etcd", "nightly", SNAPSHOT, UnaryOperator.identity());
         String latest = "{latest: {cluster: etcd}}";

@@ -15,6 +15,7 @@ import dev.rekindle.backup.etcd.ConnectionOptions;
 import dev.rekindle.backup.etcd.Endpoint;
 import dev.rekindle.backup.etcd.EtcdConnection;
 import dev.rekindle.backup.etcd.EtcdException;
+import dev.rekindle.controller.restore.source.IssuedTicket;
 import dev.rekindle.controller.restore.target.RestoreLock;
 import dev.rekindle.controller.restore.target.TargetFacts;
 import dev.rekindle.controller.restore.target.Targets;
@@ -284,7 +285,7 @@ final class OrderedScene {
                 new Steps(
                         client,
                         images,
-                        (restore, life) -> new TreeMap<>(Map.of("url", "https://store/x")),
+                        (restore, life) -> new IssuedTicket(new TreeMap<>(Map.of("url", "https://store/x")), life),
                         new OwnEtcd(),
                         watches,
                         new TrialLimits(Duration.ofMinutes(1), Duration.ofMinutes(2), Duration.ofMillis(500)),

@@ -15,6 +15,7 @@ import dev.rekindle.backup.etcd.ConnectionOptions;
 import dev.rekindle.backup.etcd.Endpoint;
 import dev.rekindle.backup.etcd.EtcdConnection;
 import dev.rekindle.backup.etcd.EtcdException;
+import dev.rekindle.controller.restore.source.IssuedTicket;
 import dev.rekindle.controller.restore.target.TargetFacts;
 import dev.rekindle.controller.restore.target.Targets;
 import dev.rekindle.controller.status.ProblemException;
@@ -137,7 +138,7 @@ final class PlayedRestore implements AutoCloseable {
                 new Steps(
                         client,
                         Optional.empty(),
-                        (restore, life) -> new TreeMap<>(Map.of("url", "https://store/x")),
+                        (restore, life) -> new IssuedTicket(new TreeMap<>(Map.of("url", "https://store/x")), life),
                         new OwnEtcd(),
                         watches,
                         TrialLimits.USUAL,

@@ -14,6 +14,7 @@ import dev.rekindle.controller.restore.RestoreReconciler;
 import dev.rekindle.controller.restore.Restores;
 import dev.rekindle.controller.restore.preflight.Verdict;
 import dev.rekindle.controller.restore.source.ChosenSnapshot;
+import dev.rekindle.controller.restore.source.IssuedTicket;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
@@ -54,7 +55,7 @@ class ReconcilerTest {
                 client,
                 Optional.empty(),
                 restore -> verdict.get().apply(restore),
-                (restore, life) -> new TreeMap<>(),
+                (restore, life) -> new IssuedTicket(new TreeMap<>(), life),
                 scene.thisEtcd(),
                 Clock.systemUTC());
         operator = new Operator(overrider -> overrider

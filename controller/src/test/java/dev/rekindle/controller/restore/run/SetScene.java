@@ -25,6 +25,7 @@ import dev.rekindle.backup.etcd.ConnectionOptions;
 import dev.rekindle.backup.etcd.Endpoint;
 import dev.rekindle.backup.etcd.EtcdConnection;
 import dev.rekindle.backup.etcd.EtcdException;
+import dev.rekindle.controller.restore.source.IssuedTicket;
 import dev.rekindle.controller.restore.target.ClientPort;
 import dev.rekindle.controller.restore.target.DataVolume;
 import dev.rekindle.controller.restore.target.EtcdSettings;
@@ -252,7 +253,7 @@ final class SetScene {
                 new Steps(
                         client,
                         images,
-                        (restore, life) -> new TreeMap<>(Map.of("url", "https://store/x")),
+                        (restore, life) -> new IssuedTicket(new TreeMap<>(Map.of("url", "https://store/x")), life),
                         new ThisEtcd(),
                         watches,
                         TrialLimits.USUAL,

@@ -16,6 +16,16 @@ class TicketLifeTest {
         assertThat(isFresh(SIGNED.plus(Duration.ofMinutes(30)))).isFalse();
     }
 
+    @Test
+    void itsRealLifeCounts() {
+        Instant end = SIGNED.plus(Duration.ofMinutes(15));
+
+        assertThat(TicketSecret.isFresh(SIGNED, end, SIGNED.plus(Duration.ofMinutes(7))))
+                .isTrue();
+        assertThat(TicketSecret.isFresh(SIGNED, end, SIGNED.plus(Duration.ofMinutes(8))))
+                .isFalse();
+    }
+
     /** Stores refuse what was signed in the future, and the pods of the restore would fail until then. */
     @Test
     void notWhereItWasSignedByAClockThatWasAhead() {
@@ -24,6 +34,6 @@ class TicketLifeTest {
     }
 
     private static boolean isFresh(Instant now) {
-        return TicketSecret.isFresh(SIGNED.plus(TicketSecret.LIFE), now);
+        return TicketSecret.isFresh(SIGNED, SIGNED.plus(TicketSecret.LIFE), now);
     }
 }

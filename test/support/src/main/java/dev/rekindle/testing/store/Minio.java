@@ -56,10 +56,18 @@ public final class Minio {
     public static SessionKeys keysForNothing(S3Server minio) {
         String policy = """
                 {"Version": "2012-10-17", "Statement": [{"Effect": "Deny", "Action": ["s3:*"], "Resource": ["arn:aws:s3:::*"]}]}""";
+        return assumeRole(minio, "DurationSeconds=3600&Policy=" + URLEncoder.encode(policy, StandardCharsets.UTF_8));
+    }
+
+    /** The owner's rights for 15 minutes, which is the shortest session that there is. */
+    public static SessionKeys shortLivedKeys(S3Server minio) {
+        return assumeRole(minio, "DurationSeconds=900");
+    }
+
+    private static SessionKeys assumeRole(S3Server minio, String parameters) {
         S3Request request = S3Request.of("POST", "/")
                 .header("content-type", "application/x-www-form-urlencoded")
-                .body("Action=AssumeRole&Version=2011-06-15&DurationSeconds=3600&Policy="
-                        + URLEncoder.encode(policy, StandardCharsets.UTF_8));
+                .body("Action=AssumeRole&Version=2011-06-15&" + parameters);
         try (S3Requests tokens = S3Requests.toTokenService(minio.access())) {
             return SessionKeys.parse(new String(tokens.must(request).body(), StandardCharsets.UTF_8));
         }

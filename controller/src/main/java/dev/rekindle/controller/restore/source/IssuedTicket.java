@@ -1,0 +1,26 @@
+package dev.rekindle.controller.restore.source;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * A ticket for the pods of a restore.
+ *
+ * @param files names and contents; they hold secrets
+ * @param life how long the store accepts it from now on, which may be less than was asked for
+ */
+public record IssuedTicket(SortedMap<String, String> files, Duration life) {
+    /** The same with further files. */
+    public IssuedTicket with(Map<String, String> more) {
+        var all = new TreeMap<>(files);
+        all.putAll(more);
+        return new IssuedTicket(all, life);
+    }
+
+    @Override
+    public String toString() {
+        return "IssuedTicket" + files.keySet() + " for " + life;
+    }
+}
