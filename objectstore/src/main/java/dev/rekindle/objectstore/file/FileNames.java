@@ -5,11 +5,13 @@ import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.ObjectStoreException.Kind;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HexFormat;
@@ -23,6 +25,7 @@ final class FileNames {
 
     private static final String UPLOAD = RESERVED + "upload-";
     private static final String PART = ".part";
+    private static final String LOCK = ".lock";
     private static final int MAX_SEGMENT_BYTES = 255;
 
     /** Tells this process's uploads from those of others; a process never sweeps its own. */
@@ -56,9 +59,23 @@ final class FileNames {
         return directory.resolve(UPLOAD + PROCESS + "-" + randomHex() + PART);
     }
 
+    static Path lockOf(Path upload) {
+        return upload.resolveSibling(upload.getFileName() + LOCK);
+    }
+
+    static boolean isLock(Path file) {
+        return file.toString().endsWith(PART + LOCK);
+    }
+
+    /** Whether it is an upload of another process, or the lock of one. */
     static boolean isForeignUpload(Path file) {
         String name = String.valueOf(file.getFileName());
-        return name.startsWith(UPLOAD) && name.endsWith(PART) && !name.startsWith(UPLOAD + PROCESS);
+        return name.startsWith(UPLOAD) && (name.endsWith(PART) || isLock(file)) && !name.startsWith(UPLOAD + PROCESS);
+    }
+
+    static FileChannel createPrivate(Path file) throws IOException {
+        var mode = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
+        return FileChannel.open(file, Set.of(StandardOpenOption.WRITE, StandardOpenOption.CREATE_NEW), mode);
     }
 
     static void createDirectory(Path directory, Set<PosixFilePermission> mode) throws IOException {

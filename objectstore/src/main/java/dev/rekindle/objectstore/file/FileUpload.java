@@ -11,17 +11,12 @@ import dev.rekindle.objectstore.file.FileStoreOptions.Publication;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
-import java.util.Set;
 import java.util.zip.CRC32C;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A file under a reserved name beside its final one. It holds a lock for as long as it is open, so that a sweep can tell it from
@@ -40,28 +35,33 @@ final class FileUpload implements Upload {
     private final Path target;
     private final Path temporary;
     private final FileChannel channel;
+    private final UploadLock lock;
     private final Publication publication;
     private final WriteBack writeBack;
     private final CRC32C crc = new CRC32C();
     private long size;
     private State state = State.OPEN;
 
-    private FileUpload(ObjectKey key, Path target, Path temporary, FileChannel channel, Publication publication) {
+    private FileUpload(
+            ObjectKey key, Path target, Path temporary, FileChannel channel, UploadLock lock, Publication publication) {
         this.key = key;
         this.target = target;
         this.temporary = temporary;
         this.channel = channel;
+        this.lock = lock;
         this.publication = publication;
         this.writeBack = new WriteBack(channel);
     }
 
     static FileUpload start(ObjectKey key, Path target, Publication publication) throws IOException {
         Path temporary = FileNames.newUpload(FileStore.parentOf(target));
-        var mode = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
-        FileChannel channel =
-                FileChannel.open(temporary, Set.of(StandardOpenOption.WRITE, StandardOpenOption.CREATE_NEW), mode);
-        lock(channel);
-        return new FileUpload(key, target, temporary, channel, publication);
+        UploadLock lock = UploadLock.of(temporary);
+        try {
+            return new FileUpload(key, target, temporary, FileNames.createPrivate(temporary), lock, publication);
+        } catch (IOException e) {
+            lock.close();
+            throw e;
+        }
     }
 
     @Override
@@ -98,14 +98,15 @@ final class FileUpload implements Upload {
             // A failed fsync is final: the kernel may have dropped the pages it could not write.
             writeBack.finish();
             channel.force(true);
-            StoredObject written = FileVersion.describe(
-                    key, Files.readAttributes(temporary, "unix:ino,size,lastModifiedTime", LinkOption.NOFOLLOW_LINKS));
-            if (written.size() != size) {
+            channel.close();
+            long found = Files.size(temporary);
+            if (found != size) {
                 throw new ObjectStoreException(
-                        Kind.CHANGED, temporary + " has " + written.size() + " bytes, written were " + size);
+                        Kind.CHANGED, temporary + " has " + found + " bytes, written were " + size);
             }
-            publish();
+            StoredObject written = publish();
             state = State.COMPLETED;
+            lock.close();
             return new StoredObject(
                     key,
                     written.version(),
@@ -128,7 +129,8 @@ final class FileUpload implements Upload {
             return;
         }
         state = State.ABORTED;
-        try (channel) {
+        try (lock;
+                channel) {
             Files.deleteIfExists(temporary);
         } catch (IOException e) {
             throw FileErrors.explain("remove", temporary, e);
@@ -138,23 +140,21 @@ final class FileUpload implements Upload {
     @Override
     public void close() throws ObjectStoreException {
         abort();
-        try {
-            channel.close();
-        } catch (IOException ignored) {
-            // Aborted, or published after everything was synced: either way there is nothing left to lose.
-        }
     }
 
-    private void publish() throws IOException {
+    /** The version is read last, because SMB sets the time of a file when it is closed. */
+    private StoredObject publish() throws IOException {
         if (publication == Publication.RENAME) {
             NoReplaceRename.rename(temporary, target);
         } else if (linked()) {
-            Files.delete(temporary);
+            Files.deleteIfExists(temporary);
         } else {
             NoReplaceRename.rename(temporary, target);
         }
         try {
             Durable.directory(FileStore.parentOf(target));
+            return FileVersion.describe(
+                    key, Files.readAttributes(target, "unix:ino,size,lastModifiedTime", LinkOption.NOFOLLOW_LINKS));
         } catch (IOException e) {
             withdraw(e);
             throw e;
@@ -166,10 +166,12 @@ final class FileUpload implements Upload {
         try {
             Files.createLink(target, temporary);
             return true;
-        } catch (FileAlreadyExistsException e) {
-            throw e;
         } catch (UnsupportedOperationException | IOException e) {
-            if (Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
+            // NFS may make the link, lose its reply, and refuse the repeated request (link(2), BUGS).
+            if (Files.isRegularFile(target, LinkOption.NOFOLLOW_LINKS) && Files.isSameFile(target, temporary)) {
+                return true;
+            }
+            if (e instanceof FileAlreadyExistsException || Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
                 throw new FileAlreadyExistsException(target.toString());
             }
             return false;
@@ -192,15 +194,6 @@ final class FileUpload implements Upload {
     private void requireOpen() {
         if (state != State.OPEN) {
             throw new IllegalStateException("upload of " + key + " is " + state);
-        }
-    }
-
-    /** Held until the channel closes. Where locks do not work (NFS without lockd), age alone protects the file. */
-    private static @Nullable FileLock lock(FileChannel channel) {
-        try {
-            return channel.tryLock();
-        } catch (IOException e) {
-            return null;
         }
     }
 }

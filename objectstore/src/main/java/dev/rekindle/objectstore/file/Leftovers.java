@@ -35,7 +35,9 @@ final class Leftovers {
         var removed = new ArrayList<Path>();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, FileNames::isForeignUpload)) {
             for (Path file : files) {
-                if (isAbandoned(file, age.compareTo(YOUNG) < 0 ? YOUNG : age) && Files.deleteIfExists(file)) {
+                if (isAbandoned(file, age.compareTo(YOUNG) < 0 ? YOUNG : age)
+                        && Files.deleteIfExists(file)
+                        && !FileNames.isLock(file)) {
                     removed.add(file);
                 }
             }
@@ -51,13 +53,16 @@ final class Leftovers {
             return false;
         }
         Duration age = Duration.between(written, clock.instant());
-        return age.compareTo(limit) > 0 && isUnlocked(file, age);
+        // Earlier releases lock the upload itself.
+        return age.compareTo(limit) > 0 && isUnlocked(FileNames.lockOf(file), age) && isUnlocked(file, age);
     }
 
     private static boolean isUnlocked(Path file, Duration age) {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
             FileLock lock = channel.tryLock();
             return lock != null;
+        } catch (NoSuchFileException e) {
+            return true;
         } catch (OverlappingFileLockException e) {
             return false;
         } catch (IOException e) {
