@@ -351,7 +351,7 @@ class BadInputStoresPageTest {
                     "no conditional writes, S3, told that every write succeeded",
                     30,
                     "probe",
-                    s3(minio.access().at(faults.url()), BUCKET + "/probe/"));
+                    s3(minio.access().at(faults.url()), BUCKET + "/probe/", "create-only=native", "checksums=strict"));
         }
         try (FakeGcs google = FakeGcs.start(FakeGcs.Access.ANYBODY).withBucket(BUCKET)) {
             google.ignorePreconditions(BUCKET);

@@ -4,16 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.Condition;
 import dev.rekindle.api.ConditionStatus;
+import dev.rekindle.api.backup.BackupPhase;
 import dev.rekindle.api.destination.EtcdBackupDestination;
 import dev.rekindle.api.destination.EtcdBackupDestinationStatus;
 import dev.rekindle.api.destination.EtcdBackupDestinationStatus.Finding;
 import dev.rekindle.api.destination.EtcdBackupDestinationStatus.Verdict;
 import dev.rekindle.testing.Await;
+import dev.rekindle.testing.EtcdProcess;
+import dev.rekindle.testing.EtcdVersion;
+import dev.rekindle.testing.fault.FaultServer;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
 import dev.rekindle.testing.store.ObjectStore;
 import dev.rekindle.testing.store.S3Bucket;
+import dev.rekindle.testing.store.S3Profile;
 import dev.rekindle.testing.store.StoreServer;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
@@ -70,6 +75,26 @@ class DestinationControllerTest {
                 "nothing to be left of the trial",
                 SOON,
                 () -> bucket.server().requests().keys(bucket.name()).isEmpty());
+    }
+
+    @Test
+    void whatAStoreLacksIsNotedAndLeftOutOfBackups(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
+        try (FaultServer service = S3Profile.BACKBLAZE.start();
+                EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start()) {
+            etcd.api().put("name", "rekindle");
+            String name = site.destination(bucket, bucket.server().access().at(service.url()), "{from: All}");
+
+            EtcdBackupDestinationStatus status = tried(name);
+            assertThat(ready(status).status()).isEqualTo(ConditionStatus.TRUE);
+            assertThat(status.message()).contains("objects are read back instead", "looks before it writes instead");
+
+            site.backup("nightly", name, etcd.clientUrl());
+            assertThat(site.awaitEnd("nightly").phase()).isEqualTo(BackupPhase.COMPLETED);
+            assertThat(service.requests())
+                    .filteredOn(request -> request.path().contains("nightly"))
+                    .isNotEmpty()
+                    .noneMatch(request -> request.text().contains("x-amz-checksum"));
+        }
     }
 
     @Test

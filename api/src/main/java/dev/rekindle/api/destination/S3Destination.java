@@ -92,10 +92,13 @@ public record S3Destination(
         @JsonPropertyDescription("Locks every object against deletion; left out, the bucket's own rule holds.")
         @Nullable ObjectLock objectLock,
 
-        @JsonPropertyDescription("Who finds damage: the store itself, or we by reading back.") @Default("Strict")
+        @JsonPropertyDescription(
+                "Who finds damage. Strict: the store; if it cannot, objects are read back, and status.findings says so. Compatible: objects are always read back.")
+        @Default("Strict")
         Checksums checksums,
 
-        @JsonPropertyDescription("Who keeps objects from being replaced: the store in one step, or we by looking.")
+        @JsonPropertyDescription(
+                "Rekindle always checks that a key is free before it publishes. Native: the store is told to refuse a taken key, too; status.findings says whether it does. HeadGuard: it is not.")
         @Default("Native")
         CreateOnly createOnly) {
     public S3Destination {

@@ -137,12 +137,7 @@ public final class Destinations {
                 : found.getMetadata().getLabels();
     }
 
-    /** What is known of a spec that has changed since is not held against it. */
     private static Optional<Finding> unsafe(EtcdBackupDestination destination) {
-        return Optional.ofNullable(destination.getStatus())
-                .filter(status -> destination.getMetadata().getGeneration().equals(status.observedGeneration()))
-                .flatMap(status -> status.findings().stream()
-                        .filter(finding -> SAFETY.contains(finding.check()) && finding.verdict() == Verdict.BAD)
-                        .findFirst());
+return Trial.currentFindings(destination).filter(finding -> SAFETY.contains(finding.check()) && finding.verdict() == Verdict.BAD).findFirst();
     }
 }

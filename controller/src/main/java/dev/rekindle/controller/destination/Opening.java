@@ -24,6 +24,7 @@ import dev.rekindle.objectstore.remote.RemoteOptions;
 import dev.rekindle.objectstore.remote.RemoteStore;
 import dev.rekindle.objectstore.remote.SharedSecret;
 import dev.rekindle.objectstore.s3.S3Credentials;
+import dev.rekindle.objectstore.s3.S3Options;
 import dev.rekindle.objectstore.s3.S3Store;
 import dev.rekindle.objectstore.s3.Secret;
 import java.nio.charset.StandardCharsets;
@@ -48,7 +49,7 @@ final class Opening {
     ObjectStore store(EtcdBackupDestination destination) throws ProblemException, ObjectStoreException {
         EtcdBackupDestinationSpec spec = destination.getSpec();
         if (spec.s3() != null) {
-            return s3(spec.s3());
+            return S3Store.open(S3Choices.asProbed(s3(spec.s3()), destination));
         }
         if (spec.gcs() != null) {
             return gcs(spec.gcs());
@@ -75,14 +76,14 @@ final class Opening {
                         + Optional.ofNullable(spec.pvc().prefix()).orElse("");
     }
 
-    private ObjectStore s3(S3Destination spec) throws ProblemException, ObjectStoreException {
+    private S3Options s3(S3Destination spec) throws ProblemException {
         Optional<SecretReference> customerKey =
                 Optional.ofNullable(spec.encryption()).flatMap(key -> Optional.ofNullable(key.customerKeySecret()));
         var material = new S3Choices.Material(
                 s3Credentials(spec),
                 authority(Optional.ofNullable(spec.certificateAuthority())),
                 customerKey(customerKey));
-        return S3Store.open(S3Choices.options(spec, material, addresses(spec.privateNetworks())));
+        return S3Choices.options(spec, material, addresses(spec.privateNetworks()));
     }
 
     private S3Credentials s3Credentials(S3Destination spec) throws ProblemException {

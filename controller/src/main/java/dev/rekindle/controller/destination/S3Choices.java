@@ -1,5 +1,7 @@
 package dev.rekindle.controller.destination;
 
+import dev.rekindle.api.destination.EtcdBackupDestination;
+import dev.rekindle.api.destination.EtcdBackupDestinationStatus;
 import dev.rekindle.api.destination.S3Destination;
 import dev.rekindle.api.destination.S3Encryption;
 import dev.rekindle.objectstore.ObjectPrefix;
@@ -34,6 +36,16 @@ final class S3Choices {
                 .withPrefix(spec.prefix() == null ? ObjectPrefix.ROOT : new ObjectPrefix(spec.prefix()))
                 .withCredentials(material.credentials())
                 .withWriting(writing(spec, material));
+    }
+
+    /** The options without checksums that the last probe has found lacking. The condition is sent in any case: a store may honour it for some objects. */
+    static S3Options asProbed(S3Options options, EtcdBackupDestination destination) {
+        boolean lacksChecksums = Trial.currentFindings(destination)
+                .anyMatch(finding -> finding.check().equals("Checksum")
+                        && finding.verdict() == EtcdBackupDestinationStatus.Verdict.WARNING);
+        return lacksChecksums
+                ? options.withWriting(options.writing().withChecksums(S3Writing.Checksums.COMPATIBLE))
+                : options;
     }
 
     private static S3Connection connection(S3Destination spec, Material material, AddressPolicy addresses) {
@@ -79,11 +91,11 @@ final class S3Choices {
                                 },
                                 Duration.ofDays(lock.days()))),
                 switch (spec.checksums()) {
-                    case STRICT -> S3Writing.Checksums.STRICT;
+                    case STRICT -> S3Writing.Checksums.AUTO;
                     case COMPATIBLE -> S3Writing.Checksums.COMPATIBLE;
                 },
                 switch (spec.createOnly()) {
-                    case NATIVE -> S3Writing.CreateOnly.NATIVE;
+                    case NATIVE -> S3Writing.CreateOnly.AUTO;
                     case HEAD_GUARD -> S3Writing.CreateOnly.HEAD_GUARD;
                 });
     }

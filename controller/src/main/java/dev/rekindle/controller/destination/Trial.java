@@ -19,6 +19,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What a trial of a destination means for its status. A function of the destination, the time, and what was found. */
@@ -26,6 +27,13 @@ record Trial(EtcdBackupDestination destination, Instant time) {
 
     Trial {
         time = time.truncatedTo(ChronoUnit.SECONDS);
+    }
+
+    /** What the last probe found; nothing if the spec has changed since. */
+    static Stream<Finding> currentFindings(EtcdBackupDestination destination) {
+        return Stream.ofNullable(destination.getStatus())
+                .filter(status -> destination.getMetadata().getGeneration().equals(status.observedGeneration()))
+                .flatMap(status -> status.findings().stream());
     }
 
     /** The store could be asked. */

@@ -41,7 +41,11 @@ final class BucketSettings {
     private final S3Options options;
     private final String below;
 
-    BucketSettings(S3Calls calls, S3Options options, ObjectPrefix prefix) {
+    /** MinIO does so by itself (stale_uploads_expiry), and accepts no lifecycle rule for it. */
+    private final boolean removesStaleUploads;
+
+    BucketSettings(S3Calls calls, S3Options options, ObjectPrefix prefix, boolean removesStaleUploads) {
+        this.removesStaleUploads = removesStaleUploads;
         this.calls = calls;
         this.options = options;
         this.below = options.prefix().value() + prefix.value();
@@ -115,7 +119,8 @@ final class BucketSettings {
                             + "* to an archive, and a restore from there first waits for hours; move backups to a class"
                             + " that can be read at once, such as GLACIER_IR");
         }
-        boolean ends = here.stream().anyMatch(rule -> rule.abortIncompleteMultipartUpload() != null);
+        boolean ends =
+                removesStaleUploads || here.stream().anyMatch(rule -> rule.abortIncompleteMultipartUpload() != null);
         return ends
                 ? new Finding(Check.LIFECYCLE, Verdict.GOOD, "unfinished uploads are removed by the bucket")
                 : new Finding(

@@ -91,7 +91,7 @@ final class ConditionTrials {
                     .explain("try to replace", calls.where(taken.key()), e)
                     .getMessage());
         }
-        boolean guarded = options.writing().createOnly() == CreateOnly.HEAD_GUARD;
+        boolean guarded = options.writing().createOnly() != CreateOnly.NATIVE;
         return new Finding(
                 check,
                 guarded ? Verdict.WARNING : Verdict.BAD,

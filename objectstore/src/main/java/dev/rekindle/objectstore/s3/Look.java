@@ -73,7 +73,9 @@ final class Look {
 
     private Optional<Seen> head(ObjectKey key, Optional<String> versionId) throws ObjectStoreException {
         try {
-            Seen seen = calls.send(client -> Seen.of(key, client.headObject(requests.head(key, versionId))));
+            Compatibility store = calls.compatibility();
+            Seen seen = calls.send(client -> store.send(
+                    store.known(requests), way -> Seen.of(key, client.headObject(way.head(key, versionId)))));
             bucketSeen.set(true);
             return Optional.of(seen);
         } catch (AwsServiceException e) {

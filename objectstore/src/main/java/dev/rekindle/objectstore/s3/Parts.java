@@ -11,10 +11,12 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
 
 /**
@@ -25,6 +27,7 @@ final class Parts {
     private static final int MOST_PARTS = 10_000;
     private static final int NOT_FOUND = 404;
     private static final int ABORTS = 4;
+    private static final long ARRIVAL_SECONDS = 5;
 
     private final S3Calls calls;
     private final S3Requests requests;
@@ -51,13 +54,21 @@ final class Parts {
     }
 
     static Parts begin(S3Calls calls, S3Requests requests, Attempt attempt, PartSize size) throws ObjectStoreException {
-        String uploadId = calls.ask(
+        Compatibility store = calls.compatibility();
+        return calls.ask(
                 "begin",
                 attempt.key(),
-                client -> BrokenAnswer.require(
-                        "UploadId",
-                        client.createMultipartUpload(requests.begin(attempt)).uploadId()));
-        return new Parts(calls, requests, attempt, size, uploadId);
+                client -> store.send(store.known(requests), way -> {
+                    String uploadId = BrokenAnswer.require(
+                            "UploadId",
+                            client.createMultipartUpload(way.begin(attempt)).uploadId());
+                    return new Parts(calls, way, attempt, size, uploadId);
+                }));
+    }
+
+    /** The way in which the upload was begun. Stores expect its other requests in the same way. */
+    S3Requests requests() {
+        return requests;
     }
 
     String uploadId() {
@@ -98,6 +109,7 @@ final class Parts {
 
     /** Ends what is under way and removes all parts from the store. Waits even when interrupted. */
     void abort() throws ObjectStoreException {
+        letPartsArrive();
         running.forEach(Thread::interrupt);
         boolean ended = running.stream().map(Parts::awaitEnd).reduce(true, Boolean::logicalAnd);
         try {
@@ -121,6 +133,17 @@ final class Parts {
         }
     }
 
+    /** A store may finish a part after the abort, and then keeps an upload that nobody can end. An interrupted thread does not wait. */
+    private void letPartsArrive() {
+        try {
+            if (inFlight.tryAcquire(size.inFlight(), ARRIVAL_SECONDS, TimeUnit.SECONDS)) {
+                inFlight.release(size.inFlight());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
     private static ObjectStoreException leftOver(Kind kind, String reason) {
         return new ObjectStoreException(
                 kind,
@@ -128,14 +151,16 @@ final class Parts {
                         + "; its parts are kept, and charged for, until a prune or a lifecycle rule of the bucket removes them");
     }
 
+    /** Some stores answer for an aborted upload with an empty list, and not with an error. */
     private boolean isGone() {
         try {
-            calls.sendAnyway(client -> client.listParts(
-                    request -> request.bucket(requests.options().bucket())
-                            .key(requests.key(attempt.key()))
-                            .uploadId(uploadId)
-                            .maxParts(1)));
-            return false;
+            return calls.sendAnyway(client -> client.listParts(
+                            request -> request.bucket(requests.options().bucket())
+                                    .key(requests.key(attempt.key()))
+                                    .uploadId(uploadId)
+                                    .maxParts(1)))
+                    .parts()
+                    .isEmpty();
         } catch (AwsServiceException e) {
             // Whoever may not list parts, or whose store cannot, has to believe the abort.
             return true;
@@ -144,15 +169,10 @@ final class Parts {
 
     private void transfer(int number, PartBuffer bytes) {
         try {
-            String etag = calls.sendHere(client -> BrokenAnswer.requireEtag(client.uploadPart(
-                            requests.part(attempt.key(), uploadId, number, bytes),
-                            bytes.body("application/octet-stream"))
-                    .eTag()));
-            var part = CompletedPart.builder().partNumber(number).eTag(etag);
-            if (requests.strict()) {
-                part.checksumCRC32C(StoreSums.base64(bytes.crc32c()));
-            }
-            done.put(number, part.build());
+            done.put(
+                    number,
+                    calls.sendHere(
+                            client -> calls.compatibility().send(requests, way -> upload(client, way, number, bytes))));
         } catch (RuntimeException e) {
             failure.compareAndSet(null, e);
         } finally {
@@ -160,6 +180,17 @@ final class Parts {
             idle.add(bytes);
             inFlight.release();
         }
+    }
+
+    private CompletedPart upload(S3Client client, S3Requests way, int number, PartBuffer bytes) {
+        String etag = BrokenAnswer.requireEtag(client.uploadPart(
+                        way.part(attempt.key(), uploadId, number, bytes), bytes.body("application/octet-stream"))
+                .eTag());
+        var part = CompletedPart.builder().partNumber(number).eTag(etag);
+        if (way.strict()) {
+            part.checksumCRC32C(StoreSums.base64(bytes.crc32c()));
+        }
+        return part.build();
     }
 
     private void acquire(int permits) throws ObjectStoreException {

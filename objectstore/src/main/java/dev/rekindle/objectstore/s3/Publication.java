@@ -106,12 +106,15 @@ final class Publication {
         if (told.isPresent() && !told.get().equals(checksum)) {
             throw withdraw(seen, Kind.UNAVAILABLE, "it has the checksum " + told.get() + ", written was " + checksum);
         }
-        if (told.isEmpty() && requests.strict()) {
+        if (told.isEmpty() && requests.options().writing().checksums() == S3Writing.Checksums.STRICT) {
             throw withdraw(
                     seen,
                     Kind.UNSUPPORTED,
                     "the store keeps no checksum of it, so damage would not be noticed; choose compatible checksums and"
                             + " read back");
+        }
+        if (told.isEmpty()) {
+            calls.compatibility().markChecksumsIgnored();
         }
         return new StoredObject(
                 object.key(), object.version(), size, Optional.of(checksum), attempt.metadata(), object.lastModified());
@@ -133,7 +136,8 @@ final class Publication {
         StoredObject object = seen.object();
         return isOurs(seen.attempt())
                 && object.size() == size
-                && (!requests.strict() || object.checksum().equals(Optional.of(checksum)));
+                && (!calls.compatibility().known(requests).strict()
+                        || object.checksum().equals(Optional.of(checksum)));
     }
 
     private boolean isOurs(Optional<String> id) {

@@ -38,7 +38,7 @@ final class Refusals {
                 new Verdict(
                         Kind.UNAVAILABLE,
                         "the store no longer knows this upload" + id(service)
-                                + "; a lifecycle rule or a sweep may have ended it, start again");
+                                + "; another writer of the key, a lifecycle rule or a sweep may have ended it, start again");
             case "InvalidAccessKeyId", "InvalidClientTokenId" ->
                 new Verdict(
                         Kind.DENIED,
@@ -135,7 +135,8 @@ final class Refusals {
     /** Stores without S3's additional checksums, or without conditional writes, say 400 or 501 in many words. */
     private String compatible() {
         return options.connection().endpoint().isPresent()
-                        && options.writing().checksums() == S3Writing.Checksums.STRICT
+                        && (options.writing().checksums() == S3Writing.Checksums.STRICT
+                                || options.writing().createOnly() == S3Writing.CreateOnly.NATIVE)
                 ? "; it may not know S3's additional checksums or conditional writes: run a probe, and choose compatible"
                         + " checksums or the head guard"
                 : "";

@@ -28,6 +28,7 @@ final class S3Calls {
     private final Keys keys;
     private final S3Errors errors;
     private final String location;
+    private final Compatibility compatibility = new Compatibility();
     private final ThreadFactory threads =
             Thread.ofVirtual().name("rekindle-s3-call-", 0).factory();
 
@@ -127,6 +128,10 @@ final class S3Calls {
 
     String location() {
         return location;
+    }
+
+    Compatibility compatibility() {
+        return compatibility;
     }
 
     S3Errors errors() {

@@ -34,6 +34,7 @@ final class S3Probe {
     private final Look look;
     private final Clock clock;
     private final List<Finding> findings = new ArrayList<>();
+    private boolean isMinio;
 
     S3Probe(S3Store store, S3Calls calls, S3Requests requests, Look look, Clock clock) {
         this.store = store;
@@ -51,7 +52,7 @@ final class S3Probe {
             tryOut(stored.get(), prefix);
         }
         skew.ifPresent(this::clock);
-        findings.addAll(new BucketSettings(calls, requests.options(), prefix).findings());
+        findings.addAll(new BucketSettings(calls, requests.options(), prefix, isMinio).findings());
         findings.sort((one, other) -> one.check().compareTo(other.check()));
         return new StoreProbe(store.location(), findings, skew);
     }
@@ -63,6 +64,10 @@ final class S3Probe {
                     request -> request.bucket(requests.options().bucket())
                             .prefix(requests.options().prefix().value() + prefix.value())
                             .maxKeys(1)));
+            isMinio = page.sdkHttpResponse()
+                    .firstMatchingHeader("Server")
+                    .orElse("")
+                    .startsWith("MinIO");
             found(Check.LIST, Verdict.GOOD, "objects below the prefix are listed");
             return S3Errors.skew(page.sdkHttpResponse(), clock);
         } catch (SdkException e) {

@@ -40,7 +40,23 @@ final class S3Requests {
     }
 
     boolean strict() {
-        return options.writing().checksums() == Checksums.STRICT;
+        return options.writing().checksums() != Checksums.COMPATIBLE;
+    }
+
+    /** The same without S3's additional checksums, unless the options insist on them. */
+    S3Requests withoutChecksums() {
+        S3Writing writing = options.writing();
+        return writing.checksums() == Checksums.AUTO
+                ? new S3Requests(options.withWriting(writing.withChecksums(Checksums.COMPATIBLE)))
+                : this;
+    }
+
+    /** The same without {@code If-None-Match}, unless the options insist on it. */
+    S3Requests withoutCondition() {
+        S3Writing writing = options.writing();
+        return writing.createOnly() == CreateOnly.AUTO
+                ? new S3Requests(options.withWriting(writing.withCreateOnly(CreateOnly.HEAD_GUARD)))
+                : this;
     }
 
     /** The key in the bucket. */
@@ -90,7 +106,7 @@ final class S3Requests {
                 .metadata(metadata(attempt))
                 .contentType(attempt.metadata().contentType())
                 .overrideConfiguration(within(options.deadlines().part()));
-        if (writing.createOnly() == CreateOnly.NATIVE) {
+        if (writing.createOnly() != CreateOnly.HEAD_GUARD) {
             request.ifNoneMatch(EVERY_VERSION);
         }
         if (strict()) {
@@ -160,7 +176,7 @@ final class S3Requests {
                 .uploadId(uploadId)
                 .multipartUpload(upload -> upload.parts(parts))
                 .overrideConfiguration(within(options.deadlines().part()));
-        if (options.writing().createOnly() == CreateOnly.NATIVE) {
+        if (options.writing().createOnly() != CreateOnly.HEAD_GUARD) {
             request.ifNoneMatch(EVERY_VERSION);
         }
         if (strict()) {

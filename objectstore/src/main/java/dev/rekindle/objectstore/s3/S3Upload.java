@@ -4,12 +4,12 @@ import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.Upload;
-import dev.rekindle.objectstore.s3.S3Writing.CreateOnly;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.services.s3.S3Client;
 
 /** Up to one part is kept back and put as a whole; the first byte behind it begins a multipart upload. */
 final class S3Upload implements Upload {
@@ -77,17 +77,14 @@ final class S3Upload implements Upload {
             sending.awaitAll();
         }
         var publication = new Publication(calls, requests, look, attempt, size, crc.getValue());
-        if (requests.options().writing().createOnly() == CreateOnly.HEAD_GUARD
-                && look.at(attempt.key()).isPresent()) {
+        // Some stores accept the condition and ignore it.
+        if (look.at(attempt.key()).isPresent()) {
             throw Publication.taken(calls.where(attempt.key()));
         }
-        StoredObject stored = publication.publish(
-                sending == null
-                        ? client -> client.putObject(
-                                requests.put(attempt, buffer),
-                                buffer.body(attempt.metadata().contentType()))
-                        : client -> client.completeMultipartUpload(requests.complete(
-                                attempt.key(), sending.uploadId(), sending.done(), size, crc.getValue())));
+        Compatibility store = calls.compatibility();
+        StoredObject stored = publication.publish(client -> sending == null
+                ? store.publish(store.known(requests), way -> put(client, way))
+                : store.publish(sending.requests(), way -> join(client, way, sending)));
         state = State.COMPLETED;
         return stored;
     }
@@ -106,6 +103,16 @@ final class S3Upload implements Upload {
     @Override
     public void close() throws ObjectStoreException {
         abort();
+    }
+
+    private Object put(S3Client client, S3Requests way) {
+        return client.putObject(
+                way.put(attempt, buffer), buffer.body(attempt.metadata().contentType()));
+    }
+
+    private Object join(S3Client client, S3Requests way, Parts sent) {
+        return client.completeMultipartUpload(
+                way.complete(attempt.key(), sent.uploadId(), sent.done(), size, crc.getValue()));
     }
 
     private Parts multipart() throws ObjectStoreException {

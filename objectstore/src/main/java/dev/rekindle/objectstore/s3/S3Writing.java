@@ -16,12 +16,14 @@ public record S3Writing(
         Checksums checksums,
         CreateOnly createOnly) {
 
-    /** As the bucket encrypts and stores by itself, with the strictest checks. */
+    /** As the bucket encrypts and stores by itself, with the strictest checks that the store accepts. */
     public static final S3Writing DEFAULTS = new S3Writing(
-            new Encryption.BucketDefault(), Optional.empty(), Optional.empty(), Checksums.STRICT, CreateOnly.NATIVE);
+            new Encryption.BucketDefault(), Optional.empty(), Optional.empty(), Checksums.AUTO, CreateOnly.AUTO);
 
     /** Who finds damage on the way and at rest. */
     public enum Checksums {
+        /** {@link #STRICT} first, and {@link #COMPATIBLE} if the store refuses or ignores that. */
+        AUTO,
         /** The store: every part and the whole object carry a CRC32C that it checks, keeps and tells. */
         STRICT,
         /**
@@ -33,6 +35,8 @@ public record S3Writing(
 
     /** Who keeps an object from being replaced. */
     public enum CreateOnly {
+        /** Both of the others. The condition is left out only if the store answers that it is not implemented. */
+        AUTO,
         /** The store, in one step: {@code If-None-Match: *} on every request that publishes. */
         NATIVE,
         /**

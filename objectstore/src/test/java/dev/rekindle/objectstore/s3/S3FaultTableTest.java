@@ -135,9 +135,9 @@ class S3FaultTableTest {
         DisturbedUpload upload;
         try (FaultServer faults = FaultServer.before(Minio.shared().endpoint());
                 ObjectStore store = S3Store.open(bucket.options(faults.url()).withDeadlines(deadlines))) {
-            // The first HEAD belongs to create(); those that matter come after.
+            // Two HEADs come before the object is published; those that matter come after.
             var match = row.call().match();
-            long first = row.call() == S3Call.HEAD_OBJECT ? 2 : 1;
+            long first = row.call() == S3Call.HEAD_OBJECT ? 3 : 1;
             faults.script(row.often() == Often.ONCE ? match.nth(first) : match.from(first), row.fault());
 
             upload = DisturbedUpload.run(store, bucket, row.bytes(), row.intent());

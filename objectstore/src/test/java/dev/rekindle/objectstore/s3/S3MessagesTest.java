@@ -121,11 +121,7 @@ class S3MessagesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "GLACIER, to an archive",
-        "DEEP_ARCHIVE, to an archive",
-        "GLACIER_IR, no rule removes unfinished uploads"
-    })
+    @CsvSource({"GLACIER, to an archive", "DEEP_ARCHIVE, to an archive", "GLACIER_IR, unfinished uploads are removed"})
     void warnsOfARuleThatMovesBackupsToAnArchive(String storageClass, String said) throws IOException {
         String rules = "<LifecycleConfiguration><Rule><ID>old</ID><Status>Enabled</Status><Filter><Prefix/></Filter>"
                 + "<Transition><Days>30</Days><StorageClass>" + storageClass
@@ -224,10 +220,26 @@ class S3MessagesTest {
         try (FaultServer faults = FaultServer.before(Minio.shared().endpoint())) {
             faults.script(S3Call.PUT_OBJECT.match(), Fault.reply(HttpReply.s3Error(501, "NotImplemented")));
             Bucket bucket = Bucket.on(Minio.shared());
-            try (ObjectStore store = S3Store.open(bucket.options(faults.url()))) {
+            try (ObjectStore store = S3Store.open(bucket.options(faults.url())
+                    .withWriting(S3Writing.DEFAULTS.withChecksums(S3Writing.Checksums.STRICT)))) {
                 assertThat(message(Kind.UNSUPPORTED, () -> S3StoreTest.put(store, KEY, new byte[1])))
                         .contains("compatible checksums", "head guard");
             }
+        }
+    }
+
+    /** AWS drops an upload whose completion conflicts with another write. The kind makes the operator begin a new one. */
+    @Test
+    void asksForANewUploadAfterAConflict() throws IOException {
+        try (FaultServer faults = FaultServer.before(Minio.shared().endpoint());
+                ObjectStore store = S3Store.open(Bucket.on(Minio.shared()).options(faults.url()))) {
+            faults.script(
+                    S3Call.COMPLETE_UPLOAD.match().nth(1),
+                    Fault.reply(HttpReply.s3Error(409, "ConditionalRequestConflict")));
+            faults.script(S3Call.COMPLETE_UPLOAD.match(), Fault.reply(HttpReply.s3Error(404, "NoSuchUpload")));
+
+            assertThat(message(Kind.UNAVAILABLE, () -> S3StoreTest.put(store, KEY, new byte[9 << 20])))
+                    .contains("another writer of the key", "start again");
         }
     }
 

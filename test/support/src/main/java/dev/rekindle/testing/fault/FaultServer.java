@@ -19,6 +19,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 
 /**
  * An HTTP server on loopback in front of a real one: it hands on what it gets, writes it down, and does what its script says to some of it. The
@@ -42,6 +43,7 @@ public final class FaultServer implements AutoCloseable {
     private final ServerSocket listener;
     private final Forwarder forwarder;
     private final Script script = new Script();
+    private volatile Function<RecordedRequest, Optional<Fault>> otherwise = _ -> Optional.empty();
     private final List<RecordedRequest> requests = new ArrayList<>();
     private final AtomicLong connections = new AtomicLong();
     private final List<Socket> sockets = new ArrayList<>();
@@ -74,6 +76,12 @@ public final class FaultServer implements AutoCloseable {
     /** Adds to the script. Every rule counts the requests that are of its kind; the first one whose turn it is has its way. */
     public FaultServer script(RequestMatch match, Fault fault) {
         script.add(match, fault);
+        return this;
+    }
+
+    /** Lets a function decide about every request that the script leaves alone. It sees the head, and no body. */
+    public FaultServer otherwise(Function<RecordedRequest, Optional<Fault>> decision) {
+        otherwise = decision;
         return this;
     }
 
@@ -185,7 +193,8 @@ public final class FaultServer implements AutoCloseable {
     }
 
     private Handled handle(HttpConnection client, Head head) throws IOException {
-        Optional<Fault> fault = script.turnOf(RecordedRequest.of(head, new byte[0]));
+        RecordedRequest request = RecordedRequest.of(head, new byte[0]);
+        Optional<Fault> fault = script.turnOf(request).or(() -> otherwise.apply(request));
         long readsBody = fault.map(Fault::readsBody).orElse(Long.MAX_VALUE);
         if (readsBody > 0 && head.header("Expect").isPresent()) {
             client.write("HTTP/1.1 100 Continue\r\n\r\n");

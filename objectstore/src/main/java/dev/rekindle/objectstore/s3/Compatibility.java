@@ -1,0 +1,73 @@
+package dev.rekindle.objectstore.s3;
+
+import java.util.Set;
+import java.util.function.Function;
+import software.amazon.awssdk.awscore.exception.AwsServiceException;
+
+/**
+ * Finds out which optional headers a store lacks. A request goes the strict way first. If the store refuses it as it refuses an unknown header, it is sent once more in
+ * each weaker way that the options allow. What worked is remembered while the store is open. Safe for several threads.
+ */
+final class Compatibility {
+    private static final int BAD_REQUEST = 400;
+    private static final int NOT_FOUND = 404;
+    private static final int NOT_IMPLEMENTED = 501;
+
+    /** The answer to a HEAD has no code. BadDigest is not here: it reports damage. */
+    private static final Set<String> UNKNOWN_HEADER = Set.of("", "InvalidArgument", "InvalidRequest", "InvalidDigest");
+
+    private volatile boolean lacksChecksums;
+    private volatile boolean lacksCondition;
+
+    /** These requests without what the store is known to lack. */
+    S3Requests known(S3Requests wanted) {
+        S3Requests requests = lacksChecksums ? wanted.withoutChecksums() : wanted;
+        return lacksCondition ? requests.withoutCondition() : requests;
+    }
+
+    /** The store accepts checksums and does not keep them. */
+    void markChecksumsIgnored() {
+        lacksChecksums = true;
+    }
+
+    /** Sends a request that may carry checksums. */
+    <T> T send(S3Requests first, Function<S3Requests, T> request) {
+        try {
+            return request.apply(first);
+        } catch (AwsServiceException refusal) {
+            if (first.options().writing().checksums() != S3Writing.Checksums.AUTO || !mayMeanAHeader(refusal)) {
+                throw refusal;
+            }
+        }
+        try {
+            T answer = request.apply(first.withoutChecksums());
+            lacksChecksums = true;
+            return answer;
+        } catch (AwsServiceException answer) {
+            if (answer.statusCode() == NOT_FOUND) {
+                lacksChecksums = true;
+            }
+            throw answer;
+        }
+    }
+
+    /** Sends a request that may carry the condition, too. That is given up last. */
+    <T> T publish(S3Requests first, Function<S3Requests, T> request) {
+        try {
+            return send(first, request);
+        } catch (AwsServiceException refusal) {
+            if (first.options().writing().createOnly() != S3Writing.CreateOnly.AUTO
+                    || refusal.statusCode() != NOT_IMPLEMENTED) {
+                throw refusal;
+            }
+        }
+        T answer = send(first.withoutCondition(), request);
+        lacksCondition = true;
+        return answer;
+    }
+
+    private static boolean mayMeanAHeader(AwsServiceException refusal) {
+        return refusal.statusCode() == NOT_IMPLEMENTED
+                || (refusal.statusCode() == BAD_REQUEST && UNKNOWN_HEADER.contains(S3Errors.code(refusal)));
+    }
+}
