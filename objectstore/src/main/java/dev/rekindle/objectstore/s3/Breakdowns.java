@@ -7,11 +7,14 @@ import java.net.ConnectException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import software.amazon.awssdk.core.exception.SdkException;
 
 /** Why a store was not reached, or its answer not understood, in words that a person can act on. */
 final class Breakdowns {
     private static final int SAID_CHARS = 300;
+    private static final Pattern SSO_SESSION =
+            Pattern.compile("(?s)^" + Keys.MISSING + ".*(SSO|Sso|sso/cache|Token is expired)");
 
     private final S3Options options;
     private final SecretFilter secrets;
@@ -48,8 +51,13 @@ final class Breakdowns {
             }
         }
         String text = String.valueOf(failure.getMessage());
+        if (SSO_SESSION.matcher(text).find()) {
+            return new Verdict(
+                    Kind.DENIED,
+                    "the SSO profile gives no credentials; run aws sso login, and check its account and role");
+        }
         boolean keys = text.toLowerCase(Locale.ROOT).contains("credentials") || text.contains("key file");
-        String said = secrets.clean(text, SAID_CHARS).replace(';', ',');
+        String said = secrets.clean(text.replace(Keys.MISSING, ""), SAID_CHARS).replace(';', ',');
         return keys
                 ? new Verdict(
                         Kind.DENIED,

@@ -10,6 +10,8 @@ import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
+import software.amazon.awssdk.core.exception.SdkClientException;
+import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.utils.SdkAutoCloseable;
 
 /**
@@ -17,6 +19,9 @@ import software.amazon.awssdk.utils.SdkAutoCloseable;
  * tell keys that were rotated from keys that are wrong.
  */
 final class Keys implements AwsCredentialsProvider, SdkAutoCloseable {
+    /** Begins the message of a failure to get any. */
+    static final String MISSING = "no credentials: ";
+
     private static final int FORBIDDEN = 403;
     private static final Duration LOOK_AGAIN = Duration.ofMillis(500);
 
@@ -33,9 +38,18 @@ final class Keys implements AwsCredentialsProvider, SdkAutoCloseable {
 
     @Override
     public AwsCredentials resolveCredentials() {
-        AwsCredentials credentials = source.resolveCredentials();
-        last.set(credentials);
-        return credentials;
+        try {
+            AwsCredentials credentials = source.resolveCredentials();
+            last.set(credentials);
+            return credentials;
+        } catch (RuntimeException e) {
+            if (Transience.isWorthRetrying(e) && e instanceof SdkException) {
+                throw e;
+            }
+            // Otherwise a token service's refusal reads as the store's, and a profile that the SDK cannot use as a
+            // defect.
+            throw SdkClientException.create(MISSING + e.getMessage());
+        }
     }
 
     /** The credentials of the latest request; empty before the first. */

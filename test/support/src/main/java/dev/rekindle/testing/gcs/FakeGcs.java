@@ -29,6 +29,7 @@ public final class FakeGcs implements AutoCloseable {
     private static final int PIECE = 64 * 1024;
 
     private final HttpServer server;
+    private final URI endpoint;
     private final ExecutorService threads =
             Executors.newCachedThreadPool(Thread.ofPlatform().daemon().factory());
     private final FakeSignIn signIn = new FakeSignIn();
@@ -46,6 +47,16 @@ public final class FakeGcs implements AutoCloseable {
     }
 
     private FakeGcs(HttpServer server, Access access, InstantSource clock) {
+        this(
+                server,
+                URI.create((server instanceof HttpsServer ? "https" : "http") + "://127.0.0.1:"
+                        + server.getAddress().getPort()),
+                access,
+                clock);
+    }
+
+    private FakeGcs(HttpServer server, URI endpoint, Access access, InstantSource clock) {
+        this.endpoint = endpoint;
         this.server = server;
         this.api = new FakeApi(access, clock, signIn, endpoint().toString());
         server.setExecutor(threads);
@@ -78,10 +89,17 @@ public final class FakeGcs implements AutoCloseable {
         }
     }
 
+    /** Starts one under Google's name and port, for a process that has a network and host names of its own. */
+    public static FakeGcs startAsGoogle(PemPair certificate) throws IOException {
+        HttpsServer server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 443), 0);
+        server.setHttpsConfigurator(new HttpsConfigurator(ServerTls.context(certificate)));
+        return new FakeGcs(
+                server, URI.create("https://storage.googleapis.com"), Access.SIGNED_IN, InstantSource.system());
+    }
+
     /** Where it is. */
     public URI endpoint() {
-        String scheme = server instanceof HttpsServer ? "https" : "http";
-        return URI.create(scheme + "://127.0.0.1:" + server.getAddress().getPort());
+        return endpoint;
     }
 
     /** Makes an empty bucket; an older one of that name is forgotten. */

@@ -92,7 +92,7 @@ final class FakeSignIn {
         return GcsAnswer.json(200, Map.of("access_token", newToken(), "token_type", "Bearer", "expires_in", 3600));
     }
 
-    /** A token for another one and an access boundary, which must be that of a single object. */
+    /** A token for another one and an access boundary, which must be that of a single object. It names no life: it ends with the other one. */
     GcsAnswer exchange(GcsRequest request) throws IOException {
         Map<String, String> form = form(request);
         JsonNode rule = GcsAnswer.JSON
@@ -118,9 +118,7 @@ final class FakeSignIn {
                         "issued_token_type",
                         "urn:ietf:params:oauth:token-type:access_token",
                         "token_type",
-                        "Bearer",
-                        "expires_in",
-                        3600));
+                        "Bearer"));
     }
 
     static boolean verifies(PublicKey key, String text, byte[] signature) {
