@@ -22,15 +22,19 @@ spec:
       serviceAccountName: rekindle-controller
       # Longer than the 20 s in which it ends backups that are under way.
       terminationGracePeriodSeconds: 30
+      priorityClassName: rekindle-controller
+      # By default the pod of a lost node is replaced after five minutes, and a restore would wait as long.
+      tolerations:
+      - {key: node.kubernetes.io/not-ready, operator: Exists, effect: NoExecute, tolerationSeconds: 30}
+      - {key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 30}
+      # No user: the image has one, and OpenShift assigns its own.
       securityContext:
         runAsNonRoot: true
-        runAsUser: 65532
-        runAsGroup: 65532
-        fsGroup: 65532
         seccompProfile:
           type: RuntimeDefault
       containers:
       - name: controller
+        # config/default sets this, the images below and the pull secret from config/policy/values.yaml.
         image: rekindle/controller:0.1.0-SNAPSHOT
         imagePullPolicy: IfNotPresent
         env:
@@ -41,7 +45,9 @@ spec:
         # Its own, for the pods that serve volumes.
         - name: REKINDLE_IMAGE
           value: rekindle/controller:0.1.0-SNAPSHOT
-        # The same as in config/policy/values.yaml: to try it before a restore, and for templates of StatefulSets where the API server acts on no mutating policy.
+        - name: REKINDLE_PULL_SECRET
+          value: ""
+        # The init container: to try it before a restore, and for templates of StatefulSets where the API server acts on no mutating policy.
         - name: REKINDLE_LOCALIZE_IMAGE
           value: rekindle/localize:0.1.0-SNAPSHOT
         - name: REKINDLE_LOCALIZE_ROOT_IMAGE

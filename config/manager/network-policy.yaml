@@ -1,6 +1,5 @@
-# In: probes and metrics. Out: names, pods of this cluster (etcds, stores), API servers and stores over TLS, and etcds that are no pods or run on the network of
-# their node, which no selector reaches. Credentials of the machine come from 169.254.169.254:80 or 169.254.170.23:80 in clouds, and stores elsewhere may have
-# other ports: a policy of yours beside these adds them (docs/how-to/kubernetes.md).
+# In: probes and metrics. Out: names, pods of this cluster, and any TCP port. API servers (MicroK8s: 16443), stores, and the services that hand out credentials
+# have ports of their own everywhere. The program itself checks the addresses of stores.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -26,12 +25,7 @@ spec:
   - to:
     - namespaceSelector: {}
   - ports:
-    - port: 443
-      protocol: TCP
-    - port: 6443
-      protocol: TCP
-    - port: 2379
-      protocol: TCP
+    - protocol: TCP
 ---
 # Jobs of backups: what the controller reaches, and nobody reaches them.
 apiVersion: networking.k8s.io/v1
@@ -55,12 +49,7 @@ spec:
   - to:
     - namespaceSelector: {}
   - ports:
-    - port: 443
-      protocol: TCP
-    - port: 6443
-      protocol: TCP
-    - port: 2379
-      protocol: TCP
+    - protocol: TCP
 ---
 # Pods that serve volumes: asked by the controller and by pods that are restored, each request signed; they ask nobody.
 apiVersion: networking.k8s.io/v1

@@ -24,6 +24,11 @@ spec:
           'system:serviceaccount:kube-system:namespace-controller',
           'system:kube-controller-manager']
         && (request.operation == 'DELETE' || (request.operation == 'UPDATE' && object.?spec == oldObject.?spec)))
+  # A storage version migration writes each object back as it is.
+  - name: something-changes
+    expression: >-
+      request.operation != 'UPDATE' || request.?subResource.orValue('') != '' || object.?spec != oldObject.?spec
+      || ['labels', 'annotations', 'ownerReferences', 'finalizers'].exists(field, dyn(object.metadata)[?field] != dyn(oldObject.metadata)[?field])
   variables:
   # Set by kustomization.yaml.
   - name: controller

@@ -1,4 +1,4 @@
-# What is set in the policies by kustomization.yaml; this object itself is not installed.
+# The one place for image names and the pull secret. The kustomizations copy them into policies and pods; this object itself is not installed.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -6,6 +6,12 @@ metadata:
   annotations:
     config.kubernetes.io/local-config: "true"
 data:
+  # The controller, its Jobs, and the pods that serve volumes.
+  controller-image: rekindle/controller:0.1.0-SNAPSHOT
+  # The command line, for config/static-pods.
+  cli-image: rekindle/cli:0.1.0-SNAPSHOT
+  # A Secret in rekindle-system (and in rekindle-nodes) to pull these two with. The init container is pulled with the secrets of etcd's pods.
+  pull-secret: ""
   # The init container: runs as 65532, or as the user that the pod names.
   localize: rekindle/localize:0.1.0-SNAPSHOT
   # The same as root, where etcd is root.

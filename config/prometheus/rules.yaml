@@ -242,3 +242,15 @@ spec:
           The backup of etcd that the node {{ $labels.instance }} was to take into {{ $labels.store }} is missing. Read the log of
           the pod rekindle-keep there, or, where the API server does not answer, below /var/log/pods on the node.
         runbook: docs/how-to/alerts.md#etcdnodebackupoverdue
+    - alert: EtcdNodeBackupNotRunning
+      expr: >-
+        max by (namespace) (kube_daemonset_status_number_available{daemonset="rekindle-keep"}) == 0
+      for: 15m
+      labels:
+        severity: critical
+      annotations:
+        summary: "No node backs up the cluster's own etcd"
+        description: >-
+          The DaemonSet rekindle-keep in {{ $labels.namespace }} has no pod that runs. No node has the label that it selects, or its
+          pods do not find the certificates: RKE2 and k3s each have an overlay of their own.
+        runbook: docs/how-to/alerts.md#etcdnodebackupnotrunning

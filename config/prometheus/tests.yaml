@@ -437,3 +437,20 @@ tests:
   - expr: ALERTS{alertname="EtcdNodeBackupOverdue", alertstate="firing"}
     eval_time: 180m
     exp_samples: []
+- name: EtcdNodeBackupNotRunning fires where no pod runs
+  interval: 1m
+  input_series:
+  - {series: 'kube_daemonset_status_number_available{namespace="rekindle-nodes", daemonset="rekindle-keep"}', values: '0x30'}
+  promql_expr_test:
+  - expr: ALERTS{alertname="EtcdNodeBackupNotRunning", alertstate="firing"}
+    eval_time: 20m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="EtcdNodeBackupNotRunning", alertstate="firing", severity="critical", namespace="rekindle-nodes"}', value: 1}
+- name: EtcdNodeBackupNotRunning is quiet where pods come after some minutes
+  interval: 1m
+  input_series:
+  - {series: 'kube_daemonset_status_number_available{namespace="rekindle-nodes", daemonset="rekindle-keep"}', values: '0x10 3x20'}
+  promql_expr_test:
+  - expr: ALERTS{alertname="EtcdNodeBackupNotRunning", alertstate="firing"}
+    eval_time: 20m
+    exp_samples: []

@@ -8,7 +8,8 @@ rules:
 - apiGroups: [apps]
   resources: [statefulsets]
   verbs: [list]
-- apiGroups: [operator.etcd.io]
+# Those of cozystack only to name them as unprotected.
+- apiGroups: [operator.etcd.io, etcd-operator.cozystack.io]
   resources: [etcdclusters]
   verbs: [list]
 - apiGroups: [rekindle.dev]

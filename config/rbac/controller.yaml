@@ -36,6 +36,11 @@ rules:
 - apiGroups: [""]
   resources: [namespaces]
   verbs: [get]
+# Which namespaces have let it in, to show them their destinations. It sees no binding of another name.
+- apiGroups: [rbac.authorization.k8s.io]
+  resources: [rolebindings]
+  resourceNames: [rekindle-controller]
+  verbs: [list]
 # Whether what is needed is installed.
 - apiGroups: [admissionregistration.k8s.io]
   resources: [mutatingadmissionpolicies, mutatingadmissionpolicybindings]

@@ -29,6 +29,11 @@ rules:
 - apiGroups: [""]
   resources: [configmaps]
   verbs: [get]
+# The list of the destinations that the namespace may use, written by server-side apply.
+- apiGroups: [""]
+  resources: [configmaps]
+  resourceNames: [rekindle-destinations]
+  verbs: [create, patch]
 # The lock is an annotation.
 - apiGroups: [apps]
   resources: [statefulsets]

@@ -19,6 +19,10 @@ kind: ClusterRole
 metadata:
   name: rekindle-backup
 rules:
+- apiGroups: [""]
+  resources: [configmaps]
+  resourceNames: [rekindle-destinations]
+  verbs: [get]
 - apiGroups: [rekindle.dev]
   resources: [etcdbackups, etcdbackupschedules]
   verbs: [get, list, watch, create, update, patch, delete]
@@ -38,6 +42,10 @@ kind: ClusterRole
 metadata:
   name: rekindle-restore
 rules:
+- apiGroups: [""]
+  resources: [configmaps]
+  resourceNames: [rekindle-destinations]
+  verbs: [get]
 - apiGroups: [rekindle.dev]
   resources: [etcdrestores]
   verbs: [get, list, watch, create, update, patch, delete]
@@ -50,6 +58,16 @@ rules:
 - apiGroups: [apps]
   resources: [statefulsets]
   verbs: [restore]
+---
+# May see all destinations: their buckets, endpoints and namespaces, and why one is not ready. To be bound cluster-wide; nobody has it by default.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: rekindle-destination-viewer
+rules:
+- apiGroups: [rekindle.dev]
+  resources: [etcdbackupdestinations]
+  verbs: [get, list, watch]
 ---
 # May say where backups live, and which etcds are backed up by themselves; and restore any object by its key. To be bound cluster-wide, to few.
 apiVersion: rbac.authorization.k8s.io/v1

@@ -18,11 +18,18 @@ spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
       hostNetwork: true
-      nodeSelector:
-        node-role.kubernetes.io/control-plane: ""
+      priorityClassName: system-node-critical
+      # The label's value is empty with kubeadm, and "true" elsewhere.
+      affinity:
+        nodeAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            nodeSelectorTerms:
+            - matchExpressions:
+              - key: node-role.kubernetes.io/control-plane
+                operator: Exists
+      # etcd runs whatever taints its node has.
       tolerations:
-      - key: node-role.kubernetes.io/control-plane
-        operator: Exists
+      - operator: Exists
       securityContext:
         seccompProfile:
           type: RuntimeDefault

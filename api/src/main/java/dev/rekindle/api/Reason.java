@@ -83,7 +83,7 @@ public enum Reason {
             "EtcdsInTrouble",
             Meaning.RETRIED,
             "Some etcds of the policy are not backed up and should be.",
-            "Read status.troubles, which says of each what to do."),
+            "Read status.troubles and status.unprotected, which say of each what to do."),
     PROTECTION_NOT_INSTALLED(
             "ProtectionNotInstalled",
             Meaning.RETRIED,
@@ -250,7 +250,7 @@ public enum Reason {
             "BackupNotFound",
             Meaning.FAILURE,
             "There is no such backup, or none that is complete.",
-            "Name another; kubectl get etcdbackups lists them."),
+            "Name another; kubectl get etcdbackups.rekindle.dev lists them."),
     OBJECT_NOT_FOUND(
             "ObjectNotFound",
             Meaning.FAILURE,

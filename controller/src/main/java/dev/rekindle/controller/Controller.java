@@ -1,6 +1,7 @@
 package dev.rekindle.controller;
 
 import dev.rekindle.controller.backup.BackupReconciler;
+import dev.rekindle.controller.destination.DestinationLists;
 import dev.rekindle.controller.destination.DestinationReconciler;
 import dev.rekindle.controller.destination.Destinations;
 import dev.rekindle.controller.discovery.DiscoveryReconciler;
@@ -67,7 +68,7 @@ public final class Controller implements AutoCloseable {
     private record Work(BackupReconciler backups, Restores restores, FinalBackups finalBackups) {}
 
     /** How others hear of what it does, beside statuses and the log. */
-    private record Told(Probes probes, Measurements measurements, Events events) {}
+    private record Told(Probes probes, Measurements measurements, Events events, DestinationLists lists) {}
 
     private Controller(Operator operator, Work work, Told told) {
         this.operator = operator;
@@ -106,7 +107,9 @@ public final class Controller implements AutoCloseable {
                 .addKeyValue("version", settings.backups().version())
                 .addKeyValue("namespace", settings.install().namespace())
                 .log("the controller runs");
-        return new Controller(operator, work, new Told(probes, measurements, events));
+        var lists =
+                DestinationLists.start(client, new Destinations(client, settings.install()), watches.destinations());
+        return new Controller(operator, work, new Told(probes, measurements, events, lists));
     }
 
     /** Every reconciler of this program is made and registered here. */
@@ -210,6 +213,7 @@ public final class Controller implements AutoCloseable {
     @Override
     public void close() {
         LOG.info("the controller ends");
+        told.lists().close();
         work.finalBackups().close();
         work.backups().close();
         told.events().close();

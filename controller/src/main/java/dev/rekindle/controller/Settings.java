@@ -23,6 +23,7 @@ import java.util.stream.Collectors;
  *   <li>{@code REKINDLE_NAMESPACE}: where this controller is installed. Left out: the pod's own, else {@code rekindle-system}.
  *   <li>{@code REKINDLE_WORK_DIRECTORY}: for keys and certificates while they are used. Left out: {@code java.io.tmpdir}.
  *   <li>{@code REKINDLE_IMAGE}: of this controller, for the pods that serve volumes and those of backups with {@code execution: Job}. Left out: there are none.
+ *   <li>{@code REKINDLE_PULL_SECRET}: the Secret that those pods pull it with. Left out: none.
  *   <li>{@code REKINDLE_SPOOL_DIRECTORY}: a disk with room for backups, where bytes wait for a slow store. Left out, and in the pods of backups with {@code execution: Job}: etcd waits.
  *   <li>{@code REKINDLE_CONCURRENT_BACKUPS}: from 1 to 64. Left out: 4.
  *   <li>{@code REKINDLE_DENIED_NETWORKS}: ranges such as {@code 10.96.0.0/16,10.244.0.0/16} where no store is. Left out: none.
@@ -37,8 +38,12 @@ import java.util.stream.Collectors;
 record Settings(Install install, BackupSettings backups, Optional<LocalizeImages> localize, int probePort) {
     private static final Path POD_NAMESPACE = Path.of("/var/run/secrets/kubernetes.io/serviceaccount/namespace");
     private static final String POD_TOKEN = "/var/run/secrets/eks.amazonaws.com/serviceaccount/token";
-    private static final List<String> SHARED =
-            List.of("REKINDLE_NAMESPACE", "REKINDLE_DENIED_NETWORKS", "REKINDLE_LOOPBACK", "REKINDLE_IMAGE");
+    private static final List<String> SHARED = List.of(
+            "REKINDLE_NAMESPACE",
+            "REKINDLE_DENIED_NETWORKS",
+            "REKINDLE_LOOPBACK",
+            "REKINDLE_IMAGE",
+            "REKINDLE_PULL_SECRET");
     private static final int MOST_BACKUPS = 64;
     private static final int LAST_PORT = 65535;
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rekindle.api.backup.BackupPhase;
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.backup.EtcdBackupStatus;
+import dev.rekindle.controller.backup.BackupSettings;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.Bytes;
 import dev.rekindle.testing.EtcdProcess;
@@ -88,6 +89,8 @@ class BackupJobTest {
         assertThat(job.getSpec().getBackoffLimit()).isZero();
         assertThat(job.getSpec().getActiveDeadlineSeconds()).isBetween(600L, 720L);
         assertThat(job.getSpec().getTtlSecondsAfterFinished()).isEqualTo(600);
+        assertThat(job.getSpec().getTemplate().getMetadata().getAnnotations())
+                .containsEntry("cluster-autoscaler.kubernetes.io/safe-to-evict", "false");
         assertThat(pod.getContainers().getFirst().getArgs()).containsExactly("take-backup");
         assertThat(pod.getSecurityContext().getRunAsNonRoot()).isTrue();
         assertThat(site.await("large", "waiting", now -> now.phase() == BackupPhase.QUEUED)
@@ -166,9 +169,14 @@ class BackupJobTest {
         }
         fail(awaitJob(1), "Error", "killed");
         way.throttle(TcpFault.Direction.TO_CLIENT, 0);
+        Job second = awaitJob(2);
+        // The controller of this test pauses less after a failure than the pod does, which would find nothing to do
+        // yet.
+        Instant due = Instant.now().plus(BackupSettings.Pace.USUAL.firstRetry());
+        Await.patiently("the usual pause", SOON, () -> Instant.now().isAfter(due));
 
         try (way;
-                ControllerProcess worker = ControllerProcess.backup(api, installed.namespace(), awaitJob(2))) {
+                ControllerProcess worker = ControllerProcess.backup(api, installed.namespace(), second)) {
             EtcdBackupStatus status = site.awaitEnd("large");
             assertThat(status.phase()).as(status.message()).isEqualTo(BackupPhase.COMPLETED);
             assertThat(status.attempts().getFirst().reason()).isEqualTo("JobFailed");

@@ -98,7 +98,8 @@ class FinalBackupTest {
         Await.patiently(
                 "an Event",
                 SOON,
-                () -> events("held", installation.namespace()).contains("annotate etcdcluster held " + MARK + "-"));
+                () -> events("held", installation.namespace())
+                        .contains("annotate etcdclusters.operator.etcd.io held " + MARK + "-"));
         assertThat(found("held", installation.namespace())).isPresent();
         installation.kubectl("-n", installation.namespace(), "annotate", "etcdcluster", "held", MARK + "-");
         assertThat(found("held", installation.namespace())).isEmpty();
@@ -114,7 +115,8 @@ class FinalBackupTest {
         Await.patiently(
                 "an Event",
                 SOON,
-                () -> events("bare", installation.namespace()).contains("annotate etcdcluster bare " + MARK + "-"),
+                () -> events("bare", installation.namespace())
+                        .contains("annotate etcdclusters.operator.etcd.io bare " + MARK + "-"),
                 () -> "; there are: " + events("bare", installation.namespace()));
         assertThat(events("bare", installation.namespace()))
                 .contains("it does not go yet", "is tried again: ", "no pods");

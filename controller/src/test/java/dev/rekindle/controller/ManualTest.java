@@ -16,10 +16,12 @@ import dev.rekindle.testing.kubernetes.TestNamespace;
 import dev.rekindle.testing.store.ObjectStore;
 import dev.rekindle.testing.store.S3Bucket;
 import dev.rekindle.testing.store.StoreServer;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -109,6 +111,46 @@ class ManualTest {
             assertThat(exit(installation, waitForRestore, "bad")).isNotZero();
 
             removesAScheduleWithItsBackups(installation, bucket, store);
+        }
+    }
+
+    @Test
+    void whoMayBackUpSeesTheDestinationsOfTheNamespaceAndNoOthers(
+            KubernetesApi api, TestNamespace namespace, @ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
+        try (var installation = Installation.of(api, namespace)) {
+            String working = installation.store(bucket);
+            String broken = installation.store(new S3Bucket(bucket.server(), "no-such-bucket"));
+            String others = installation.store(bucket);
+            installation.kubectl(
+                    "patch",
+                    "ebd",
+                    others,
+                    "--type=merge",
+                    "-p",
+                    "{\"spec\": {\"namespaces\": {\"from\": \"Names\", \"names\": [\"other\"]}}}");
+            installation.kubectl(
+                    "-n",
+                    namespace.name(),
+                    "create",
+                    "rolebinding",
+                    "anna",
+                    "--clusterrole=rekindle-backup",
+                    "--user=anna");
+            try (var _ = RunningController.start(installation.controller(), Installation.SYSTEM)) {
+                installation.await(
+                        ConfigMap.class,
+                        "rekindle-destinations",
+                        "complete",
+                        list -> list.getData().equals(Map.of(working, "Ready", broken, "NotReady")));
+            }
+
+            assertThat(installation
+                            .shell("kubectl --as=anna -n " + namespace.name()
+                                    + " get configmap rekindle-destinations -o yaml")
+                            .orFail()
+                            .out())
+                    .contains(working + ": Ready");
+            assertThat(installation.shell("kubectl --as=anna get ebd").err()).contains("forbidden");
         }
     }
 

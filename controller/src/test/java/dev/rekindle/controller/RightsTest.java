@@ -38,6 +38,7 @@ class RightsTest {
     private static final Set<String> NOT_SHOWN_HERE = Set.of(
             "bind clusterroles.rbac.authorization.k8s.io everywhere",
             "create services in rekindle-system",
+            "create configmaps in an enabled namespace",
             "create deployments.apps in rekindle-system",
             "backup etcdendpoints.rekindle.dev in an enabled namespace",
             "backup etcdclusters.operator.etcd.io in an enabled namespace",

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rekindle.controller.restore.run.LocalizeImages;
 import dev.rekindle.objectstore.net.AddressPolicy;
 import dev.rekindle.testing.CommandResult;
+import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -13,6 +14,19 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SettingsTest {
+    @Test
+    void thePodsOfTheControllerGetItsPullSecret() {
+        assertThat(Settings.from(Map.of("REKINDLE_PULL_SECRET", "login"))
+                        .install()
+                        .pods()
+                        .pullSecrets())
+                .containsExactly(new LocalObjectReference("login"));
+        assertThat(Settings.from(Map.of("REKINDLE_PULL_SECRET", ""))
+                        .install()
+                        .pods()
+                        .pullSecrets())
+                .isEmpty();
+    }
 
     @Test
     void needNothing() {

@@ -31,7 +31,7 @@ public record EtcdBackupStatus(
         @Nullable String message,
 
         @JsonPropertyDescription(
-                "Whether it is over, with success or without. A script that is to go on only after a success: kubectl wait etcdbackup/NAME --for=jsonpath='{.status.terminal}'=true --timeout=1h && kubectl wait etcdbackup/NAME --for=condition=Ready --timeout=0.")
+                "Whether it is over, with success or without. A script that is to go on only after a success: kubectl wait etcdbackups.rekindle.dev/NAME --for=jsonpath='{.status.terminal}'=true --timeout=1h && kubectl wait etcdbackups.rekindle.dev/NAME --for=condition=Ready --timeout=0.")
         @Nullable Boolean terminal,
 
         @JsonPropertyDescription("What is so: Ready, Reconciling and Stalled; and Copied, where copies were asked for.")

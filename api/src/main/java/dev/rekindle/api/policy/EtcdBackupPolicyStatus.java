@@ -40,7 +40,11 @@ public record EtcdBackupPolicyStatus(
 
         @JsonPropertyDescription("Those that are not backed up and should be. Example: 1.") @Min(0) @Nullable Integer troubled,
 
-        @JsonPropertyDescription("Some of those in trouble, and what to do.") @Size(max = 16) List<Trouble> troubles) {
+        @JsonPropertyDescription("Some of those in trouble, and what to do.") @Size(max = 16) List<Trouble> troubles,
+
+        @JsonPropertyDescription(
+                "Some etcds that were seen and that no policy or schedule backs up, and what to do. They are not counted in found.")
+        @Size(max = 16) List<Trouble> unprotected) {
 
     /** The longest list of troubles. */
     public static final int MOST_TROUBLES = 16;
@@ -48,6 +52,31 @@ public record EtcdBackupPolicyStatus(
     public EtcdBackupPolicyStatus {
         conditions = Absent.list(conditions);
         troubles = Absent.list(troubles);
+        unprotected = Absent.list(unprotected);
+    }
+
+    /** Without unprotected etcds. */
+    public EtcdBackupPolicyStatus(
+            @Nullable Long observedGeneration,
+            List<Condition> conditions,
+            @Nullable String message,
+            @Nullable Integer found,
+            @Nullable Integer backedUp,
+            @Nullable Integer awaited,
+            @Nullable Integer optedOut,
+            @Nullable Integer troubled,
+            List<Trouble> troubles) {
+        this(
+                observedGeneration,
+                conditions,
+                message,
+                found,
+                backedUp,
+                awaited,
+                optedOut,
+                troubled,
+                troubles,
+                List.of());
     }
 
     /** One etcd that is not backed up and should be. */

@@ -29,7 +29,7 @@ public record EtcdRestoreStatus(
         @Nullable String message,
 
         @JsonPropertyDescription(
-                "Whether it is over, with success or without. A script that is to go on only after a success: kubectl wait etcdrestore/NAME --for=jsonpath='{.status.terminal}'=true --timeout=1h && kubectl wait etcdrestore/NAME --for=condition=Ready --timeout=0.")
+                "Whether it is over, with success or without. A script that is to go on only after a success: kubectl wait etcdrestores.rekindle.dev/NAME --for=jsonpath='{.status.terminal}'=true --timeout=1h && kubectl wait etcdrestores.rekindle.dev/NAME --for=condition=Ready --timeout=0.")
         @Nullable Boolean terminal,
 
         @JsonPropertyDescription("What is so: Ready, Reconciling and Stalled.") @Size(max = 16) List<Condition> conditions,

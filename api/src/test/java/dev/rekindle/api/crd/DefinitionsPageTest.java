@@ -77,12 +77,13 @@ class DefinitionsPageTest {
                         .containsAnyOf("Reason", "Message"));
     }
 
+    /** Each such field needs a check in config/policy/access.yaml. */
     @Test
-    void noReferenceReachesAnotherNamespace() {
+    void onlyTheLatestBackupMayBeOfAnotherNamespace() {
         assertThat(fields())
-                .extracting(Field::name)
-                .doesNotContain("namespace")
-                .noneMatch(name -> name.endsWith("Namespace"));
+                .filteredOn(field -> field.name().matches("namespace|.*Namespace"))
+                .extracting(Field::path)
+                .containsExactly("EtcdRestore.spec.source.latest.namespace");
     }
 
     @Test

@@ -27,6 +27,10 @@ record BackupJob(EtcdBackup backup, int attempt, Install install, Map<String, St
     static final String APP = "rekindle-backup";
     static final String CONTAINER = "backup";
 
+    /** For what empties nodes to save them: a backup that is moved begins anew. */
+    private static final Map<String, String> STAYS =
+            Map.of("cluster-autoscaler.kubernetes.io/safe-to-evict", "false", "karpenter.sh/do-not-disrupt", "true");
+
     /** The pod ends by itself when the time is up; this is for one that does not. */
     private static final Duration GRACE = Duration.ofMinutes(2);
 
@@ -70,10 +74,12 @@ record BackupJob(EtcdBackup backup, int attempt, Install install, Map<String, St
                 .withNewTemplate()
                 .withNewMetadata()
                 .withLabels(labels())
+                .withAnnotations(STAYS)
                 .endMetadata()
                 .withNewSpec()
                 .withRestartPolicy("Never")
                 .withServiceAccountName("rekindle-controller")
+                .withImagePullSecrets(install.pods().pullSecrets())
                 .withEnableServiceLinks(false)
                 .withPriorityClassName(settings.priorityClassName())
                 .withNodeSelector(settings.nodeSelector())

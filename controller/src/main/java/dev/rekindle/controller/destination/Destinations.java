@@ -16,9 +16,11 @@ import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Opens destinations for the namespaces that may use them. Everything is read live, by name. Safe for use by several threads. */
 public final class Destinations {
@@ -112,7 +114,8 @@ public final class Destinations {
         if (destination == null) {
             throw new ProblemException(
                     Reason.DESTINATION_NOT_FOUND,
-                    "there is no EtcdBackupDestination " + name + "; kubectl get etcdbackupdestinations lists them");
+                    "there is no EtcdBackupDestination " + name + "; kubectl -n " + namespace
+                            + " get configmap rekindle-destinations -o yaml lists them");
         }
         if (!permits(destination, namespace)) {
             throw new ProblemException(
@@ -125,9 +128,15 @@ public final class Destinations {
 
     /** Whether objects of this namespace may name a destination. */
     public boolean permits(EtcdBackupDestination destination, String namespace) {
-        NamespaceAccess access = destination.getSpec().namespaces();
-        Map<String, String> labels = access.from() == NamespaceAccess.From.LABELS ? labels(namespace) : Map.of();
-        return Access.permits(access, namespace, labels);
+        return permitting(List.of(destination), namespace).findAny().isPresent();
+    }
+
+    /** Those that objects of this namespace may name. */
+    Stream<EtcdBackupDestination> permitting(List<EtcdBackupDestination> all, String namespace) {
+        boolean byLabels =
+                all.stream().anyMatch(one -> one.getSpec().namespaces().from() == NamespaceAccess.From.LABELS);
+        Map<String, String> labels = byLabels ? labels(namespace) : Map.of();
+        return all.stream().filter(one -> Access.permits(one.getSpec().namespaces(), namespace, labels));
     }
 
     private Map<String, String> labels(String namespace) {
@@ -138,6 +147,8 @@ public final class Destinations {
     }
 
     private static Optional<Finding> unsafe(EtcdBackupDestination destination) {
-return Trial.currentFindings(destination).filter(finding -> SAFETY.contains(finding.check()) && finding.verdict() == Verdict.BAD).findFirst();
+        return Trial.currentFindings(destination)
+                .filter(finding -> SAFETY.contains(finding.check()) && finding.verdict() == Verdict.BAD)
+                .findFirst();
     }
 }

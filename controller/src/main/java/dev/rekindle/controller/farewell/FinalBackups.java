@@ -270,7 +270,8 @@ public final class FinalBackups implements AutoCloseable {
     }
 
     private static String wayOut(HasMetadata cluster) {
-        return "let it go without one: kubectl -n " + cluster.getMetadata().getNamespace() + " annotate etcdcluster "
+        return "let it go without one: kubectl -n " + cluster.getMetadata().getNamespace()
+                + " annotate etcdclusters.operator.etcd.io "
                 + cluster.getMetadata().getName() + " " + MARK + "-";
     }
 

@@ -6,6 +6,9 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.okhttp.OkHttpClientFactory;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import okhttp3.Call;
+import okhttp3.EventListener;
 import okhttp3.OkHttpClient;
 
 /**
@@ -17,7 +20,7 @@ public final class ApiClients {
      * How long a client waits for the other end.
      *
      * @param ping over each connection; without an answer until the next one it is given up, and work goes on over another
-     * @param answer for a whole answer, its body included, which fabric8 itself waits for without end; watches are no calls any more once they are open
+     * @param answer for a whole answer, its body included, which fabric8 itself waits for without end; not for watches
      */
     public record Patience(Duration ping, Duration answer) {
         /** 10 s and a minute. */
@@ -38,12 +41,24 @@ public final class ApiClients {
                 .withHttpClientFactory(new OkHttpClientFactory() {
                     @Override
                     protected void additionalConfig(OkHttpClient.Builder builder) {
-                        builder.callTimeout(patience.answer());
+                        builder.callTimeout(patience.answer()).eventListener(new LongWatches());
                     }
                 })
                 .withConfig(new ConfigBuilder(config)
                         .withWebsocketPingInterval(patience.ping().toMillis())
                         .build())
                 .build();
+    }
+
+    /** Behind a proxy without WebSockets a watch is one long answer. Informers end theirs within ten minutes. */
+    private static final class LongWatches extends EventListener {
+        private static final long MINUTES = 11;
+
+        @Override
+        public void callStart(Call call) {
+            if ("true".equals(call.request().url().queryParameter("watch"))) {
+                call.timeout().timeout(MINUTES, TimeUnit.MINUTES);
+            }
+        }
     }
 }

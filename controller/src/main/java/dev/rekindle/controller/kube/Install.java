@@ -4,6 +4,7 @@ import dev.rekindle.api.Reason;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.objectstore.net.AddressPolicy;
 import dev.rekindle.objectstore.net.Cidr;
+import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.Service;
 import java.net.URI;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Where this controller is installed, what its pod has, and what it may reach.
@@ -52,6 +54,13 @@ public record Install(
                     () -> new ProblemException(
                             Reason.DESTINATION_NOT_READY,
                             "it takes a pod of this controller's image, and REKINDLE_IMAGE does not say which that is; set it in the Deployment"));
+        }
+
+        /** What the image is pulled with. */
+        public List<LocalObjectReference> pullSecrets() {
+            return Stream.ofNullable(environment.get("REKINDLE_PULL_SECRET"))
+                    .map(LocalObjectReference::new)
+                    .toList();
         }
 
         /** At the addresses that the cluster gives to Services: names would not be resolved when the cluster's own name server is what is lost. */

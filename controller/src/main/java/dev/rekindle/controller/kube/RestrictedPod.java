@@ -6,28 +6,41 @@ import io.fabric8.kubernetes.api.model.PodSecurityContextBuilder;
 import io.fabric8.kubernetes.api.model.SecurityContext;
 import io.fabric8.kubernetes.api.model.SecurityContextBuilder;
 import io.fabric8.kubernetes.api.model.TolerationBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What every pod that the controller makes has in common: what Pod Security Admission calls restricted, and user and group 65532. */
+/** What every pod that the controller makes has in common: what Pod Security Admission calls restricted. The user is the image's, or the one that the platform assigns. */
 public final class RestrictedPod {
-    private static final long USER = 65532;
+    private static final long GROUP_OF_THE_IMAGE = 65532;
 
     private RestrictedPod() {}
 
-    /** Of the pod. Volumes are given to the group where that is not so yet. */
+    /** Of the pod. */
     public static PodSecurityContext pod() {
         return new PodSecurityContextBuilder()
                 .withRunAsNonRoot(true)
-                .withRunAsUser(USER)
-                .withRunAsGroup(USER)
-                .withFsGroup(USER)
-                .withFsGroupChangePolicy("OnRootMismatch")
                 .withNewSeccompProfile()
                 .withType("RuntimeDefault")
                 .endSeccompProfile()
                 .build();
+    }
+
+    /** Of a pod that writes to a volume, which is given to its group. A platform that assigns users also assigns that group. */
+    public static PodSecurityContext podWithVolume(boolean usersAreAssigned) {
+        return pod().edit()
+                .withFsGroup(usersAreAssigned ? null : GROUP_OF_THE_IMAGE)
+                .withFsGroupChangePolicy("OnRootMismatch")
+                .build();
+    }
+
+    /** Whether pods of this namespace get their user from the platform. OpenShift marks each namespace with its range. */
+    public static boolean usersAreAssigned(KubernetesClient client, String namespace) {
+        return Optional.ofNullable(client.namespaces().withName(namespace).get())
+                .map(found -> found.getMetadata().getAnnotations())
+                .filter(annotations -> annotations.containsKey("openshift.io/sa.scc.uid-range"))
+                .isPresent();
     }
 
     /** Of each container. */

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param container that etcd runs in; of no meaning for an EtcdCluster
  * @param labels of the object that stands for it, and of its pods: many a StatefulSet has them in its template alone
  * @param created when that object was: one that is made anew under its old name is another etcd
+ * @param runsEtcd whether the name or the image of a container says so
  */
 record Etcd(
         Kind kind,
@@ -31,7 +32,8 @@ record Etcd(
         String container,
         Map<String, String> labels,
         State state,
-        Instant created) {
+        Instant created,
+        boolean runsEtcd) {
     /** Annotation of an EtcdCluster or a StatefulSet: {@value #DISABLED} where nobody is to back it up by itself. */
     static final String BACKUP = "rekindle.dev/backup";
 
@@ -84,7 +86,8 @@ record Etcd(
                         USUAL,
                         labels(cluster.getMetadata()),
                         state(cluster, State.WANTED),
-                        created(cluster)));
+                        created(cluster),
+                        true));
     }
 
     /** Empty for one that is going, and for one of an EtcdCluster, which is found by itself. */
@@ -106,7 +109,9 @@ record Etcd(
                 container(template.getSpec().getContainers()),
                 labels,
                 state(set, rests ? State.AT_REST : State.WANTED),
-                created(set)));
+                created(set),
+                template.getSpec().getContainers().stream()
+                        .anyMatch(one -> one.getName().equals(USUAL) || isOfEtcd(one))));
     }
 
     private static Map<String, String> labels(@Nullable ObjectMeta metadata) {

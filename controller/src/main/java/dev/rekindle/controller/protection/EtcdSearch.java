@@ -4,10 +4,12 @@ import dev.rekindle.api.Reason;
 import dev.rekindle.controller.kube.EtcdClusters;
 import dev.rekindle.controller.kube.Pages;
 import dev.rekindle.controller.status.ProblemException;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +28,14 @@ final class EtcdSearch {
 
     /** What the kubelet says of a pod that it runs by itself. */
     private static final String STATIC = "kubernetes.io/config.mirror";
+
+    private static final ResourceDefinitionContext COZYSTACK = new ResourceDefinitionContext.Builder()
+            .withGroup("etcd-operator.cozystack.io")
+            .withVersion("v1alpha2")
+            .withKind("EtcdCluster")
+            .withPlural("etcdclusters")
+            .withNamespaced(true)
+            .build();
 
     private final KubernetesClient client;
 
@@ -66,6 +76,20 @@ final class EtcdSearch {
         } catch (KubernetesClientException e) {
             if (e.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {
                 return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    /** The clusters of cozystack's operator; none if it is not installed, or if the controller has the role of an earlier release. */
+    List<ObjectMeta> cozystackClusters() {
+        try {
+            return Pages.of(client.genericKubernetesResources(COZYSTACK).inAnyNamespace())
+                    .map(HasMetadata::getMetadata)
+                    .toList();
+        } catch (KubernetesClientException e) {
+            if (e.getCode() == HttpURLConnection.HTTP_NOT_FOUND || e.getCode() == HttpURLConnection.HTTP_FORBIDDEN) {
+                return List.of();
             }
             throw e;
         }

@@ -7,6 +7,7 @@ import dev.rekindle.api.destination.EtcdBackupDestination;
 import dev.rekindle.api.destination.EtcdBackupDestinationStatus;
 import dev.rekindle.api.policy.EtcdBackupPolicy;
 import dev.rekindle.api.policy.EtcdBackupPolicyStatus;
+import dev.rekindle.api.policy.EtcdBackupPolicyStatus.Trouble;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.controller.kube.Install;
 import dev.rekindle.controller.kube.Pages;
@@ -113,8 +114,13 @@ public final class PolicyReconciler implements Reconciler<EtcdBackupPolicy> {
                     .toList();
             restThoseOfNothing(found, ours, protection);
             boolean isForSystem = standings.isEmpty() && reach.isFor(policy, EtcdSearch.SYSTEM);
+            List<Trouble> unprotected =
+                    new Unprotected(policy, reach, schedules).among(found.etcds(), search.cozystackClusters());
             return story.told(
-                    standings, obstacle.or(() -> found.blindness(ours)), isForSystem ? search.staticPods() : List.of());
+                    standings,
+                    unprotected,
+                    obstacle.or(() -> found.blindness(ours)),
+                    isForSystem ? search.staticPods() : List.of());
         } catch (ProblemException e) {
             return story.failed(e);
         }

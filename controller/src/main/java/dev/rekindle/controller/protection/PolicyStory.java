@@ -30,7 +30,8 @@ record PolicyStory(EtcdBackupPolicy policy, Instant now) {
                 before.map(EtcdBackupPolicyStatus::awaited).orElse(null),
                 before.map(EtcdBackupPolicyStatus::optedOut).orElse(null),
                 before.map(EtcdBackupPolicyStatus::troubled).orElse(null),
-                before.map(EtcdBackupPolicyStatus::troubles).orElse(List.of()));
+                before.map(EtcdBackupPolicyStatus::troubles).orElse(List.of()),
+                before.map(EtcdBackupPolicyStatus::unprotected).orElse(List.of()));
     }
 
     /**
@@ -40,16 +41,23 @@ record PolicyStory(EtcdBackupPolicy policy, Instant now) {
      * @param staticPods those of the cluster's own etcd, to be named where nothing else is found
      */
     EtcdBackupPolicyStatus told(
-            Map<Etcd, Standing> etcds, Optional<ProblemException> obstacle, List<String> staticPods) {
+            Map<Etcd, Standing> etcds,
+            List<Trouble> unprotected,
+            Optional<ProblemException> obstacle,
+            List<String> staticPods) {
         int backedUp = count(etcds, Standing.BackedUp.class);
         int awaited = count(etcds, Standing.Awaited.class);
         int optedOut = count(etcds, Standing.OptedOut.class);
         List<Trouble> troubles = troubles(etcds);
-        Reason reason = obstacle.map(ProblemException::reason).orElseGet(() -> reason(etcds, troubles.size(), awaited));
+        Reason reason = obstacle.map(ProblemException::reason)
+                .orElseGet(() -> reason(etcds, troubles.size(), awaited, unprotected.size()));
         String counts = "%d found: %d backed up, %d awaited, %d opted out, %d in trouble"
                 .formatted(etcds.size(), backedUp, awaited, optedOut, troubles.size());
         String message = obstacle.map(problem -> problem.sentence() + "; " + counts)
-                .orElseGet(() -> etcds.isEmpty() ? nothing(staticPods) : counts);
+                        .orElseGet(() -> etcds.isEmpty() ? nothing(staticPods) : counts)
+                + (unprotected.isEmpty()
+                        ? ""
+                        : "; " + unprotected.size() + " seen and not protected: read status.unprotected");
         return new EtcdBackupPolicyStatus(
                 policy.getMetadata().getGeneration(),
                 conditions(reason, message),
@@ -59,7 +67,8 @@ record PolicyStory(EtcdBackupPolicy policy, Instant now) {
                 awaited,
                 optedOut,
                 troubles.size(),
-                troubles.stream().limit(EtcdBackupPolicyStatus.MOST_TROUBLES).toList());
+                troubles.stream().limit(EtcdBackupPolicyStatus.MOST_TROUBLES).toList(),
+                unprotected.stream().limit(EtcdBackupPolicyStatus.MOST_TROUBLES).toList());
     }
 
     private static int count(Map<Etcd, Standing> etcds, Class<? extends Standing> wanted) {
@@ -82,14 +91,14 @@ record PolicyStory(EtcdBackupPolicy policy, Instant now) {
     private static String nothing(List<String> staticPods) {
         return "no etcd is found yet, so nothing is backed up by this policy"
                 + (staticPods.isEmpty()
-                        ? ""
+                        ? "; no policy backs up the cluster's own datastore: the etcd of k3s takes config/static-pods-k3s, and MicroK8s has dqlite, which is no etcd"
                         : "; the cluster's own etcd runs in static pods (" + String.join(", ", staticPods)
-                                + "), which config/static-pods backs up and a policy does not");
+                                + "), which config/static-pods backs up and a policy does not (RKE2: config/static-pods-rke2)");
     }
 
-    private static Reason reason(Map<Etcd, Standing> etcds, int troubled, int awaited) {
+    private static Reason reason(Map<Etcd, Standing> etcds, int troubled, int awaited, int unprotected) {
         if (etcds.isEmpty()) {
-            return Reason.NOTHING_FOUND;
+            return unprotected == 0 ? Reason.NOTHING_FOUND : Reason.ETCDS_IN_TROUBLE;
         }
         if (troubled > 0) {
             return Reason.ETCDS_IN_TROUBLE;
@@ -97,7 +106,7 @@ record PolicyStory(EtcdBackupPolicy policy, Instant now) {
         return awaited > 0 ? Reason.FIRST_BACKUPS_UNDER_WAY : Reason.PROTECTED;
     }
 
-    /** It is looked at again and again, so nothing of it is over for good. */
+    /** Trouble is stalled, so that a tool that waits for the policy reports it and does not wait on. Each look may change that. */
     private List<Condition> conditions(Reason reason, String message) {
         var conditions = new Conditions(
                 Optional.ofNullable(policy.getStatus())
@@ -105,6 +114,9 @@ record PolicyStory(EtcdBackupPolicy policy, Instant now) {
                         .orElse(List.of()),
                 policy.getMetadata().getGeneration(),
                 now);
+        if (reason == Reason.ETCDS_IN_TROUBLE) {
+            return conditions.stalled(reason, message);
+        }
         return reason.meaning() == Reason.Meaning.SUCCESS
                 ? conditions.ready(reason, message)
                 : conditions.progressing(reason, message);

@@ -52,6 +52,11 @@ final class Reach {
                 .isPresent();
     }
 
+    /** Whether any policy has this etcd. */
+    boolean isSelected(Etcd etcd) {
+        return policies.stream().anyMatch(one -> means(one, etcd));
+    }
+
     /** Whether a destination takes backups of this etcd. */
     boolean permits(EtcdBackupDestination destination, Etcd etcd) {
         return isIn(destination.getSpec().namespaces(), etcd.namespace());

@@ -30,7 +30,7 @@ public record KeeperAccess(URI url, String certificate, String requestSecret) {
             }
             throw new ProblemException(
                     Reason.DESTINATION_NOT_READY,
-                    "the pod that serves its volume has not been started yet; kubectl describe etcdbackupdestination "
+                    "the pod that serves its volume has not been started yet; kubectl describe etcdbackupdestinations.rekindle.dev "
                             + destination + " tells why",
                     e);
         }

@@ -3,7 +3,9 @@ package dev.rekindle.controller.volume;
 import dev.rekindle.controller.kube.RestrictedPod;
 import dev.rekindle.objectstore.remote.StoreServer;
 import io.fabric8.kubernetes.api.model.IntOrString;
+import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.Probe;
 import io.fabric8.kubernetes.api.model.ProbeBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -13,6 +15,7 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -48,7 +51,8 @@ record KeeperObjects(Keeper keeper) {
                 .build();
     }
 
-    Deployment deployment(KeeperSecret secret, String image) {
+    Deployment deployment(
+            KeeperSecret secret, String image, List<LocalObjectReference> pullSecrets, PodSecurityContext security) {
         return new DeploymentBuilder()
                 .withMetadata(keeper.metadata())
                 .withNewSpec()
@@ -69,7 +73,8 @@ record KeeperObjects(Keeper keeper) {
                 .withAutomountServiceAccountToken(false)
                 .withEnableServiceLinks(false)
                 .withTolerations(RestrictedPod.tolerations(keeper.volume().tolerations()))
-                .withSecurityContext(RestrictedPod.pod())
+                .withImagePullSecrets(pullSecrets)
+                .withSecurityContext(security)
                 .addNewContainer()
                 .withName(CONTAINER)
                 .withImage(image)

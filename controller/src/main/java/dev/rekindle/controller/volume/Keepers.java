@@ -4,10 +4,12 @@ import dev.rekindle.api.Reason;
 import dev.rekindle.api.destination.EtcdBackupDestination;
 import dev.rekindle.controller.kube.Install;
 import dev.rekindle.controller.kube.PodTrouble;
+import dev.rekindle.controller.kube.RestrictedPod;
 import dev.rekindle.controller.kube.SecretValues;
 import dev.rekindle.controller.status.ProblemException;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentStatus;
@@ -53,7 +55,10 @@ public final class Keepers {
         var objects = new KeeperObjects(keeper);
         URI url = install.pods().at(apply(objects.service()));
         KeeperSecret secret = secret(keeper, objects, url);
-        Deployment deployment = apply(objects.deployment(secret, image));
+        PodSecurityContext security =
+                RestrictedPod.podWithVolume(RestrictedPod.usersAreAssigned(client, install.namespace()));
+        Deployment deployment =
+                apply(objects.deployment(secret, image, install.pods().pullSecrets(), security));
         if (!serves(deployment)) {
             throw new ProblemException(
                     Reason.DESTINATION_NOT_READY,

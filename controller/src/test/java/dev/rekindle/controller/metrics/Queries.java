@@ -78,6 +78,8 @@ public final class Queries {
         queries.putAll(dashboard());
         // A node says this by the file of `rekindle keep`, whose own tests read it.
         queries.values().removeIf(query -> query.contains("rekindle_keep_"));
+        // And this is of kube-state-metrics.
+        queries.values().removeIf(query -> query.contains("kube_daemonset_"));
         assertThat(queries).hasSizeGreaterThan(30);
         var unanswered = new TreeSet<String>();
         queries.forEach((where, query) -> {

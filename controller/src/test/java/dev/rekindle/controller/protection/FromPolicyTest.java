@@ -71,6 +71,7 @@ class FromPolicyTest {
                 null,
                 Execution.IN_PROCESS));
         return new FromPolicy(
-                policy, new Etcd(Kind.STATEFUL_SET, namespace, name, "etcd", Map.of(), State.WANTED, Instant.EPOCH));
+                policy,
+                new Etcd(Kind.STATEFUL_SET, namespace, name, "etcd", Map.of(), State.WANTED, Instant.EPOCH, true));
     }
 }

@@ -7,6 +7,8 @@ import dev.rekindle.api.backup.DeletionPolicy;
 import dev.rekindle.api.policy.EtcdBackupPolicyStatus;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.api.schedule.EtcdBackupScheduleSpec;
+import dev.rekindle.controller.Definitions;
+import dev.rekindle.controller.Site;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
@@ -263,11 +265,38 @@ class PolicyReconcilerTest {
 
         EtcdBackupPolicyStatus status = scene.look(policy);
         assertThat(PolicyScene.reason(status)).isEqualTo("NothingFound");
-        assertThat(status.message()).isEqualTo("no etcd is found yet, so nothing is backed up by this policy");
+        assertThat(status.message())
+                .startsWith("no etcd is found yet, so nothing is backed up by this policy")
+                .contains("dqlite, which is no etcd");
 
         scene.staticPod("etcd-m1");
         assertThat(scene.look(policy).message())
                 .contains("the cluster's own etcd runs in static pods (etcd-m1), which config/static-pods backs up");
+    }
+
+    @Test
+    void namesEtcdsThatItSeesAndDoesNotProtect() throws Exception {
+        String namespace = scene.site.namespace();
+        scene.statefulSet("druid", "app.kubernetes.io/name: main", List.of());
+        scene.statefulSet("scheduled", "app: other", List.of());
+        scene.personsSchedule("nightly", "scheduled");
+        scene.statefulSet("unwanted", "app: other", List.of("rekindle.dev/backup: disabled"));
+        String policy = scene.policy("all", scene.destination("store"));
+
+        try (var _ = Definitions.foreign(scene.client(), "etcd-operator.cozystack.io", "v1alpha2", "EtcdCluster")) {
+            scene.site.apply("""
+                    apiVersion: etcd-operator.cozystack.io/v1alpha2
+                    kind: EtcdCluster
+                    metadata: {name: tenant, namespace: %s}
+                    """.formatted(namespace));
+            EtcdBackupPolicyStatus status = scene.look(policy);
+
+            assertThat(status.unprotected())
+                    .extracting(EtcdBackupPolicyStatus.Trouble::etcd)
+                    .containsExactly(namespace + "/EtcdCluster/tenant", namespace + "/StatefulSet/druid");
+            assertThat(status.message()).contains("2 seen and not protected");
+            assertThat(Site.holds(status.conditions(), "Stalled")).isTrue();
+        }
     }
 
     @Test

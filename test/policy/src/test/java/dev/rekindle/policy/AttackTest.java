@@ -70,6 +70,22 @@ class AttackTest {
         assertThat(Injected.is(policies.tried(SHAPE.pod()))).isTrue();
     }
 
+    /** As a storage version migration does. */
+    @Test
+    void anOrderMayBeWrittenBackUnchanged() {
+        Order order = Order.of(SHAPE);
+        policies.order(order, SHAPE);
+        var stored = owner.genericKubernetesResources("internal.rekindle.dev/v1alpha1", "RestoreInjection")
+                .inNamespace(policies.namespace())
+                .withName(order.name());
+
+        assertThat(Policies.refusal(() -> owner.resource(stored.require()).update()))
+                .isEmpty();
+        assertThat(Policies.refusal(
+                        () -> Requests.patch(stored, "{\"metadata\": {\"finalizers\": [\"example.com/stay\"]}}")))
+                .contains("only Rekindle");
+    }
+
     /** Whoever empties a namespace that goes takes orders away with it, and writes none. */
     @Test
     void anOrderGoesWithItsNamespace(KubernetesApi api) {

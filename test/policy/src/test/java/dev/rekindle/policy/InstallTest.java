@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.rekindle.testing.Await;
+import dev.rekindle.testing.Command;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.ApiUser;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
@@ -20,12 +21,16 @@ import io.fabric8.kubernetes.api.model.rbac.PolicyRuleBuilder;
 import io.fabric8.kubernetes.api.model.rbac.Role;
 import io.fabric8.kubernetes.api.model.rbac.RoleBindingBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -107,6 +112,27 @@ class InstallTest {
                 .filteredOn(variable -> variable.getName().equals("REKINDLE_IMAGE"))
                 .extracting(EnvVar::getValue)
                 .containsExactly(controller.getImage());
+    }
+
+    @Test
+    void imagesAndThePullSecretAreSetInOneFile(@TempDir Path copy) throws IOException {
+        Command.of(Path.of("cp"), "-r", "../../config/.", copy.toString()).run().orFail();
+        assertThat(deployment().getSpec().getTemplate().getSpec().getImagePullSecrets())
+                .isEmpty();
+        Path values = copy.resolve("policy/values.yaml");
+        Files.writeString(
+                values,
+                Files.readString(values)
+                        .replace(": rekindle/", ": registry.example/ours-")
+                        .replace("pull-secret: \"\"", "pull-secret: login"));
+
+        for (String install : List.of("default", "protection", "before-1.36", "static-pods", "static-pods-k3s")) {
+            assertThat(policies.rendered(copy.resolve(install)))
+                    .as(install)
+                    .contains("image: registry.example/ours-")
+                    .containsPattern("imagePullSecrets:\\s+- name: login")
+                    .doesNotContainPattern("rekindle/(controller|localize|cli)");
+        }
     }
 
     /** Whoever could list them would have every Secret of every namespace. */

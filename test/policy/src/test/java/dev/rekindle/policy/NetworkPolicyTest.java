@@ -2,7 +2,6 @@ package dev.rekindle.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPort;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -18,7 +17,7 @@ class NetworkPolicyTest {
     /** An etcd on the network of its node is no pod to a policy, and nor is one outside the cluster. */
     @ParameterizedTest
     @ValueSource(strings = {"rekindle-controller", "rekindle-backup"})
-    void whoTakesBackupsReachesAnEtcdWhereverItRuns(String name) throws IOException {
+    void apiServersEtcdsAndIdentityServicesAreReachedOnAnyPort(String name) throws IOException {
         NetworkPolicy policy = Arrays.stream(
                         Files.readString(Path.of("..", "..", "config", "manager", "network-policy.yaml"))
                                 .split("(?m)^---$"))
@@ -30,7 +29,7 @@ class NetworkPolicyTest {
         assertThat(policy.getSpec().getEgress())
                 .filteredOn(rule -> rule.getTo().isEmpty())
                 .flatMap(rule -> rule.getPorts())
-                .extracting(NetworkPolicyPort::getPort)
-                .contains(new IntOrString(2379), new IntOrString(443));
+                .as("a rule without a port is for all of them")
+                .contains(new NetworkPolicyPort(null, null, "TCP"));
     }
 }

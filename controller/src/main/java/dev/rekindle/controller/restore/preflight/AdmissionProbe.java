@@ -176,7 +176,7 @@ final class AdmissionProbe implements InjectionReady {
                 "none"));
     }
 
-    /** A pod that every Pod Security level takes. */
+    /** A pod that every Pod Security level takes. It names no user, which OpenShift would refuse. */
     private static Pod trial(String namespace, String label, String value) {
         return new PodBuilder()
                 .withNewMetadata()
@@ -192,7 +192,6 @@ final class AdmissionProbe implements InjectionReady {
                 .withNewSecurityContext()
                 .withAllowPrivilegeEscalation(false)
                 .withRunAsNonRoot(true)
-                .withRunAsUser(65532L)
                 .withNewCapabilities()
                 .addToDrop("ALL")
                 .endCapabilities()

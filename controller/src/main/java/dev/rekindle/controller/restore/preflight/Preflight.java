@@ -7,6 +7,7 @@ import dev.rekindle.api.restore.KeyDifference;
 import dev.rekindle.api.restore.PodRole;
 import dev.rekindle.api.restore.Role;
 import dev.rekindle.controller.kube.Pages;
+import dev.rekindle.controller.kube.RestrictedPod;
 import dev.rekindle.controller.restore.preflight.LivingEtcd.Keys;
 import dev.rekindle.controller.restore.run.LocalizeImages;
 import dev.rekindle.controller.restore.run.TemplateTrial;
@@ -85,7 +86,12 @@ public final class Preflight {
         Optional<ChosenSnapshot> chosen = asked("source", findings, () -> sources.choose(restore, replaced));
         Optional<String> notAdmitted = admission(restore, findings);
         target.ifPresent(facts -> {
-            TargetChecks.look(facts, findings);
+            asked(
+                            "target",
+                            findings,
+                            () -> RestrictedPod.usersAreAssigned(
+                                    client, facts.reference().namespace()))
+                    .ifPresent(assigned -> TargetChecks.look(facts, assigned, findings));
             DataChecks.look(restore.getSpec(), facts, keys(restore, facts), findings);
             if (notAdmitted.isPresent()) {
                 asked("target", findings, () -> byTemplate(restore, facts, notAdmitted.get(), findings));

@@ -20,16 +20,18 @@ import java.util.stream.Collectors;
 /** What of the pods themselves would keep a restore from working. A pure function of what was observed. */
 final class TargetChecks {
     private final TargetFacts target;
+    private final boolean usersAreAssigned;
     private final List<Found> found = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
 
-    private TargetChecks(TargetFacts target) {
+    private TargetChecks(TargetFacts target, boolean usersAreAssigned) {
+        this.usersAreAssigned = usersAreAssigned;
         this.target = target;
     }
 
     /** Looks at the pods of a target, living or by their template. */
-    static void look(TargetFacts target, Findings findings) {
-        var checks = new TargetChecks(target);
+    static void look(TargetFacts target, boolean usersAreAssigned, Findings findings) {
+        var checks = new TargetChecks(target, usersAreAssigned);
         if (checks.hasPodsToLookAt()) {
             checks.container();
         } else {
@@ -88,7 +90,7 @@ final class TargetChecks {
         boolean nonRoot = own.map(SecurityContext::getRunAsNonRoot)
                 .or(() -> common.map(PodSecurityContext::getRunAsNonRoot))
                 .orElse(false);
-        if (named || !nonRoot) {
+        if (named || usersAreAssigned || !nonRoot) {
             return;
         }
         if (common.map(PodSecurityContext::getFsGroup).isPresent()) {

@@ -1,6 +1,7 @@
 package dev.rekindle.controller.restore.source;
 
 import static java.util.Objects.requireNonNullElse;
+
 import dev.rekindle.api.Condition;
 import dev.rekindle.api.ConditionStatus;
 import dev.rekindle.api.Reason;
@@ -41,7 +42,8 @@ final class SourceLookup {
     /** Which schedule has made an EtcdBackup. */
     private static final String SCHEDULE = "rekindle.dev/schedule";
 
-    private static final String OF_ANOTHER = "; a backup of another namespace is restored with latest.namespace or source.object";
+    private static final String OF_ANOTHER =
+            "; a backup of another namespace is restored with latest.namespace or source.object";
 
     private static final Comparator<EtcdBackup> NEWEST_FIRST = Comparator.comparing(SourceLookup::completion)
             .thenComparing(backup -> backup.getMetadata().getName())
@@ -81,12 +83,14 @@ final class SourceLookup {
     }
 
     /** Admission has checked that the author of the restore may read the backups of {@code latest.namespace}. */
-private Wanted latest(RestoreSource.Latest latest, String ownNamespace) throws ProblemException, IOException {
-String namespace = requireNonNullElse(latest.namespace(), ownNamespace);
-return latest.destination() == null ? latestBackup(namespace, latest) : latestObject(namespace, latest, latest.destination().name());
-}
+    private Wanted latest(RestoreSource.Latest latest, String ownNamespace) throws ProblemException, IOException {
+        String namespace = requireNonNullElse(latest.namespace(), ownNamespace);
+        return latest.destination() == null
+                ? latestBackup(namespace, latest)
+                : latestObject(namespace, latest, latest.destination().name());
+    }
 
-private Wanted backup(String namespace, RestoreSource.BackupReference reference) throws ProblemException {
+    private Wanted backup(String namespace, RestoreSource.BackupReference reference) throws ProblemException {
         String name = reference.name();
         EtcdBackup backup = client.resources(EtcdBackup.class)
                 .inNamespace(namespace)
@@ -97,7 +101,7 @@ private Wanted backup(String namespace, RestoreSource.BackupReference reference)
             throw new ProblemException(
                     Reason.BACKUP_NOT_FOUND,
                     "there is no EtcdBackup/" + name + " in namespace " + namespace
-                            + "; kubectl get etcdbackups lists them" + OF_ANOTHER);
+                            + "; kubectl get etcdbackups.rekindle.dev lists them" + OF_ANOTHER);
         }
         Optional<Wanted> stored = stored(backup);
         if (stored.isPresent()) {

@@ -34,6 +34,7 @@ final class NamedTarget {
         Surroundings around = Surroundings.of(reads, reference.namespace());
         List<String> names = roles.stream().map(PodRole::pod).toList();
         List<Pod> pods = around.members(names, pod -> isOfTheOwner(pod, owner));
+        MemberLayout.refuseOwned(reference, pods.stream());
         PodOwner podOwner = podOwner(owner, pods);
         Optional<StatefulSet> set = podOwner.kind().equals(STATEFUL_SET)
                 ? reads.statefulSet(reference.namespace(), podOwner.name())

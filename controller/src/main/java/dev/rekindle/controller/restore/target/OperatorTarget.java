@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** An {@code EtcdCluster} of etcd-operator, in either of its layouts, there already or not. */
 final class OperatorTarget {
@@ -43,7 +44,11 @@ final class OperatorTarget {
                 .flatMap(uid -> reads.statefulSet(reference.namespace(), reference.name())
                         .filter(found -> hasOwner(found, uid)));
         Surroundings around = Surroundings.of(reads, reference.namespace());
+        MemberLayout.refuseOwned(reference, Stream.concat(around.pods().stream(), around.claims().values().stream()));
         Optional<OwnerLayout> seen = seen(cluster, set, around);
+        if (seen.isEmpty()) {
+            MemberLayout.refuseIfServed(reference, reads);
+        }
         OwnerLayout layout = seen.orElseGet(() -> new LayoutGuess(reads, reference.namespace()).layout());
         Evidence evidence = seen.isPresent() ? Evidence.SEEN : Evidence.GUESSED;
         return facts(cluster, set, around, layout, evidence, chosen);

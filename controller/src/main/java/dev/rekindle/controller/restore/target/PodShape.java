@@ -110,7 +110,6 @@ public final class PodShape {
                 .withNewSecurityContext()
                 .withAllowPrivilegeEscalation(false)
                 .withRunAsNonRoot(true)
-                .withRunAsUser(65532L)
                 .withNewCapabilities()
                 .addToDrop("ALL")
                 .endCapabilities()

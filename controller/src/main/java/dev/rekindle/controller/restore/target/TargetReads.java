@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** What is read of a target and its surroundings: live, never from a cache, since a restore is decided by it. */
 final class TargetReads {
@@ -39,6 +40,13 @@ final class TargetReads {
     /** Whether the API server knows the kind EtcdCluster at all. */
     boolean knowsEtcdClusters(String namespace) {
         return EtcdClusters.areServed(client, namespace);
+    }
+
+    /** Whether etcd-operator has installed a kind. Every account may ask that. */
+    boolean operatorKnows(String kind) {
+        return Stream.ofNullable(client.getApiResources(OPERATOR_VERSION))
+                .flatMap(served -> served.getResources().stream())
+                .anyMatch(resource -> kind.equals(resource.getKind()));
     }
 
     /** A few of a namespace; none where the API server does not know the kind. Those of others are none of the controller's business. */

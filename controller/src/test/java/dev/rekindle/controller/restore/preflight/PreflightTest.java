@@ -12,6 +12,7 @@ import dev.rekindle.api.restore.InjectionWay;
 import dev.rekindle.api.restore.PreflightReport;
 import dev.rekindle.api.restore.PreflightReport.Obstacle;
 import dev.rekindle.api.restore.RestorePhase;
+import dev.rekindle.controller.Definitions;
 import dev.rekindle.controller.restore.source.ChosenSnapshot;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.testing.EtcdVersion;
@@ -23,6 +24,7 @@ import dev.rekindle.testing.kubernetes.TestNamespace;
 import dev.rekindle.testing.store.ObjectStore;
 import dev.rekindle.testing.store.S3Bucket;
 import dev.rekindle.testing.store.StoreServer;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -101,6 +103,50 @@ class PreflightTest {
         PreflightReport real = refused(scene.look(scene.restore("back", SPEC)));
 
         assertThat(rehearsed.obstacles()).isEqualTo(real.obstacles());
+    }
+
+    @Test
+    void anEtcdNeedsNoUserWhereThePlatformAssignsOne() {
+        completeBackup();
+        scene.create(Manifests.statefulSet()
+                .replace("      containers:", "      securityContext: {runAsNonRoot: true}\n      containers:"));
+        EtcdRestore restore = scene.restore("back", SPEC);
+        assertThat(reasons(refused(scene.look(restore)))).containsExactly(Reason.NO_USER);
+
+        scene.admin()
+                .namespaces()
+                .withName(scene.namespace())
+                .edit(one -> one.edit()
+                        .editMetadata()
+                        .addToAnnotations("openshift.io/sa.scc.uid-range", "1000680000/10000")
+                        .endMetadata()
+                        .build());
+
+        assertThat(scene.look(restore)).isInstanceOf(Verdict.Clear.class);
+    }
+
+    @Test
+    void aClusterOfEtcdMembersIsRefusedBeforeAnythingIsTouched() throws Exception {
+        completeBackup();
+        HasMetadata cluster = scene.create(Manifests.etcdCluster("etcd"));
+        EtcdRestore restore =
+                scene.restore("back", SPEC.replace("statefulSet", "etcdCluster") + "existingData: Archive\n");
+        assertThat(scene.look(restore)).isInstanceOf(Verdict.Clear.class);
+
+        try (var _ = Definitions.foreign(scene.admin(), "operator.etcd.io", "v1alpha1", "EtcdMember")) {
+            assertThat(reasons(refused(scene.look(restore))))
+                    .as("before its first pod")
+                    .containsExactly(Reason.TARGET_UNKNOWN);
+        }
+        scene.create(Manifests.barePod(cluster, 0)
+                .replace("kind: EtcdCluster, name: etcd", "kind: EtcdMember, name: etcd-0"));
+        scene.requests();
+
+        assertThat(refused(scene.look(restore)).obstacles())
+                .singleElement()
+                .asString()
+                .contains("by EtcdMembers", "restore into a new cluster");
+        assertThat(scene.requests()).allMatch(request -> request.startsWith("GET ") || request.contains("dryRun=All"));
     }
 
     @Test
@@ -302,7 +348,8 @@ class PreflightTest {
         ChosenSnapshot chosen = scene.sources().choose(restore, Optional.empty());
         EtcdRestore pinned = scene.with(restore, pinned(chosen));
 
-        SortedMap<String, String> ticket = scene.sources().ticket(pinned, Duration.ofMinutes(5)).files();
+        SortedMap<String, String> ticket =
+                scene.sources().ticket(pinned, Duration.ofMinutes(5)).files();
 
         assertThat(read(ticket)).isEqualTo(Files.readAllBytes(SNAPSHOT.file()));
         assertThat(ticket)

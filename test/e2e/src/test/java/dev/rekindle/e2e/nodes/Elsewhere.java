@@ -27,6 +27,7 @@ final class Elsewhere {
             Map.entry("/etc/kubernetes/stopped", ROOT + "/stopped"),
             Map.entry("/etc/kubernetes/pki/etcd", ROOT + "/pki"),
             Map.entry("/var/lib/rekindle", ROOT + "/backups"),
+            Map.entry("/var/lib/rancher", ROOT + "/rancher"),
             Map.entry("/var/lib/etcd", ROOT + "/etcd"),
             Map.entry("10.0.0.1", "127.0.0.2"),
             // No backup but the first, whenever the test runs.

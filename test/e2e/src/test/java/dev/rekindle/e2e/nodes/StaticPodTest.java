@@ -3,24 +3,24 @@ package dev.rekindle.e2e.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.e2e.PodEtcd;
+import dev.rekindle.e2e.restore.HowTo;
 import dev.rekindle.testing.Await;
-import dev.rekindle.testing.Command;
+import dev.rekindle.testing.CommandResult;
 import dev.rekindle.testing.EtcdKeyValue;
 import dev.rekindle.testing.TestAuthority;
 import dev.rekindle.testing.TestAuthority.PemPair;
 import dev.rekindle.testing.TestAuthority.Validity;
-import dev.rekindle.testing.TestCache;
 import dev.rekindle.testing.kubernetes.Cluster;
 import dev.rekindle.testing.kubernetes.TestNamespace;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +32,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A control-plane node as kubeadm lays it out: its etcd is backed up by the DaemonSet of {@code config/static-pods}, its disk is lost, and the commands of
@@ -49,6 +51,7 @@ class StaticPodTest {
     private final KubernetesClient client;
     private final NodeShell node;
 
+    private final Map<String, String> labels;
     private PodEtcd etcd;
 
     StaticPodTest(KubernetesClient client, TestNamespace namespace) {
@@ -61,6 +64,7 @@ class StaticPodTest {
                 .getMetadata()
                 .getName();
         this.node = new NodeShell(client, namespace.name(), name);
+        this.labels = client.nodes().withName(name).require().getMetadata().getLabels();
     }
 
     @BeforeEach
@@ -88,6 +92,13 @@ class StaticPodTest {
 
     @AfterEach
     void tidyUp() {
+        client.nodes()
+                .withName(node.node())
+                .edit(one -> one.edit()
+                        .editMetadata()
+                        .withLabels(labels)
+                        .endMetadata()
+                        .build());
         client.namespaces().withName(OWN_NAMESPACE).delete();
         node.run(Elsewhere.told(
                 "rm -f /etc/kubernetes/manifests/etcd.yaml /etc/kubernetes/manifests/kube-apiserver.yaml"));
@@ -104,15 +115,8 @@ class StaticPodTest {
 
     @Test
     void everyKeyIsBackAfterTheLossOfTheDisk() throws IOException {
-        Map<String, String> before = etcd.await(
-                "to take keys",
-                api -> {
-                    IntStream.range(0, KEYS).forEach(i -> api.put("/registry/pods/" + i, "value-" + i));
-                    return content(api.list(""));
-                },
-                keys -> keys.size() == KEYS);
-
-        install();
+        Map<String, String> before = fill();
+        install("static-pods", HowTo.page("static-pods").commands("## Install")).orFail();
         awaitBackup();
         loseTheDisk();
         String said = node.run(Elsewhere.told(waysBack()));
@@ -125,17 +129,72 @@ class StaticPodTest {
                 "what stands for the API server", PATIENCE, () -> staticPods().size() == 2);
     }
 
-    /** As people install it; paths and ports differ. */
-    private void install() {
-        String yaml = Command.of(
-                        TestCache.binary("kube-api", "kubectl"),
-                        "kustomize",
-                        PROJECT.resolve("config/static-pods").toString())
-                .run()
-                .orFail()
-                .out();
-        client.load(new ByteArrayInputStream(Elsewhere.told(yaml).getBytes(StandardCharsets.UTF_8)))
-                .serverSideApply();
+    /** A node that runs only etcd, with the label and the certificates of that distribution. */
+    @ParameterizedTest
+    @ValueSource(strings = {"rke2", "k3s"})
+    void theOverlayOfADistributionBacksUpWhatItsServerRestores(String distribution) {
+        Map<String, String> before = fill();
+        node.run(Elsewhere.told("""
+                tls=/var/lib/rancher/%s/server/tls/etcd
+                mkdir -p $tls
+                cd /etc/kubernetes/pki/etcd
+                cp ca.crt $tls/server-ca.crt
+                mv healthcheck-client.crt $tls/client.crt
+                mv healthcheck-client.key $tls/client.key
+                """.formatted(distribution)));
+        String commands = HowTo.page("distributions").commands("## RKE2 and k3s");
+        HowTo.run("kubectl label node " + node.node() + " node-role.kubernetes.io/control-plane-");
+        CommandResult withoutEtcd = install("static-pods-" + distribution, commands);
+        assertThat(withoutEtcd.out()).contains("successfully rolled out");
+        assertThat(withoutEtcd.exit())
+                .as("no node runs an etcd, as with SQLite or MicroK8s")
+                .isNotZero();
+        HowTo.run("kubectl -n " + OWN_NAMESPACE + " delete daemonset rekindle-keep");
+        HowTo.run("kubectl label node " + node.node() + " node-role.kubernetes.io/etcd=true");
+
+        Instant begin = Instant.now();
+        install("static-pods-" + distribution, commands).orFail();
+        awaitBackup();
+        Duration backup = Duration.between(begin, Instant.now());
+        loseTheDisk();
+
+        begin = Instant.now();
+        // --cluster-reset-restore-path hands the file to etcdutl's code.
+        node.run(Elsewhere.told("""
+                mv /etc/kubernetes/manifests/etcd.yaml /etc/kubernetes/stopped/
+                while ss -Htln 'sport = :2379' | grep -q .; do sleep 1; done
+                mv /var/lib/etcd /var/lib/etcd-old
+                ctr --namespace k8s.io run --rm --net-host --mount type=bind,src=/var/lib,dst=/host/var/lib,options=rbind:rw \
+                  gcr.io/etcd-development/etcd:v3.6.16 reset etcdutl snapshot restore /host`ls /var/lib/rekindle/*.db` --data-dir /host/var/lib/etcd \
+                  --name m1 --initial-advertise-peer-urls https://10.0.0.1:2380 --initial-cluster m1=https://10.0.0.1:2380
+                mv /etc/kubernetes/stopped/etcd.yaml /etc/kubernetes/manifests/
+                """));
+        Map<String, String> after = etcd.await("to serve", api -> content(api.list("")), keys -> true);
+
+        assertThat(after).isEqualTo(before);
+        System.out.printf(
+                "%s: first verified backup %d s, restore %d s%n",
+                distribution,
+                backup.toSeconds(),
+                Duration.between(begin, Instant.now()).toSeconds());
+    }
+
+    private Map<String, String> fill() {
+        return etcd.await(
+                "to take keys",
+                api -> {
+                    IntStream.range(0, KEYS).forEach(i -> api.put("/registry/pods/" + i, "value-" + i));
+                    return content(api.list(""));
+                },
+                keys -> keys.size() == KEYS);
+    }
+
+    /** By the commands of a page; paths and ports differ. */
+    private static CommandResult install(String directory, String commands) {
+        String yaml =
+                HowTo.tryOut("kubectl kustomize config/" + directory).orFail().out();
+        return HowTo.tryOut(
+                "{\n" + commands.replaceFirst("-k \\S+", "-f -") + "\n} <<'END'\n" + Elsewhere.told(yaml) + "END");
     }
 
     private void awaitBackup() {

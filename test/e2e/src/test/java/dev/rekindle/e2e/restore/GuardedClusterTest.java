@@ -107,10 +107,11 @@ class GuardedClusterTest {
             store.lose();
 
             run("kubectl -n team-a delete etcdcluster prod --wait=false");
-            String why = awaitWord("kubectl -n team-a describe etcdcluster prod", "annotate etcdcluster prod");
+            String why = awaitWord(
+                    "kubectl -n team-a describe etcdcluster prod", "annotate etcdclusters.operator.etcd.io prod");
 
             etcd.awaitVoters(MEMBERS);
-            HowTo.run(found("kubectl -n \\S+ annotate etcdcluster prod \\S+", why));
+            HowTo.run(found("kubectl -n \\S+ annotate etcdclusters.operator.etcd.io prod \\S+", why));
             awaitNothingLeft();
         }
     }

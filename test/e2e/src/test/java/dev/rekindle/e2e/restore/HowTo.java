@@ -1,6 +1,5 @@
 package dev.rekindle.e2e.restore;
 
-import java.util.List;
 import dev.rekindle.testing.Command;
 import dev.rekindle.testing.CommandResult;
 import dev.rekindle.testing.TestCache;
@@ -10,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -18,13 +18,13 @@ import java.util.stream.Collectors;
  *
  * @param text all of it
  */
-record HowTo(String text) {
+public record HowTo(String text) {
     private static final Path ROOT = Path.of("..", "..").toAbsolutePath().normalize();
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```\\w*\n(.*?)^```$");
-private static final Duration PATIENCE = Duration.ofMinutes(8);
+    private static final Duration PATIENCE = Duration.ofMinutes(8);
 
     /** The page of this name, such as {@code kubernetes}. */
-    static HowTo page(String name) {
+    public static HowTo page(String name) {
         try {
             return new HowTo(
                     Files.readString(ROOT.resolve("docs").resolve("how-to").resolve(name + ".md")));
@@ -34,7 +34,7 @@ private static final Duration PATIENCE = Duration.ofMinutes(8);
     }
 
     /** The blocks of commands between a heading and the next. */
-    String commands(String heading) {
+    public String commands(String heading) {
         String section =
                 ("\n" + text).split(Pattern.quote("\n" + heading + "\n"), 2)[1].split("\n#", 2)[0];
         return Arrays.stream(section.split(Pattern.quote("\n```\n"), -1))
@@ -44,20 +44,21 @@ private static final Duration PATIENCE = Duration.ofMinutes(8);
     }
 
     /** The fenced blocks between a heading and the next, whatever their language. */
-List<String> blocks(String heading) {
-String section = text.split(Pattern.quote("\n" + heading + "\n"), 2)[1].split("\n##", 2)[0];
-return BLOCK.matcher(section).results().map(block -> block.group(1)).toList();
-}
+    List<String> blocks(String heading) {
+        String section =
+                ("\n" + text).split(Pattern.quote("\n" + heading + "\n"), 2)[1].split("\n##", 2)[0];
+        return BLOCK.matcher(section).results().map(block -> block.group(1)).toList();
+    }
 
-/** Runs commands, all of which have to succeed; returns what they print. */
-    static String run(String commands) {
+    /** Runs commands, all of which have to succeed; returns what they print. */
+    public static String run(String commands) {
         String out = tryOut(commands).orFail().out();
         System.out.println(out);
         return out;
     }
 
     /** Runs commands in a shell at the root of the repository, up to the first that fails. */
-    static CommandResult tryOut(String commands) {
+    public static CommandResult tryOut(String commands) {
         Path kubectl = TestCache.binary("kube-api", "kubectl").resolveSibling("");
         return Command.of(
                         Path.of("bash"),
