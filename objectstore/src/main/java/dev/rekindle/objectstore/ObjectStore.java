@@ -46,7 +46,7 @@ public interface ObjectStore extends AutoCloseable {
      */
     ReadableByteChannel read(ObjectKey key, ObjectVersion version, ByteRange range) throws ObjectStoreException;
 
-    /** The first page of the objects under a prefix, in the byte order of their keys. */
+    /** The first page of the objects under a prefix, in the byte order of their keys. Some stores sort each directory by itself, so sort what has to be in order. */
     ObjectPage list(ObjectPrefix prefix) throws ObjectStoreException;
 
     /** The page that follows the one which returned {@code token}, for the same prefix. */

@@ -46,6 +46,8 @@ public final class ObjectStoreContract {
     public enum Limit {
         /** A ticket is the URL of a file, which delivers whatever stands at its path; its holder needs the object's digest. */
         TICKETS_NAME_A_PATH,
+        /** It may list {@code x/} before {@code x.db}, as SeaweedFS 4.18 does. */
+        SORTS_BY_DIRECTORY,
         /** Only an object's bytes are kept. */
         DROPS_METADATA
     }
@@ -81,7 +83,7 @@ public final class ObjectStoreContract {
                 test("readsRangesOfOneVersion", ObjectStoreContract::readsRangesOfOneVersion),
                 test("refusesAnotherVersion", ObjectStoreContract::refusesAnotherVersion),
                 test("deletesExactlyOneVersion", ObjectStoreContract::deletesExactlyOneVersion),
-                test("listsExactlyOnePrefixInKeyOrder", ObjectStoreContract::listsExactlyOnePrefixInKeyOrder),
+                test("listsExactlyOnePrefixInKeyOrder", this::listsExactlyOnePrefixInKeyOrder),
                 test("listsPageByPage", ObjectStoreContract::listsPageByPage),
                 test("ticketsLeadToExactlyOneVersion", this::ticketsLeadToExactlyOneVersion),
                 test("knowsWhatAListingSawAgain", ObjectStoreContract::knowsWhatAListingSawAgain),
@@ -247,14 +249,21 @@ public final class ObjectStoreContract {
         assertThat(store.head(KEY).orElseThrow().version()).isEqualTo(current.version());
     }
 
-    private static void listsExactlyOnePrefixInKeyOrder(ObjectStore store) throws Exception {
+    private void listsExactlyOnePrefixInKeyOrder(ObjectStore store) throws Exception {
         for (String key : List.of("a/2.db", "ab/1.db", "a/1.db", "a/x/deep.db", "a.db", "a/x.db")) {
             put(store, new ObjectKey(key), random(3));
         }
 
-        assertThat(keys(store, new ObjectPrefix("a/"))).containsExactly("a/1.db", "a/2.db", "a/x.db", "a/x/deep.db");
-        assertThat(keys(store, ObjectPrefix.ROOT))
-                .containsExactly("a.db", "a/1.db", "a/2.db", "a/x.db", "a/x/deep.db", "ab/1.db");
+        assertListed(keys(store, new ObjectPrefix("a/")), "a/1.db", "a/2.db", "a/x.db", "a/x/deep.db");
+        assertListed(keys(store, ObjectPrefix.ROOT), "a.db", "a/1.db", "a/2.db", "a/x.db", "a/x/deep.db", "ab/1.db");
+    }
+
+    private void assertListed(List<String> listed, String... expected) {
+        assertThat(
+                        limits.contains(Limit.SORTS_BY_DIRECTORY)
+                                ? listed.stream().sorted().toList()
+                                : listed)
+                .containsExactly(expected);
     }
 
     private static void listsPageByPage(ObjectStore store) throws Exception {

@@ -205,6 +205,10 @@ final class S3Range implements ReadableByteChannel {
 
     /** S3 refuses a range that begins at the end as it does one behind it; the first is an empty read. */
     private void endsWhereItBegins(Look look, AwsServiceException refusal) throws ObjectStoreException {
+        // SeaweedFS 4.18 checks If-Match before it checks that there is an object.
+        if (refusal.statusCode() == 412 && look.at(key).isEmpty()) {
+            throw new ObjectStoreException(Kind.NOT_FOUND, "cannot read " + calls.where(key) + ": no such object");
+        }
         if (refusal.statusCode() != 416) {
             throw refused(refusal);
         }

@@ -11,6 +11,7 @@ import dev.rekindle.testing.store.BucketOption;
 import dev.rekindle.testing.store.Minio;
 import dev.rekindle.testing.store.S3Feature;
 import dev.rekindle.testing.store.S3Server;
+import dev.rekindle.testing.store.SeaweedFs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,10 +49,14 @@ class ObjectStoresPageTest {
             Files.writeString(PAGE, page);
         }
 
-        assertThat(PAGE)
+        assertThat(comparable(Files.readString(PAGE)))
                 .as("stale; write it anew: TESTS_JAVA=-Drekindle.docs=write hack/soak ObjectStoresPageTest")
-                .content()
-                .isEqualTo(page);
+                .isEqualTo(comparable(page));
+    }
+
+    /** Another version of SeaweedFS says nothing about the last column and its remarks. */
+    private static String comparable(String page) {
+        return SeaweedFs.isDocumentedVersion() ? page : page.replaceAll("(?m)^- SeaweedFS.*\\n| \\w+ \\|$", "");
     }
 
     private static String page() throws IOException {

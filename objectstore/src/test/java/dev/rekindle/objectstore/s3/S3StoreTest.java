@@ -10,6 +10,7 @@ import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.ObjectStoreContract;
+import dev.rekindle.objectstore.ObjectStoreContract.Limit;
 import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.ObjectStoreException.Kind;
 import dev.rekindle.objectstore.ReadTicket;
@@ -87,10 +88,13 @@ class S3StoreTest {
     }
 
     private static DynamicNode contract(String name, Supplier<Bucket> bucket, UnaryOperator<S3Writing> change) {
-        var contract = new ObjectStoreContract(() -> {
-            S3Options options = bucket.get().options();
-            return S3Store.open(options.withWriting(change.apply(options.writing())));
-        });
+        Limit[] limits = name.startsWith("SeaweedFS") ? new Limit[] {Limit.SORTS_BY_DIRECTORY} : new Limit[0];
+        var contract = new ObjectStoreContract(
+                () -> {
+                    S3Options options = bucket.get().options();
+                    return S3Store.open(options.withWriting(change.apply(options.writing())));
+                },
+                limits);
         return DynamicContainer.dynamicContainer(name, contract.tests());
     }
 

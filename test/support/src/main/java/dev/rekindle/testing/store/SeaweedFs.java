@@ -1,6 +1,7 @@
 package dev.rekindle.testing.store;
 
 import dev.rekindle.testing.Command;
+import dev.rekindle.testing.CommandResult;
 import dev.rekindle.testing.ServerHome;
 import dev.rekindle.testing.TestCache;
 import java.io.IOException;
@@ -10,11 +11,10 @@ import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Starts SeaweedFS, its master, volume server, filer and S3 gateway in one process: a reading of S3 over a store of quite another design. */
 public final class SeaweedFs {
-    /** SSE-KMS would want a key service beside it. */
-    private static final Set<S3Feature> FEATURES = EnumSet.complementOf(EnumSet.of(S3Feature.SERVER_SIDE_KEYS));
 
     /** In this order they take the ports of a home, each one for HTTP and one for gRPC. */
     private static final List<String> SERVICES = List.of("s3", "filer", "volume", "master");
@@ -30,7 +30,23 @@ public final class SeaweedFs {
         ServerHome known = home.withFilesElsewhere(sockets(home));
         S3Requests requests = S3Requests.to(access);
         return RunningS3Server.start(
-                known, command(access, known), requests, FEATURES, () -> requests.serves() && stores(requests));
+                known, command(access, known), requests, features(), () -> requests.serves() && stores(requests));
+    }
+
+    /** Whether it is conda-forge's 4.18, of which the tables in the docs speak. Without micromamba {@code hack/tools} builds 4.53. */
+    public static boolean isDocumentedVersion() {
+        return Command.of(TestCache.binary("seaweedfs", "weed"), "version")
+                .run()
+                .out()
+                .contains(" 4.18 ");
+    }
+
+    /** SSE-KMS would want a key service beside it. 4.18 takes a checksum and does not compare it. */
+    private static Set<S3Feature> features() {
+        return EnumSet.complementOf(
+                isDocumentedVersion()
+                        ? EnumSet.of(S3Feature.SERVER_SIDE_KEYS, S3Feature.FULL_OBJECT_CHECKSUM)
+                        : EnumSet.of(S3Feature.SERVER_SIDE_KEYS));
     }
 
     /** Its gateway answers before its master knows of a volume, and has no place for an object until then. */
@@ -64,7 +80,7 @@ public final class SeaweedFs {
                 .with(SERVICES.stream()
                         .map(service -> "-" + service + ".port.grpc=" + home.port(grpc(service)))
                         .toList())
-                .with(List.of("-s3.port.iceberg=0", "-s3.port.lance=0"))
+                .with(withoutCatalogs())
                 .with(List.of("-filer.localSocket=" + home.directory().path().resolve("filer.sock")))
                 .with(List.of("-s3.localSocket=" + home.directory().path().resolve("s3.sock")))
                 .with(List.of("-master.telemetry=false", "-master.peers=none"))
@@ -72,6 +88,16 @@ public final class SeaweedFs {
                 // Every bucket takes volumes of its own, and each test has a bucket: many small ones.
                 .with(List.of("-volume.max=10000", "-master.volumeSizeLimitMB=64"))
                 .environment("WEED_MASTER_VOLUME_GROWTH_COPY_1", "1");
+    }
+
+    /** Catalogs of tables would listen on fixed ports. 4.18 has fewer of them than 4.53, and refuses a flag that it does not know. */
+    private static List<String> withoutCatalogs() {
+        CommandResult help = Command.of(TestCache.binary("seaweedfs", "weed"), "server", "-h")
+                .run();
+        return Stream.of("-s3.port.iceberg", "-s3.port.lance")
+                .filter((help.out() + help.err())::contains)
+                .map(flag -> flag + "=0")
+                .toList();
     }
 
     /** Sockets for its own use, at a place that cannot be chosen (weed/command/server.go); they outlive a server that is killed. */
