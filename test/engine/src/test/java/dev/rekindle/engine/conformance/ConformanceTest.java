@@ -118,7 +118,10 @@ class ConformanceTest {
             var member = plan.members().get(i);
             restorers.get(i).restore(snapshot, root.resolve(member.name()), plan, member);
         }
-        try (var cluster = EtcdCluster.start(snapshot.version(), plan, root, etcd -> etcd)) {
+        // Three members that check 10,000 leases at each commit do not answer in time. The single member checks them.
+        String checks = snapshot.shape() == SnapshotShape.MANY_LEASES ? "" : "all";
+        try (var cluster =
+                EtcdCluster.start(snapshot.version(), plan, root, etcd -> etcd.environment("ETCD_VERIFY", checks))) {
             new Booted(snapshot).assertLives(cluster);
         }
     }
