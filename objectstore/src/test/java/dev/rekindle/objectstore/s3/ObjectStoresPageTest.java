@@ -11,6 +11,7 @@ import dev.rekindle.testing.store.BucketOption;
 import dev.rekindle.testing.store.Minio;
 import dev.rekindle.testing.store.S3Feature;
 import dev.rekindle.testing.store.S3Server;
+import dev.rekindle.testing.store.SeaweedFs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,10 +49,14 @@ class ObjectStoresPageTest {
             Files.writeString(PAGE, page);
         }
 
-        assertThat(PAGE)
+        assertThat(comparable(Files.readString(PAGE)))
                 .as("stale; write it anew: TESTS_JAVA=-Drekindle.docs=write hack/soak ObjectStoresPageTest")
-                .content()
-                .isEqualTo(page);
+                .isEqualTo(comparable(page));
+    }
+
+    /** Another version of SeaweedFS says nothing about the last column and its remarks. */
+    private static String comparable(String page) {
+        return SeaweedFs.isDocumentedVersion() ? page : page.replaceAll("(?m)^- SeaweedFS.*\\n| \\w+ \\|$", "");
     }
 
     private static String page() throws IOException {
@@ -64,8 +69,8 @@ class ObjectStoresPageTest {
         var text = new StringBuilder("""
                 # Object stores: what they can do
 
-                Generated from probes of real servers, in a bucket with object lock where they have it, with strict checksums and native
-                create-only; do not edit. Every server here passes the same contract tests in a bucket without versions, MinIO and SeaweedFS in
+                Generated from probes of real servers, in a bucket with object lock where they have it, with the default
+                options; do not edit. Every server here passes the same contract tests in a bucket without versions, MinIO and SeaweedFS in
                 one with versions, too. `good`: as a backup wants it; `warning`: backups
                 work, and a person should know; `bad`: in the way of a backup with these options; `unknown`: the store does not tell.
 
