@@ -6,7 +6,8 @@ import java.net.UnknownHostException;
 public final class ForbiddenAddressException extends UnknownHostException {
     private static final long serialVersionUID = 1L;
 
-    ForbiddenAddressException(String message) {
+    /** The message names the address and why it is refused. */
+    public ForbiddenAddressException(String message) {
         super(message);
     }
 }

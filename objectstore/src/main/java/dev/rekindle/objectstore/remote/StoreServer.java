@@ -5,6 +5,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.ObjectStoreException;
+import dev.rekindle.objectstore.net.UntrustedRequests;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -13,10 +14,15 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -34,10 +40,19 @@ public final class StoreServer implements AutoCloseable {
      * arrive; idle connections are closed; and answers are sent at once.
      */
     public static final Map<String, String> PROPERTIES = Map.of(
-            "jdk.httpserver.maxConnections", "256",
-            "sun.net.httpserver.maxReqTime", "120",
-            "sun.net.httpserver.idleInterval", "60",
-            "sun.net.httpserver.nodelay", "true");
+            "jdk.httpserver.maxConnections",
+            "4096",
+            "sun.net.httpserver.maxReqHeaderSize",
+            "32768",
+            "sun.net.httpserver.maxReqTime",
+            "120",
+            "sun.net.httpserver.idleInterval",
+            "60",
+            "sun.net.httpserver.nodelay",
+            "true");
+
+    /** At FINE the JDK logs each request line, and so its signature. A logger keeps its level only while somebody refers to it. */
+    private static final Logger JDK_LOG = Logger.getLogger("com.sun.net.httpserver");
 
     private static final int MOST_UPLOADS = 64;
     /** Well above the longest pause of a backup, in which members are asked for their hashes: ten minutes. */
@@ -54,6 +69,11 @@ public final class StoreServer implements AutoCloseable {
     /** Threads of the platform: one that reads or writes a slow disk would hold up others of the virtual kind. */
     private static final int THREADS = 64;
 
+    /** Whoever has a ticket can read slowly. The tickets of one directory, which is a namespace, leave threads to all others. */
+    private static final int READS_PER_DIRECTORY = 48;
+
+    private final UntrustedRequests unsigned = new UntrustedRequests(Duration.ofSeconds(10));
+    private final Map<String, Semaphore> reads = new ConcurrentHashMap<>();
     private final HttpsServer server;
     private final ObjectStore store;
     private final PendingUploads uploads;
@@ -81,14 +101,15 @@ public final class StoreServer implements AutoCloseable {
     public static StoreServer start(
             InetSocketAddress address, ObjectStore store, SSLContext identity, SharedSecret secret, InstantSource clock)
             throws IOException {
+        JDK_LOG.setLevel(Level.INFO);
         var signature = new RequestSignature(secret);
         HttpsServer server = HttpsServer.create(address, 0);
         server.setHttpsConfigurator(new HttpsConfigurator(identity));
         var uploads = new PendingUploads(MOST_UPLOADS, UPLOAD_PATIENCE, clock);
         var started = new StoreServer(server, store, uploads);
         var requests = new Requests(store, uploads);
-        server.setExecutor(started.threads);
-        server.createContext("/", exchange -> answer(exchange, signature, requests, clock));
+        server.setExecutor(started.unsigned);
+        server.createContext("/", exchange -> started.answer(exchange, signature, requests, clock));
         var _ = started.watch.scheduleWithFixedDelay(
                 uploads::dropSilent, LOOK.toSeconds(), LOOK.toSeconds(), TimeUnit.SECONDS);
         server.start();
@@ -100,8 +121,7 @@ public final class StoreServer implements AutoCloseable {
         return server.getAddress();
     }
 
-    private static void answer(
-            HttpExchange exchange, RequestSignature signature, Requests requests, InstantSource clock)
+    private void answer(HttpExchange exchange, RequestSignature signature, Requests requests, InstantSource clock)
             throws IOException {
         // Closed last: what is refused has to be answered first.
         try (exchange) {
@@ -109,19 +129,19 @@ public final class StoreServer implements AutoCloseable {
         }
     }
 
-    private static void answered(
-            HttpExchange exchange, RequestSignature signature, Requests requests, InstantSource clock)
+    private void answered(HttpExchange exchange, RequestSignature signature, Requests requests, InstantSource clock)
             throws IOException {
         try {
             String path = exchange.getRequestURI().getRawPath();
             String query =
                     Optional.ofNullable(exchange.getRequestURI().getRawQuery()).orElse("");
             if (ALIVE.equals(path)) {
+                exchange.getResponseHeaders().set("Connection", "close");
                 exchange.sendResponseHeaders(OK, -1);
                 return;
             }
             switch (signature.check(exchange.getRequestMethod(), path, query, clock.instant())) {
-                case GOOD -> requests.answer(exchange, path, Query.parse(query));
+                case GOOD -> serve(exchange, requests, path, Query.parse(query));
                 case EXPIRED, BAD -> forbid(exchange);
             }
         } catch (ObjectStoreException e) {
@@ -140,11 +160,46 @@ public final class StoreServer implements AutoCloseable {
         }
     }
 
-    /** Who is still sending would see a broken connection, and not the answer. */
+    private void serve(HttpExchange exchange, Requests requests, String path, Query query) throws IOException {
+        unsigned.trustCurrent();
+        Optional<Semaphore> permits = query.optional("key")
+                .filter(_ -> path.equals("/object"))
+                .map(key -> reads.computeIfAbsent(
+                        key.substring(0, key.indexOf('/') + 1), _ -> new Semaphore(READS_PER_DIRECTORY)));
+        if (permits.isPresent() && !permits.get().tryAcquire()) {
+            throw new ObjectStoreException(
+                    ObjectStoreException.Kind.UNAVAILABLE, "too many read from this directory; try again");
+        }
+        try {
+            threads.submit(() -> {
+                        requests.answer(exchange, path, query);
+                        return null;
+                    })
+                    .get();
+        } catch (ExecutionException e) {
+            switch (e.getCause()) {
+                case IOException failure -> throw failure;
+                case RuntimeException failure -> throw failure;
+                case null, default -> throw new IOException(e);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("the server stops", e);
+        } finally {
+            permits.ifPresent(Semaphore::release);
+        }
+    }
+
+    /** Discards the body first: a sender with a wrong clock would otherwise see a broken connection, and not the answer. */
     private static void forbid(HttpExchange exchange) throws IOException {
         try (InputStream body = exchange.getRequestBody()) {
-            body.readNBytes(PIECE);
+            byte[] buffer = new byte[4096];
+            int left = PIECE;
+            while (left > 0 && body.readNBytes(buffer, 0, buffer.length) > 0) {
+                left -= buffer.length;
+            }
         }
+        exchange.getResponseHeaders().set("Connection", "close");
         exchange.sendResponseHeaders(FORBIDDEN, -1);
     }
 
@@ -181,6 +236,7 @@ public final class StoreServer implements AutoCloseable {
     public void close() {
         watch.shutdownNow();
         server.stop(0);
+        unsigned.close();
         threads.shutdownNow();
         uploads.close();
         store.close();

@@ -19,12 +19,15 @@ import dev.rekindle.objectstore.file.FileStore;
 import dev.rekindle.testing.fault.TcpFault;
 import dev.rekindle.testing.fault.TcpFaultProxy;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -102,6 +105,29 @@ class RemoteStoreTest {
             int first = StoreServer.PIECE - 7;
             assertThat(read(store, stored, new ByteRange(first, StoreServer.PIECE + 20L)))
                     .isEqualTo(Arrays.copyOfRange(bytes, first, first + StoreServer.PIECE + 20));
+        }
+    }
+
+    @Test
+    void unsignedUploadsThatNeverEndHoldUpNobodyAndAreCutOff() throws IOException {
+        var stalled = new ArrayList<Socket>();
+        try (RemoteStore store = served.store()) {
+            for (int i = 0; i < 150; i++) {
+                Socket socket =
+                        tls.trust().getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), served.port());
+                stalled.add(socket);
+                socket.setSoTimeout(40_000);
+                socket.getOutputStream()
+                        .write("PUT /uploads HTTP/1.1\r\nHost: a\r\nContent-Length: 4194304\r\n\r\nsome"
+                                .getBytes(StandardCharsets.US_ASCII));
+            }
+
+            assertThat(put(store, bytes(10)).size()).isEqualTo(10);
+            assertThat(stalled.getLast().getInputStream().read()).isEqualTo(-1);
+        } finally {
+            for (Socket socket : stalled) {
+                socket.close();
+            }
         }
     }
 

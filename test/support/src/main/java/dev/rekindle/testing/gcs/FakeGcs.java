@@ -20,12 +20,21 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 
 /**
  * Cloud Storage on a port of 127.0.0.1, in memory: as much of its JSON API as a store of backups needs, a token service, and signed URLs. Give
  * it buckets, and say what goes wrong.
  */
 public final class FakeGcs implements AutoCloseable {
+    /** Google's own log of requests is not one that hack/secrets has to search. */
+    private static final Logger JDK_LOG = Logger.getLogger("com.sun.net.httpserver");
+
+    static {
+        JDK_LOG.setLevel(Level.INFO);
+    }
+
     private static final int PIECE = 64 * 1024;
 
     private final HttpServer server;
