@@ -111,6 +111,24 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <!-- The controller compares the cluster's admission policies with these. -->
+      <resource>
+        <directory>../config</directory>
+        <targetPath>dev/rekindle/controller/admission</targetPath>
+        <includes>
+          <include>policy/*.yaml</include>
+          <include>*-backup/policy.yaml</include>
+        </includes>
+        <excludes>
+          <exclude>policy/values.yaml</exclude>
+          <exclude>policy/kustomization.yaml</exclude>
+        </excludes>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>

@@ -77,7 +77,7 @@ spec:
             cpu: 100m
             memory: 256Mi
           limits:
-            memory: 768Mi
+            memory: 1Gi
         securityContext:
           allowPrivilegeEscalation: false
           readOnlyRootFilesystem: true

@@ -16,6 +16,16 @@ spec:
   - ports:
     - port: 8080
       protocol: TCP
+    # Metrics name the namespaces and schedules of all teams. The kubelet's probes need no rule.
+    from:
+    - namespaceSelector:
+        matchLabels:
+          rekindle.dev/metrics: enabled
+    - namespaceSelector:
+        matchExpressions:
+        - key: kubernetes.io/metadata.name
+          operator: In
+          values: [monitoring, prometheus, observability, kube-system, gmp-system, cattle-monitoring-system, openshift-monitoring, openshift-user-workload-monitoring]
   egress:
   - ports:
     - port: 53
@@ -68,6 +78,14 @@ spec:
   - ports:
     - port: 8443
       protocol: TCP
+    # An etcd with hostNetwork needs a rule for the addresses of its nodes (docs/how-to/upgrade.md).
+    from:
+    - podSelector:
+        matchExpressions:
+        - {key: app.kubernetes.io/name, operator: In, values: [rekindle-controller, rekindle-backup]}
+    - namespaceSelector:
+        matchLabels:
+          rekindle.dev/restore: enabled
 ---
 # Nothing else in this namespace talks to anybody, until somebody says so.
 apiVersion: networking.k8s.io/v1

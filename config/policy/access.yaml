@@ -112,13 +112,31 @@ spec:
       has(variables.source.object) ? 'etcdbackupdestinations.rekindle.dev ' + variables.source.object.destination.name
       : has(variables.source.backup) ? 'etcdbackups.rekindle.dev ' + variables.source.backup.name + ' in namespace ' + request.namespace
       : 'all etcdbackups.rekindle.dev in namespace ' + variables.sourceNamespace
-  validations:
-  - expression: >-
+  # The verb restore includes a target that the restore creates; restore-existing does not.
+  - name: mayRestore
+    expression: >-
       authorizer.group(variables.group).resource(variables.resource).namespace(request.namespace).name(variables.name)
         .check('restore').allowed()
+  - name: asksForFinalBackup
+    expression: variables.target.?etcdCluster.?template.?annotations[?'rekindle.dev/final-backup'].hasValue()
+  validations:
+  - expression: >-
+      variables.mayRestore
+      || authorizer.group(variables.group).resource(variables.resource).namespace(request.namespace).name(variables.name)
+        .check('restore-existing').allowed()
     messageExpression: >-
       'a restore decides what this etcd holds: ' + request.userInfo.username + ' needs the verb restore on '
       + variables.resource + '.' + variables.group + ' ' + variables.name + ' in namespace ' + request.namespace
+    reason: Forbidden
+  # The controller creates the cluster, so the author needs what it would take to create it without the controller.
+  - expression: >-
+      variables.target.?etcdCluster.?mode.orValue('') != 'Created' || variables.mayRestore
+      || (authorizer.group('operator.etcd.io').resource('etcdclusters').namespace(request.namespace).check('create').allowed()
+        && (!variables.asksForFinalBackup
+          || authorizer.group('operator.etcd.io').resource('etcdclusters').namespace(request.namespace).name(variables.name).check('backup').allowed()))
+    messageExpression: >-
+      'mode: Created makes an EtcdCluster: ' + request.userInfo.username + ' needs the verb create' + (variables.asksForFinalBackup ? ' and the verb backup' : '')
+      + ' on etcdclusters.operator.etcd.io in namespace ' + request.namespace + '; or use mode: Awaited, and let somebody else create it'
     reason: Forbidden
   - expression: variables.mayRead
     messageExpression: >-
@@ -138,4 +156,59 @@ metadata:
   name: restore-access.rekindle.dev
 spec:
   policyName: restore-access.rekindle.dev
+  validationActions: [Deny]
+---
+# A token of Google and a customer key travel to the store as they are. Whoever chooses the host, or the authority that vouches for it, can read them.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: destination-access.rekindle.dev
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+    - apiGroups: [rekindle.dev]
+      apiVersions: ["*"]
+      operations: [CREATE, UPDATE]
+      resources: [etcdbackupdestinations]
+  matchConditions:
+  - name: the-store-changes
+    expression: oldObject == null || object.spec.?s3 != oldObject.spec.?s3 || object.spec.?gcs != oldObject.spec.?gcs
+  variables:
+  # Set by kustomization.yaml.
+  - name: controller
+    expression: "'system:serviceaccount:unset:unset'"
+  - name: installNamespace
+    expression: variables.controller.split(':')[2]
+  - name: otherHost
+    expression: >-
+      object.spec.?s3.?endpoint.hasValue() || object.spec.?s3.?certificateAuthority.hasValue() || object.spec.?gcs.?certificateAuthority.hasValue()
+      || !object.spec.?gcs.?endpoint.orValue('https://storage.googleapis.com').matches('^https://[a-z0-9.-]+[.]googleapis[.]com(:443)?/?$')
+  - name: secrets
+    expression: >-
+      [object.spec.?gcs.?credentials.?secret.?name, object.spec.?gcs.?customerKeySecret.?name, object.spec.?s3.?encryption.?customerKeySecret.?name]
+        .filter(n, n.hasValue()).map(n, n.value())
+  - name: sendsAny
+    expression: authorizer.group('rekindle.dev').resource('etcdbackupdestinations').name(object.metadata.name).check('send-secrets').allowed()
+  validations:
+  - expression: >-
+      !variables.otherHost || variables.sendsAny
+      || variables.secrets.all(n, authorizer.group('').resource('secrets').namespace(variables.installNamespace).name(n).check('get').allowed())
+    messageExpression: >-
+      'this store would receive a key: ' + request.userInfo.username + ' needs the verb get on these Secrets in namespace '
+      + variables.installNamespace + ': ' + variables.secrets.join(', ')
+    reason: Forbidden
+  - expression: >-
+      object.spec.?gcs.?credentials.?from.orValue('') != 'Ambient' || !variables.otherHost || variables.sendsAny
+    messageExpression: >-
+      "with this certificateAuthority another host could receive the controller's token of Google: " + request.userInfo.username
+      + ' needs the verb send-secrets on etcdbackupdestinations.rekindle.dev'
+    reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: destination-access.rekindle.dev
+spec:
+  policyName: destination-access.rekindle.dev
   validationActions: [Deny]

@@ -6,6 +6,7 @@ resources:
 - restore-injection.yaml
 - restore-gate.yaml
 - controller-only.yaml
+- controller-limits.yaml
 - access.yaml
 - schedule-access.yaml
 - retention-warning.yaml
@@ -18,7 +19,7 @@ replacements:
   targets:
   - select:
       kind: (Mutating|Validating)AdmissionPolicy
-      name: (restore-injection|restore-gate|restore-gate-label|controller-dry-run).rekindle.dev
+      name: (restore-injection|restore-gate|restore-gate-label|controller-dry-run|controller-statefulsets).rekindle.dev
     fieldPaths:
     - spec.variables.[name=image].expression
     options:
@@ -31,7 +32,7 @@ replacements:
   targets:
   - select:
       kind: (Mutating|Validating)AdmissionPolicy
-      name: (restore-injection|restore-gate|restore-gate-label|controller-dry-run).rekindle.dev
+      name: (restore-injection|restore-gate|restore-gate-label|controller-dry-run|controller-statefulsets).rekindle.dev
     fieldPaths:
     - spec.variables.[name=rootImage].expression
     options:
@@ -44,7 +45,7 @@ replacements:
   targets:
   - select:
       kind: ValidatingAdmissionPolicy
-      name: (controller-only|restore-lock|schedule-marks).rekindle.dev
+      name: (controller-only|restore-lock|schedule-marks|destination-access).rekindle.dev
     fieldPaths:
     - spec.variables.[name=controller].expression
     options:
@@ -52,7 +53,7 @@ replacements:
       index: 1
   - select:
       kind: ValidatingAdmissionPolicy
-      name: controller-dry-run.rekindle.dev
+      name: controller-(dry-run|secrets|statefulsets|etcdclusters|pod-deletion|bindings|services).rekindle.dev
     fieldPaths:
     - spec.matchConditions.[name=the-controller].expression
     options:

@@ -230,6 +230,31 @@ spec:
           followed and no restore goes on. Look at the Deployment rekindle-controller of rekindle-system; if it runs, at what
           Prometheus says of its target.
         runbook: docs/how-to/alerts.md#etcdbackupoperatordown
+    - alert: EtcdBackupAdmissionPolicyMissing
+      expr: >-
+        min by (policy) (etcd_backup_admission_policy_enforced) == 0
+      labels:
+        severity: critical
+      annotations:
+        summary: "The admission policy {{ $labels.policy }} is missing or weakened"
+        description: >-
+          People may reach backups that are not theirs. Scheduled backups go on. The condition PoliciesEnforced of each
+          EtcdBackupDestination says what is wrong, and has the command that brings the policy back.
+        runbook: docs/how-to/alerts.md#etcdbackupadmissionpolicymissing
+    - alert: EtcdBackupNamespaceDominates
+      expr: >-
+        max by (destination, namespace) (etcd_backup_namespace_stored_bytes > 10 * 2^30)
+        > on (destination) group_left 0.8 * max by (destination) (etcd_backup_stored_bytes)
+        and on (destination) count by (destination) (max by (destination, namespace) (etcd_backup_namespace_stored_bytes)) > 1
+      for: 30m
+      labels:
+        severity: info
+      annotations:
+        summary: "Namespace {{ $labels.namespace }} takes most of destination {{ $labels.destination }}"
+        description: >-
+          One namespace has more than 10 GiB and four fifths of all backups in a shared destination. If that is a volume, its backups
+          are refused first when space runs low. Shorten its retention, or give it a destination of its own.
+        runbook: docs/how-to/alerts.md#etcdbackupnamespacedominates
     - alert: EtcdNodeBackupOverdue
       expr: >-
         max by (instance, store) (time() - rekindle_keep_due_timestamp_seconds) > 3600

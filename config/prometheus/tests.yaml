@@ -454,3 +454,40 @@ tests:
   - expr: ALERTS{alertname="EtcdNodeBackupNotRunning", alertstate="firing"}
     eval_time: 20m
     exp_samples: []
+- name: EtcdBackupAdmissionPolicyMissing fires at once
+  interval: 1m
+  input_series:
+  - {series: 'etcd_backup_admission_policy_enforced{policy="restore-access"}', values: '1 1 0 0'}
+  promql_expr_test:
+  - expr: ALERTS{alertname="EtcdBackupAdmissionPolicyMissing", alertstate="firing"}
+    eval_time: 2m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="EtcdBackupAdmissionPolicyMissing", alertstate="firing", severity="critical", policy="restore-access"}', value: 1}
+- name: EtcdBackupAdmissionPolicyMissing is quiet once the policy is back
+  interval: 1m
+  input_series:
+  - {series: 'etcd_backup_admission_policy_enforced{policy="restore-access"}', values: '0 0 1 1'}
+  promql_expr_test:
+  - expr: ALERTS{alertname="EtcdBackupAdmissionPolicyMissing", alertstate="firing"}
+    eval_time: 3m
+    exp_samples: []
+- name: EtcdBackupNamespaceDominates fires for the large one of two
+  interval: 1m
+  input_series:
+  - {series: 'etcd_backup_namespace_stored_bytes{destination="d", namespace="a"}', values: '12000000000x40'}
+  - {series: 'etcd_backup_namespace_stored_bytes{destination="d", namespace="b"}', values: '1000000000x40'}
+  - {series: 'etcd_backup_stored_bytes{destination="d"}', values: '13000000000x40'}
+  promql_expr_test:
+  - expr: ALERTS{alertname="EtcdBackupNamespaceDominates", alertstate="firing"}
+    eval_time: 35m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="EtcdBackupNamespaceDominates", alertstate="firing", severity="info", destination="d", namespace="a"}', value: 1}
+- name: EtcdBackupNamespaceDominates is quiet for a namespace that is alone
+  interval: 1m
+  input_series:
+  - {series: 'etcd_backup_namespace_stored_bytes{destination="d", namespace="a"}', values: '13000000000x40'}
+  - {series: 'etcd_backup_stored_bytes{destination="d"}', values: '13000000000x40'}
+  promql_expr_test:
+  - expr: ALERTS{alertname="EtcdBackupNamespaceDominates", alertstate="firing"}
+    eval_time: 35m
+    exp_samples: []

@@ -1,10 +1,13 @@
-# To find etcds everywhere, and to let itself into the namespaces that have one, as config/namespace does by hand. With this the controller could let itself into
-# any namespace, and read Secrets there by name; it does so where it gives an etcd a schedule, and nowhere else (docs/decisions/0021).
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
   name: rekindle-protection
+  annotations:
+    kubernetes.io/description: >-
+      Lets the controller find etcds and bind rekindle-enabled-namespace to itself in any namespace, kube-system too. So whoever has its
+      account can read every Secret of the cluster by name, and use the credentials in it.
 rules:
+# To find etcds.
 - apiGroups: [apps]
   resources: [statefulsets]
   verbs: [list]
@@ -12,9 +15,11 @@ rules:
 - apiGroups: [operator.etcd.io, etcd-operator.cozystack.io]
   resources: [etcdclusters]
   verbs: [list]
+# To give each etcd a schedule.
 - apiGroups: [rekindle.dev]
   resources: [etcdbackupschedules]
   verbs: [create, update]
+# To let itself into a namespace that has an etcd.
 - apiGroups: [rbac.authorization.k8s.io]
   resources: [rolebindings]
   verbs: [create]
@@ -37,13 +42,16 @@ subjects:
   name: rekindle-controller
   namespace: rekindle-system
 ---
-# To say, where it has found nothing, that the cluster's own etcd runs in static pods, which config/static-pods backs up. Nothing else needs it.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
   name: rekindle-protection
   namespace: kube-system
+  annotations:
+    kubernetes.io/description: >-
+      Lets the controller see the static pods of the control plane.
 rules:
+# To say that the cluster's own etcd needs config/static-pods.
 - apiGroups: [""]
   resources: [pods]
   verbs: [list]

@@ -1,10 +1,13 @@
-# Where each API server is, to ask every one of them whether it injects.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
   name: rekindle-api-servers
   namespace: default
+  annotations:
+    kubernetes.io/description: >-
+      Lets the controller find the API servers.
 rules:
+# To ask each API server whether it injects the init container.
 - apiGroups: [discovery.k8s.io]
   resources: [endpointslices]
   verbs: [list]

@@ -1,9 +1,12 @@
-# Everywhere: its own resources, and what is nobody's secret. No Secret, no pod. A test compares all rights with what is used (RightsTest).
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
   name: rekindle-controller
+  annotations:
+    kubernetes.io/description: >-
+      What the controller may do everywhere. It includes no Secret and no pod.
 rules:
+# To reconcile its own resources.
 - apiGroups: [rekindle.dev]
   resources: [etcdbackups, etcdbackupschedules, etcdrestores, etcdbackupdestinations]
   verbs: [get, list, watch]
@@ -18,6 +21,7 @@ rules:
 - apiGroups: [rekindle.dev]
   resources: [etcdbackups, etcdrestores]
   verbs: [patch]
+# To report results.
 - apiGroups: [rekindle.dev]
   resources: [etcdbackups/status, etcdbackupschedules/status, etcdrestores/status, etcdbackupdestinations/status, etcdbackuppolicies/status]
   verbs: [update]
@@ -45,6 +49,10 @@ rules:
 - apiGroups: [admissionregistration.k8s.io]
   resources: [mutatingadmissionpolicies, mutatingadmissionpolicybindings]
   verbs: [get]
+# To notice admission policies that are missing or weakened, whatever they are called.
+- apiGroups: [admissionregistration.k8s.io]
+  resources: [validatingadmissionpolicies, validatingadmissionpolicybindings, mutatingadmissionpolicies, mutatingadmissionpolicybindings]
+  verbs: [list]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

@@ -1,8 +1,11 @@
-# What a namespace grants that wants its etcds backed up and restored; it is bound there by config/namespace, and nowhere else.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
   name: rekindle-enabled-namespace
+  annotations:
+    kubernetes.io/description: >-
+      What a namespace grants the controller with config/namespace. It reads every Secret there by name. Admission policies narrow its
+      writes, and only those of the controller: anybody else with this role can act as each ServiceAccount of the namespace.
 rules:
 # Schedules take backups as the controller, which the policies ask for the same rights as a person (config/policy/access.yaml): only in namespaces that grant them.
 - apiGroups: [rekindle.dev]
@@ -22,6 +25,7 @@ rules:
 - apiGroups: [""]
   resources: [pods/log]
   verbs: [get]
+# To check the size of members' volumes.
 - apiGroups: [""]
   resources: [persistentvolumeclaims]
   verbs: [list]
@@ -34,10 +38,11 @@ rules:
   resources: [configmaps]
   resourceNames: [rekindle-destinations]
   verbs: [create, patch]
-# The lock is an annotation.
+# To lock a target with an annotation, and before Kubernetes 1.36 to put the init container into its template.
 - apiGroups: [apps]
   resources: [statefulsets]
   verbs: [get, patch]
+# To lock an EtcdCluster, and to create one for mode: Created.
 - apiGroups: [operator.etcd.io]
   resources: [etcdclusters]
   verbs: [get, list, create, patch]

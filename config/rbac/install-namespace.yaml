@@ -1,14 +1,17 @@
-# Credentials and certificates of destinations, read by name and never listed. For a destination on a volume the pod that serves it: written by server-side
-# apply, and removed with the destination by the garbage collector. Whoever may create pods here may use what lies in this namespace, which the controller may anyway.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
   name: rekindle-controller
   namespace: rekindle-system
+  annotations:
+    kubernetes.io/description: >-
+      What the controller may do in its own namespace, where the credentials of all destinations are.
 rules:
+# To read credentials and certificates of destinations by name.
 - apiGroups: [""]
   resources: [secrets, configmaps]
   verbs: [get]
+# To run the server of each destination on a volume.
 - apiGroups: [""]
   resources: [secrets]
   verbs: [create, update]
@@ -18,10 +21,10 @@ rules:
 - apiGroups: [apps]
   resources: [deployments]
   verbs: [create, patch]
-# Of backups with execution: Job.
+# To run backups with execution: Job, and to count those of each namespace.
 - apiGroups: [batch]
   resources: [jobs]
-  verbs: [get, create, delete]
+  verbs: [get, list, create, delete]
 # Why a pod of these does not start.
 - apiGroups: [""]
   resources: [pods]

@@ -72,6 +72,12 @@ spec:
     expression: >-
       'rekindle.dev/upgrade-backup' in object.metadata.?annotations.orValue({})
       && object.spec.version != oldObject.spec.version
+  variables:
+  # Somebody pastes the command, and somebody else may have written the annotation.
+  - name: destination
+    expression: >-
+      object.metadata.annotations['rekindle.dev/upgrade-backup'].matches('^[a-z0-9][-a-z0-9.]{0,252}$')
+      ? object.metadata.annotations['rekindle.dev/upgrade-backup'] : 'DESTINATION'
   validations:
   - expression: >-
       object.metadata.annotations[?'rekindle.dev/upgrade-backup-found'].orValue('').endsWith('@' + oldObject.metadata.resourceVersion)
@@ -80,7 +86,7 @@ spec:
       + 'take one, and change the version once it is complete: '
       + "echo '" + '{"apiVersion": "rekindle.dev/v1alpha1", "kind": "EtcdBackup", "metadata": {"generateName": "' + object.metadata.name + '-upgrade-"}, '
       + '"spec": {"source": {"etcdCluster": {"name": "' + object.metadata.name + '"}}, '
-      + '"destination": {"name": "' + object.metadata.annotations['rekindle.dev/upgrade-backup'] + '"}}}'
+      + '"destination": {"name": "' + variables.destination + '"}}}'
       + "' | kubectl -n " + request.namespace + " create -f -"
     reason: Invalid
 ---

@@ -57,4 +57,7 @@ public record Condition(
 
     /** Of a backup: every store that was to have a copy has one. */
     public static final String COPIED = "Copied";
+
+    /** Of a destination: no admission policy of Rekindle is missing or weakened. */
+    public static final String POLICIES_ENFORCED = "PoliciesEnforced";
 }

@@ -227,7 +227,7 @@ public enum Reason {
     ADDRESS_REFUSED(
             "AddressRefused",
             Meaning.FAILURE,
-            "The store's address is one that must not be reached.",
+            "The controller may not connect to the address of the store or of etcd.",
             "Use another endpoint, or allow private networks."),
     KEY_TAKEN(
             "KeyTaken", Meaning.FAILURE, "Another object stands at the key; it was not touched.", "Use another name."),
@@ -331,7 +331,7 @@ public enum Reason {
     POLICY_MISSING(
             "PolicyMissing",
             Meaning.FAILURE,
-            "The API server has, or enforces, no policy that injects.",
+            "An admission policy that this restore needs is missing or not enforced.",
             "Install config/policy; before Kubernetes 1.36 only plain StatefulSets can be restored."),
     TEMPLATE_UNFIT(
             "TemplateUnfit",

@@ -1,5 +1,6 @@
 package dev.rekindle.controller;
 
+import dev.rekindle.controller.admission.AdmissionMonitor;
 import dev.rekindle.controller.backup.BackupReconciler;
 import dev.rekindle.controller.destination.DestinationLists;
 import dev.rekindle.controller.destination.DestinationReconciler;
@@ -68,7 +69,12 @@ public final class Controller implements AutoCloseable {
     private record Work(BackupReconciler backups, Restores restores, FinalBackups finalBackups) {}
 
     /** How others hear of what it does, beside statuses and the log. */
-    private record Told(Probes probes, Measurements measurements, Events events, DestinationLists lists) {}
+    private record Told(
+            Probes probes,
+            Measurements measurements,
+            Events events,
+            DestinationLists lists,
+            AdmissionMonitor admission) {}
 
     private Controller(Operator operator, Work work, Told told) {
         this.operator = operator;
@@ -109,7 +115,8 @@ public final class Controller implements AutoCloseable {
                 .log("the controller runs");
         var lists =
                 DestinationLists.start(client, new Destinations(client, settings.install()), watches.destinations());
-        return new Controller(operator, work, new Told(probes, measurements, events, lists));
+        var admission = new AdmissionMonitor(client, watches.destinations(), measurements::setPolicies, tuning.clock());
+        return new Controller(operator, work, new Told(probes, measurements, events, lists, admission));
     }
 
     /** Every reconciler of this program is made and registered here. */
@@ -214,6 +221,7 @@ public final class Controller implements AutoCloseable {
     public void close() {
         LOG.info("the controller ends");
         told.lists().close();
+        told.admission().close();
         work.finalBackups().close();
         work.backups().close();
         told.events().close();

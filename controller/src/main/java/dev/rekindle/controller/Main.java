@@ -3,6 +3,7 @@ package dev.rekindle.controller;
 import dev.rekindle.controller.backup.BackupProcess;
 import dev.rekindle.controller.kube.ApiClients;
 import dev.rekindle.controller.volume.KeeperProcess;
+import dev.rekindle.objectstore.remote.StoreServer;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -33,6 +34,8 @@ public final class Main {
 
     /** Runs what the argument says, until it is over or ended by a signal. */
     public static void main(String[] arguments) throws InterruptedException {
+        // The JDK reads these limits when its first server starts.
+        StoreServer.PROPERTIES.forEach(System::setProperty);
         String what = String.join(" ", arguments);
         try {
             switch (what) {

@@ -2,6 +2,7 @@ package dev.rekindle.controller;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.rekindle.objectstore.net.UntrustedRequests;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -9,9 +10,6 @@ import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -33,14 +31,12 @@ final class Probes implements AutoCloseable {
     private static final Duration READ_WITHIN = Duration.ofSeconds(30);
 
     private final HttpServer server;
-    private final ExecutorService threads;
-    private final Duration readWithin;
+    private final UntrustedRequests requests;
     private final Semaphore answers = new Semaphore(METRICS_AT_ONCE);
 
-    private Probes(HttpServer server, ExecutorService threads, Duration readWithin) {
+    private Probes(HttpServer server, UntrustedRequests requests) {
         this.server = server;
-        this.threads = threads;
-        this.readWithin = readWithin;
+        this.requests = requests;
     }
 
     /** Listens on all addresses; port 0 is any that is free. Fails where the port is taken. */
@@ -52,8 +48,8 @@ final class Probes implements AutoCloseable {
     static Probes listen(int port, BooleanSupplier ready, Supplier<String> metrics, Duration readWithin)
             throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress(port), 0);
-        var probes = new Probes(server, Executors.newVirtualThreadPerTaskExecutor(), readWithin);
-        server.setExecutor(probes.threads);
+        var probes = new Probes(server, new UntrustedRequests(readWithin));
+        server.setExecutor(probes.requests);
         server.createContext("/livez", exchange -> answer(exchange, true));
         server.createContext("/readyz", exchange -> answer(exchange, ready.getAsBoolean()));
         server.createContext("/metrics", exchange -> probes.limited(exchange, metrics));
@@ -100,29 +96,16 @@ final class Probes implements AutoCloseable {
                 return;
             }
             exchange.getResponseHeaders().set("Content-Type", PrometheusTextFormatWriter.CONTENT_TYPE);
-            Future<?> cut = cutOff(Thread.currentThread());
-            try {
-                exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, text.length);
-                // In pieces: the server keeps twice the largest write for as long as a connection is open.
-                new ByteArrayInputStream(text).transferTo(exchange.getResponseBody());
-            } finally {
-                cut.cancel(true);
-            }
-        }
-    }
 
-    /** Four who never read would else have all there is. A channel is closed under a thread that is interrupted while it writes. */
-    private Future<?> cutOff(Thread writer) {
-        return threads.submit(() -> {
-            Thread.sleep(readWithin);
-            writer.interrupt();
-            return null;
-        });
+            exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, text.length);
+            // In pieces: the server keeps twice the largest write for as long as a connection is open.
+            new ByteArrayInputStream(text).transferTo(exchange.getResponseBody());
+        }
     }
 
     @Override
     public void close() {
         server.stop(0);
-        threads.shutdownNow();
+        requests.close();
     }
 }

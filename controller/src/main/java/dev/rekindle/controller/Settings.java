@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
  *   <li>{@code REKINDLE_PULL_SECRET}: the Secret that those pods pull it with. Left out: none.
  *   <li>{@code REKINDLE_SPOOL_DIRECTORY}: a disk with room for backups, where bytes wait for a slow store. Left out, and in the pods of backups with {@code execution: Job}: etcd waits.
  *   <li>{@code REKINDLE_CONCURRENT_BACKUPS}: from 1 to 64. Left out: 4.
- *   <li>{@code REKINDLE_DENIED_NETWORKS}: ranges such as {@code 10.96.0.0/16,10.244.0.0/16} where no store is. Left out: none.
+ *   <li>{@code REKINDLE_DENIED_NETWORKS}: ranges such as {@code 10.96.0.0/16,10.244.0.0/16} where no store and no URL of {@code source.endpoints} may lead. Left out: none.
  *   <li>{@code REKINDLE_LOOPBACK}: {@code Refused} or {@code Allowed}; whether a store may be on this machine itself, for trials. Left out: {@code Refused}.
  *   <li>{@code REKINDLE_LOCALIZE_IMAGE} and {@code REKINDLE_LOCALIZE_ROOT_IMAGE}: of the init container, as in {@code config/policy/values.yaml}, for the
  *       templates of StatefulSets where the API server acts on no mutating policy, and to try it on the nodes of members that run. Left out: such restores are

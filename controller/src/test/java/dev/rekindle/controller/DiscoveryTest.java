@@ -29,6 +29,7 @@ import dev.rekindle.testing.store.StoreServer;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -147,6 +148,35 @@ class DiscoveryTest {
         site.delete("nightly");
         site.awaitGone("nightly", PATIENCE);
         assertThat(keys(bucket)).isEmpty();
+    }
+
+    @Test
+    void backupOfAnEarlierNamespaceIsNamedAsSuchOrLeftOut(@ObjectStore(StoreServer.MINIO) S3Bucket bucket)
+            throws IOException {
+        String destination = site.destination(bucket);
+        String manifestKey =
+                "production/" + stored(lost("nightly", destination)).manifestKey();
+        Manifest real = ManifestJson.read(bucket.server().requests().get(bucket.name(), manifestKey), "real");
+        Instant then = Instant.parse("2020-01-01T00:00:00Z");
+        copy(
+                bucket,
+                site.namespace() + "/edge/old",
+                real,
+                named(real.backup(), "old", "edge"),
+                real.source(),
+                new Manifest.Times(then, then, 1));
+
+        discovered(destination, 100);
+        assertThat(site.get("old").getStatus().message()).contains("an earlier namespace");
+        assertThat(site.get("nightly").getStatus().message()).doesNotContain("earlier");
+
+        site.client()
+                .resources(EtcdBackupDestination.class)
+                .withName(destination)
+                .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"inheritedBackups\": \"Refused\"}}");
+        site.delete("old");
+        assertThat(discovered(destination, 99).notes().toString()).contains("inheritedBackups");
+        assertThat(names()).containsExactly("nightly");
     }
 
     @Test

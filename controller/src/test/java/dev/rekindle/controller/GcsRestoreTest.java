@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.backup.StoredObjectReport;
+import dev.rekindle.api.destination.EtcdBackupDestination;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.controller.restore.run.InstalledApi;
@@ -18,11 +19,15 @@ import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -125,6 +130,32 @@ class GcsRestoreTest {
                         "X-Goog-Signature",
                         "X-Goog-Credential",
                         key.lines().skip(1).findFirst().orElse(key));
+    }
+
+    @Test
+    void restoreWarnsThatItsTicketHoldsTheCustomerKey() {
+        String customerKey = Base64.getEncoder()
+                .encodeToString("a canary that has just 32 bytes.".getBytes(StandardCharsets.US_ASCII));
+        site.secret("customer-key", Map.of("key", customerKey));
+        String destination = destination();
+        site.client()
+                .resources(EtcdBackupDestination.class)
+                .withName(destination)
+                .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        "{\"spec\": {\"gcs\": {\"customerKeySecret\": {\"name\": \"customer-key\"}}}}");
+        tickets.backup(destination, etcd);
+
+        tickets.restore("back", "{backup: {name: nightly}}");
+
+        assertThat(tickets.ticket("back")).containsValue(customerKey);
+        assertThat(Serialization.asJson(site.client()
+                        .resources(EtcdRestore.class)
+                        .inNamespace(site.namespace())
+                        .withName("back")
+                        .get()))
+                .contains("holds the customer key")
+                .doesNotContain(customerKey);
     }
 
     @Test

@@ -134,7 +134,7 @@ class ManualTest {
                     "create",
                     "rolebinding",
                     "anna",
-                    "--clusterrole=rekindle-backup",
+                    "--clusterrole=rekindle-backup-manager",
                     "--user=anna");
             try (var _ = RunningController.start(installation.controller(), Installation.SYSTEM)) {
                 installation.await(

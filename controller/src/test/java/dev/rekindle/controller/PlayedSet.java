@@ -187,7 +187,7 @@ final class PlayedSet implements AutoCloseable {
                 """.formatted(name(), namespace, metadata.indent(2).stripTrailing(), etcd.clientUrl());
     }
 
-    private static Pod podOf(StatefulSet set) {
+    static Pod podOf(StatefulSet set) {
         return new PodBuilder()
                 .withNewMetadata()
                 .withName(set.getMetadata().getName() + "-0")
@@ -253,7 +253,7 @@ final class PlayedSet implements AutoCloseable {
                 .formatted(Long.toHexString(etcd.api().maintenance().status().clusterId()));
     }
 
-    private static Pod running(Pod pod) {
+    static Pod running(Pod pod) {
         return new PodBuilder(pod)
                 .editOrNewStatus()
                 .withPhase("Running")

@@ -45,6 +45,17 @@ class ProbesTest {
     }
 
     @Test
+    void aRequestThatNeverEndsIsCutOff() throws IOException {
+        try (Probes probes = Probes.listen(0, () -> true, () -> "", Duration.ofSeconds(1));
+                var socket = new Socket(InetAddress.getLoopbackAddress(), probes.port())) {
+            socket.setSoTimeout(20_000);
+            socket.getOutputStream().write("GET /livez HTTP/1.1\r\nHo".getBytes(StandardCharsets.US_ASCII));
+
+            assertThat(socket.getInputStream().read()).isEqualTo(-1);
+        }
+    }
+
+    @Test
     void whoDoesNotReadIsCutOff() throws IOException {
         try (Probes probes = Probes.listen(0, () -> true, () -> LARGE, Duration.ofSeconds(1))) {
             fill(probes);

@@ -5,6 +5,7 @@ import dev.rekindle.controller.kube.ApiClients;
 import dev.rekindle.controller.kube.Install;
 import dev.rekindle.controller.restore.run.InstalledApi;
 import dev.rekindle.objectstore.net.AddressPolicy;
+import dev.rekindle.objectstore.net.Cidr;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.TemporaryDirectory;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
@@ -27,6 +28,9 @@ import java.util.stream.Stream;
 
 /** The whole controller in this process, with shorter waits. */
 final class RunningController implements AutoCloseable {
+    /** An address of this machine that stands for {@code REKINDLE_DENIED_NETWORKS}. */
+    static final String DENIED = "127.254.254.254";
+
     private static final Duration FIRST_RETRY = Duration.ofMillis(300);
 
     /** Ten attempts take more than a minute, so that what a test starts again is there before the last. */
@@ -99,7 +103,7 @@ final class RunningController implements AutoCloseable {
                     new Install.Directories(directory.directory("work"), Path.of("/no/token")),
                     pods,
                     loopback,
-                    List.of());
+                    List.of(Cidr.parse(DENIED)));
             var pace = new BackupSettings.Pace(FIRST_RETRY, LONGEST_RETRY, PROGRESS, takeOver);
             return new Settings(
                     install, new BackupSettings(concurrency, Optional.empty(), pace, "1.2.3"), InstalledApi.IMAGES, 0);
@@ -128,6 +132,11 @@ final class RunningController implements AutoCloseable {
     /** As whom this configuration says; destinations find their Secrets in this namespace. */
     static RunningController start(Config config, String namespace) {
         return start(ApiClients.of(config), namespace);
+    }
+
+    /** As whom this configuration says, installed where {@code config/default} has it. */
+    static RunningController start(Config config, Options options) {
+        return new RunningController(ApiClients.of(config), Installation.SYSTEM, options);
     }
 
     /** The same where stores may be on this machine, or not. */

@@ -57,9 +57,28 @@ public record EtcdBackupDestinationSpec(
 
         @JsonPropertyDescription(
                 "Looks for backups that have no EtcdBackup, as after the loss of everything, and creates them. Left out, nobody looks.")
-        @Nullable Discovery discovery) {
+        @Nullable Discovery discovery,
+
+        @JsonPropertyDescription(
+                "Whether a namespace gets backups that are older than itself. Refuse them if names of namespaces pass from one team to another, and allow them to recover a lost namespace or cluster. If unset, they are allowed with a warning.")
+        @Nullable InheritedBackups inheritedBackups) {
     public EtcdBackupDestinationSpec {
         compression = Absent.or(compression, Compression.NONE);
         probeInterval = Absent.or(probeInterval, "5m");
+    }
+
+    /** A spec without {@code inheritedBackups}. */
+    public EtcdBackupDestinationSpec(
+            @Nullable S3Destination s3,
+            @Nullable GcsDestination gcs,
+            @Nullable PvcDestination pvc,
+            NamespaceAccess namespaces,
+            @Nullable ClientEncryption encryption,
+            @Nullable ManifestSigning signing,
+            Compression compression,
+            @Nullable JobSettings jobs,
+            String probeInterval,
+            @Nullable Discovery discovery) {
+        this(s3, gcs, pvc, namespaces, encryption, signing, compression, jobs, probeInterval, discovery, null);
     }
 }

@@ -20,7 +20,9 @@ import org.jspecify.annotations.Nullable;
 public record EtcdBackupDestinationStatus(
         @JsonPropertyDescription("The metadata.generation that this status is about. Example: 1.") @Min(0) @Nullable Long observedGeneration,
 
-        @JsonPropertyDescription("What is so: Ready, Reconciling and Stalled.") @Size(max = 16) List<Condition> conditions,
+        @JsonPropertyDescription(
+                "Ready, Reconciling and Stalled; and PoliciesEnforced, which is false while an admission policy of Rekindle is missing or weakened.")
+        @Size(max = 16) List<Condition> conditions,
 
         @JsonPropertyDescription("What was found last, in one sentence. Example: everything that a backup needs works.")
         @Sentence

@@ -77,7 +77,7 @@ public record GcsDestination(
         @Pattern(Formats.GOOGLE_KEY) @Size(min = 1, max = 512) @Nullable String kmsKey,
 
         @JsonPropertyDescription(
-                "Encrypts with the value key of this Secret, 32 bytes in Base64, that Google forgets. Who loses it has lost the backups.")
+                "Encrypts with the value key of this Secret, 32 bytes in Base64, that Google forgets. Without it the backups are lost. Each restore puts this key into a Secret of its namespace, so prefer encryption.recipients for a shared destination.")
         @Nullable SecretReference customerKeySecret,
 
         @JsonPropertyDescription("Storage class of new objects; left out, the bucket's. Example: NEARLINE.")

@@ -35,7 +35,9 @@ public record S3Encryption(
                 "Whether S3 asks the key service once for a bucket rather than once for an object; left out, as the bucket is set up.")
         @Nullable BucketKey bucketKey,
 
-        @JsonPropertyDescription("Secret with key: 32 bytes in Base64. Who loses it has lost the backups.") @Nullable SecretReference customerKeySecret) {
+        @JsonPropertyDescription(
+                "Secret with key: 32 bytes in Base64. Without it the backups are lost. Each restore puts this key into a Secret of its namespace, so prefer encryption.recipients for a shared destination.")
+        @Nullable SecretReference customerKeySecret) {
 
     /** Who encrypts. */
     public enum Mode {

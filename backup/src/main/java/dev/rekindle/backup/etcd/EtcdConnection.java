@@ -7,6 +7,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -16,8 +17,6 @@ import java.util.concurrent.TimeUnit;
  * {@link EtcdException}. With a login, the first call authenticates, and a token that etcd has forgotten is renewed once.
  */
 public final class EtcdConnection implements AutoCloseable {
-    /** Answers of a range may be large; etcd itself sets no limit on them. */
-    private static final int MAX_MESSAGE_BYTES = 64 << 20;
 
     private static final Duration KEEP_ALIVE = Duration.ofSeconds(30);
     private static final Duration CLOSING = Duration.ofSeconds(2);
@@ -37,7 +36,7 @@ public final class EtcdConnection implements AutoCloseable {
         NettyChannelBuilder builder = to(endpoint)
                 .directExecutor()
                 .flowControlWindow(options.flowControlWindow())
-                .maxInboundMessageSize(MAX_MESSAGE_BYTES)
+                .maxInboundMessageSize(options.guard().maxMessageBytes())
                 .keepAliveTime(KEEP_ALIVE.toSeconds(), TimeUnit.SECONDS)
                 .disableServiceConfigLookUp()
                 .withOption(
@@ -47,7 +46,11 @@ public final class EtcdConnection implements AutoCloseable {
             case HTTP -> builder.usePlaintext();
             case HTTPS -> builder.sslContext(Tls.context(endpoint, options.tls()));
         }
-        options.tls().serverName().ifPresent(builder::overrideAuthority);
+        options.tls()
+                .serverName()
+                .or(() -> Optional.ofNullable(options.guard().serverNames().get(endpoint)))
+                .ifPresent(builder::overrideAuthority);
+        options.guard().addresses().ifPresent(policy -> GuardedChannel.use(builder, policy));
         ManagedChannel channel = builder.build();
         return new EtcdConnection(endpoint, channel, new Calls(endpoint, channel, options));
     }

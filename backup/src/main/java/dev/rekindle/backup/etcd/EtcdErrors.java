@@ -1,6 +1,7 @@
 package dev.rekindle.backup.etcd;
 
 import dev.rekindle.backup.etcd.EtcdException.Kind;
+import dev.rekindle.objectstore.net.ForbiddenAddressException;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
@@ -170,6 +171,12 @@ final class EtcdErrors {
     }
 
     private static Optional<Explanation> byTransport(Endpoint endpoint, Throwable failure, Status status) {
+        Optional<ForbiddenAddressException> forbidden = find(failure, ForbiddenAddressException.class);
+        if (forbidden.isPresent()) {
+            return Optional.of(new Explanation(
+                    Kind.UNREACHABLE,
+                    "its address is refused: " + forbidden.get().getMessage()));
+        }
         if (find(failure, UnknownHostException.class).isPresent()) {
             return Optional.of(new Explanation(
                     Kind.UNREACHABLE, "the name " + endpoint.host() + " does not resolve; check it and the DNS"));

@@ -24,6 +24,7 @@ import java.util.TreeMap;
  */
 record BackupJob(EtcdBackup backup, int attempt, Install install, Map<String, String> environment) {
     static final String LABEL = "rekindle.dev/backup-uid";
+    static final String NAMESPACE_LABEL = "rekindle.dev/backup-namespace";
     static final String APP = "rekindle-backup";
     static final String CONTAINER = "backup";
 
@@ -61,6 +62,7 @@ record BackupJob(EtcdBackup backup, int attempt, Install install, Map<String, St
                 .withName(name())
                 .withNamespace(install.namespace())
                 .withLabels(labels())
+                .addToLabels(NAMESPACE_LABEL, backup.getMetadata().getNamespace())
                 .addToAnnotations(
                         "rekindle.dev/backup",
                         backup.getMetadata().getNamespace() + "/"

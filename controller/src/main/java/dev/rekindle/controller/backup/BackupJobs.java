@@ -6,6 +6,8 @@ import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.destination.EtcdBackupDestination;
 import dev.rekindle.api.destination.JobSettings;
 import dev.rekindle.controller.kube.Install;
+import dev.rekindle.controller.kube.NamespaceLimit;
+import dev.rekindle.controller.kube.Pages;
 import dev.rekindle.controller.kube.PodTrouble;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.status.Refusal;
@@ -31,9 +33,16 @@ import org.slf4j.LoggerFactory;
 final class BackupJobs {
     private static final Logger LOG = LoggerFactory.getLogger(BackupJobs.class);
     private static final Duration SOON = Duration.ofSeconds(2);
+    private static final Duration COUNTED = Duration.ofMillis(500);
     private static final Duration LATER = Duration.ofSeconds(15);
     private static final Duration LOST_NODE = Duration.ofMinutes(5);
     private static final Duration STARTS_WITHIN = Duration.ofMinutes(2);
+
+    /** Jobs run in the namespace of the install, where no quota of their own namespace counts them. */
+    private static final int PER_NAMESPACE = 8;
+
+    /** One thread at a time counts and creates the Jobs of a namespace. */
+    private final NamespaceLimit counting = new NamespaceLimit(1);
 
     private final KubernetesClient client;
     private final Install install;
@@ -58,8 +67,7 @@ final class BackupJobs {
         try {
             Job job = resource(wanted).get();
             if (job == null) {
-                create(live, wanted);
-                return SOON;
+                return counting.tryRun(live, () -> createInTurn(live, wanted)).orElse(COUNTED);
             }
             if (has(job, "Complete")) {
                 LOG.atWarn()
@@ -143,6 +151,27 @@ final class BackupJobs {
         return Attempts.last(BackupReconciler.status(live))
                 .map(BackupAttempt::number)
                 .orElse(0);
+    }
+
+    private Duration createInTurn(EtcdBackup live, BackupJob wanted) throws ProblemException {
+        long active = Pages.of(client.batch()
+                        .v1()
+                        .jobs()
+                        .inNamespace(install.namespace())
+                        .withLabel(BackupJob.NAMESPACE_LABEL, live.getMetadata().getNamespace()))
+                .filter(job -> !has(job, "Complete") && !has(job, "Failed"))
+                .count();
+        if (active < PER_NAMESPACE) {
+            create(live, wanted);
+            return SOON;
+        }
+        tools.statuses()
+                .write(
+                        BackupId.of(live),
+                        now -> isStillNext(now, wanted)
+                                ? new Story(now, tools.clock().instant()).queuedBehindJobs(PER_NAMESPACE)
+                                : now);
+        return LATER;
     }
 
     /** The deadline counts from here on, as a pod may never come. */

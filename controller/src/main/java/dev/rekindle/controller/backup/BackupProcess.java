@@ -46,7 +46,7 @@ public final class BackupProcess {
         var tools = new BackupTools(
                 new BackupStatuses(client),
                 new Destinations(client, install),
-                new EtcdSources(client),
+                new EtcdSources(client, install.denied()),
                 install.directories().work(),
                 settings,
                 clock);

@@ -63,7 +63,7 @@ public final class BackupReconciler implements Reconciler<EtcdBackup>, AutoClose
         this.tools = new BackupTools(
                 new BackupStatuses(client),
                 destinations,
-                new EtcdSources(client),
+                new EtcdSources(client, install.denied()),
                 install.directories().work(),
                 settings,
                 clock);

@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * How backups are run.
  *
- * @param concurrency how many run at the same time; others wait in the order in which they came
+ * @param concurrency how many run at the same time; one more may run while a single namespace has all of these turns
  * @param spoolDirectory where bytes wait for a slow store; empty: etcd waits
  * @param pace of attempts and statuses
  * @param version of this controller, for manifests

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 final class Copying implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Copying.class);
 
-    /** It takes as much memory as a backup, and the container's limit (config/manager) has room for one beside them. */
+    /** It takes as much memory as a backup, and the container's limit (config/manager) has room for this and a spare turn. */
     private static final int AT_ONCE = 1;
 
     /** How often one that waits for its turn is looked at, where nobody tells of it. */

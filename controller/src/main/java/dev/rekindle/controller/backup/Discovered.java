@@ -24,6 +24,9 @@ public final class Discovered {
     /** Annotation: uid of the EtcdBackup that wrote the object. Tells while there is no status that it is made already, also to who has found a copy of the object. */
     public static final String WRITER = "rekindle.dev/discovered-writer";
 
+    /** Annotation: {@code true} if the backup named its etcd by URLs. The spec of a discovered backup does not say that. */
+    public static final String BY_URLS = "rekindle.dev/discovered-by-urls";
+
     /** Annotation, set by anybody who may: each new value asks once that the object is read and proved. */
     public static final String VERIFY = "rekindle.dev/verify";
 

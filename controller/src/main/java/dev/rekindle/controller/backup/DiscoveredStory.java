@@ -34,7 +34,7 @@ public record DiscoveredStory(EtcdBackup backup, Instant now) {
      * @param destination name of the EtcdBackupDestination
      * @param entry complete, with a manifest that names the EtcdBackup that took it
      */
-    public EtcdBackup found(String destination, CatalogueEntry entry) {
+    public EtcdBackup found(String destination, CatalogueEntry entry, Optional<String> warning) {
         Proof proof = Proof.of(destination, entry).orElseThrow();
         Manifest manifest = proof.manifest();
         StatusDraft draft = draft();
@@ -51,7 +51,8 @@ public record DiscoveredStory(EtcdBackup backup, Instant now) {
                 draft,
                 Reason.DISCOVERED,
                 "found in the store: by its manifest " + proof.size() + " at revision "
-                        + manifest.snapshot().revision() + ", " + proof.agreement() + "; not verified here yet");
+                        + manifest.snapshot().revision() + ", " + proof.agreement() + "; not verified here yet"
+                        + warning.map(text -> "; " + text).orElse(""));
     }
 
     /** Every byte was read, and is what the manifest says. */

@@ -3,18 +3,21 @@ package dev.rekindle.controller.backup;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The attempts of this process: so many at a time, each on a virtual thread of its own, others in the order in which they came. A store that is away is tried by one
- * of them at a time, and what goes elsewhere comes first; else hundreds for it would hold up all others for hours. Safe for use by several threads.
+ * Runs the attempts of this process, a few at a time. Namespaces take turns, and while one has all turns another gets a spare one. A store that is unavailable is
+ * tried by one attempt at a time, and after all others. Thread-safe.
  */
 final class Runs implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Runs.class);
@@ -36,12 +39,19 @@ final class Runs implements AutoCloseable {
     private final Map<BackupId, Running> running = new HashMap<>(); // guarded by this
     private final Map<String, Long> away =
             new HashMap<>(); // ways, and when their store was found to be; guarded by this
+    /** Namespaces with work, the one that started an attempt last at the end. */
+    private final List<String> served = new ArrayList<>(); // guarded by this
+
     private boolean closed; // guarded by this
     private long stopped; // guarded by this
 
     private record Waiting(String way, Run run) {
         BackupId id() {
             return run.id();
+        }
+
+        String namespace() {
+            return run.id().namespace();
         }
     }
 
@@ -72,19 +82,31 @@ final class Runs implements AutoCloseable {
 
     /** Whether a run of this backup waits or works. */
     synchronized boolean knows(BackupId id) {
-        return running.containsKey(id) || position(id).isPresent();
+        return running.containsKey(id)
+                || waiting.stream().anyMatch(one -> one.id().equals(id));
     }
 
-    /** How many come first; empty for one that works, or that nobody submitted. */
+    /** Returns how many start first if namespaces take turns; empty for a backup that does not wait. */
     synchronized Optional<Integer> position(BackupId id) {
+        int round = waiting.stream()
+                .map(Waiting::id)
+                .filter(one -> one.namespace().equals(id.namespace()))
+                .toList()
+                .indexOf(id);
+        if (round < 0) {
+            return Optional.empty();
+        }
+        var seen = new HashMap<String, Integer>();
+        boolean cameEarlier = true;
         int position = 0;
         for (Waiting one : waiting) {
-            if (one.id().equals(id)) {
-                return Optional.of(position);
+            cameEarlier &= !one.id().equals(id);
+            int itsRound = seen.merge(one.namespace(), 1, Integer::sum) - 1;
+            if (itsRound < round || (itsRound == round && cameEarlier)) {
+                position++;
             }
-            position++;
         }
-        return Optional.empty();
+        return Optional.of(position);
     }
 
     /** Ends a run, whether it waits or works; what works ends soon afterwards, and is heard of then. */
@@ -97,12 +119,14 @@ final class Runs implements AutoCloseable {
     }
 
     private void begin() {
-        while (running.size() < concurrency) {
+        while (running.size() <= concurrency) {
             Optional<Waiting> next = next();
             if (next.isEmpty()) {
                 return;
             }
             waiting.remove(next.get());
+            served.remove(next.get().namespace());
+            served.add(next.get().namespace());
             Thread thread = Thread.ofVirtual().name("backup " + next.get().id()).unstarted(() -> work(next.get()));
             running.put(next.get().id(), new Running(next.get(), thread));
             thread.start();
@@ -110,10 +134,15 @@ final class Runs implements AutoCloseable {
     }
 
     private Optional<Waiting> next() {
+        Map<String, Long> turns =
+                running.keySet().stream().collect(Collectors.groupingBy(BackupId::namespace, Collectors.counting()));
         return waiting.stream()
-                .filter(one -> mayBegin(one.way()) && !isResting(one.way()))
-                .findFirst()
-                .or(() -> waiting.stream().filter(one -> mayBegin(one.way())).findFirst());
+                .filter(one ->
+                        running.size() < concurrency || (turns.size() == 1 && !turns.containsKey(one.namespace())))
+                .filter(one -> mayBegin(one.way()))
+                .min(Comparator.comparing((Waiting one) -> isResting(one.way()))
+                        .thenComparingLong(one -> turns.getOrDefault(one.namespace(), 0L))
+                        .thenComparingInt(one -> served.indexOf(one.namespace())));
     }
 
     private boolean mayBegin(String way) {
@@ -150,6 +179,9 @@ final class Runs implements AutoCloseable {
     /** Returns those who wait and are to be told. */
     private synchronized List<BackupId> ended(Waiting one, Run.Store store) {
         running.remove(one.id());
+        if (running.isEmpty() && waiting.isEmpty()) {
+            served.clear();
+        }
         switch (store) {
             case AWAY -> away.put(one.way(), System.nanoTime());
             case THERE -> away.remove(one.way());

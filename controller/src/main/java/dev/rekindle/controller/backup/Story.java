@@ -35,6 +35,15 @@ record Story(EtcdBackup backup, Instant now) {
         return goesOn(draft, BackupPhase.QUEUED, Reason.QUEUED, message);
     }
 
+    /** Its namespace is at the limit of Jobs. The timeout does not start yet. */
+    EtcdBackup queuedBehindJobs(int limit) {
+        return goesOn(
+                draft(),
+                BackupPhase.QUEUED,
+                Reason.QUEUED,
+                "waiting for one of the " + limit + " Jobs of this namespace to end");
+    }
+
     /** A Job is to make the next attempt. Its time counts from here on. */
     EtcdBackup awaited(String message) {
         StatusDraft draft = draft();

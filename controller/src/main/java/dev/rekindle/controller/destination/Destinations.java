@@ -84,7 +84,7 @@ public final class Destinations {
         try {
             OpenDestination.Keys keys = new KeyReading(secrets, install, files).read(destination.getSpec());
             ObjectStore store = new Opening(secrets, install, files).store(destination);
-            return new OpenDestination(destination.getMetadata().getName(), store, keys, files);
+            return new OpenDestination(destination, store, keys, files);
         } catch (IllegalArgumentException e) {
             files.close();
             throw new ProblemException(

@@ -1,6 +1,7 @@
 package dev.rekindle.controller.destination;
 
 import dev.rekindle.api.Reason;
+import dev.rekindle.api.destination.EtcdBackupDestination;
 import dev.rekindle.backup.encoding.DataKey;
 import dev.rekindle.backup.encoding.EncodingException;
 import dev.rekindle.backup.encoding.KeyCheck;
@@ -22,6 +23,7 @@ import java.util.Optional;
  */
 public final class OpenDestination implements AutoCloseable {
     private final String name;
+    private final DestinationExposure exposure;
     private final ObjectStore store;
     private final Keys keys;
     private final PrivateFiles files;
@@ -44,8 +46,9 @@ public final class OpenDestination implements AutoCloseable {
         }
     }
 
-    OpenDestination(String name, ObjectStore store, Keys keys, PrivateFiles files) {
-        this.name = name;
+    OpenDestination(EtcdBackupDestination destination, ObjectStore store, Keys keys, PrivateFiles files) {
+        this.name = destination.getMetadata().getName();
+        this.exposure = DestinationExposure.of(destination);
         this.store = store;
         this.keys = keys;
         this.files = files;
@@ -54,6 +57,11 @@ public final class OpenDestination implements AutoCloseable {
     /** Name of the EtcdBackupDestination. */
     public String name() {
         return name;
+    }
+
+    /** What its settings let others read or plant. */
+    public DestinationExposure exposure() {
+        return exposure;
     }
 
     /** Where the objects lie. */

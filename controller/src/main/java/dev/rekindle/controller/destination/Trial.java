@@ -91,7 +91,11 @@ record Trial(EtcdBackupDestination destination, Instant time) {
             @Nullable Instant tried) {
         return new EtcdBackupDestinationStatus(
                 destination.getMetadata().getGeneration(),
-                conditions,
+                Stream.concat(
+                                conditions.stream(),
+                                conditions().before().stream()
+                                        .filter(one -> one.type().equals(Condition.POLICIES_ENFORCED)))
+                        .toList(),
                 Sentences.fitted(message),
                 Opening.location(destination.getSpec()),
                 tried,
@@ -126,8 +130,8 @@ record Trial(EtcdBackupDestination destination, Instant time) {
                 .collect(Collectors.joining("; "));
     }
 
-    private static List<Finding> findings(StoreProbe probe) {
-        return probe.findings().stream()
+    private List<Finding> findings(StoreProbe probe) {
+        Stream<Finding> probed = probe.findings().stream()
                 .map(finding -> new Finding(
                         spelled(finding.check()),
                         switch (finding.verdict()) {
@@ -136,7 +140,8 @@ record Trial(EtcdBackupDestination destination, Instant time) {
                             case BAD -> Verdict.BAD;
                             case UNKNOWN -> Verdict.UNKNOWN;
                         },
-                        Sentences.fitted(finding.detail())))
+                        Sentences.fitted(finding.detail())));
+        return Stream.concat(probed, DestinationExposure.of(destination).findings().stream())
                 .toList();
     }
 

@@ -99,7 +99,8 @@ final class Backups {
             return good;
         }
         try {
-            client.resource(new DiscoveredStory(made, clock.instant()).found(wanted.destination(), entry))
+            client.resource(new DiscoveredStory(made, clock.instant())
+                            .found(wanted.destination(), entry, wanted.warning()))
                     .updateStatus();
             return good;
         } catch (KubernetesClientException e) {

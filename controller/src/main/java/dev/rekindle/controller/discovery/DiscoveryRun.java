@@ -9,12 +9,14 @@ import dev.rekindle.backup.catalogue.CatalogueEntry;
 import dev.rekindle.backup.catalogue.CatalogueReader;
 import dev.rekindle.controller.destination.OpenDestination;
 import dev.rekindle.controller.kube.Pages;
+import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectPage;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.ObjectStoreException.Kind;
 import dev.rekindle.objectstore.PageToken;
+import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.time.Duration;
@@ -36,6 +38,7 @@ final class DiscoveryRun {
     private final InstantSource clock;
     private final Backups backups;
     private final Notes notes;
+    private final Namespaces namespaces;
     private final Newest newest;
     private long found;
     private long created;
@@ -56,6 +59,7 @@ final class DiscoveryRun {
         this.clock = clock;
         this.backups = new Backups(client, clock);
         this.notes = notes;
+        this.namespaces = namespaces;
         this.newest = new Newest(wanted.limit(), namespaces::admits, notes);
     }
 
@@ -166,7 +170,14 @@ final class DiscoveryRun {
         if (!(entry.restorable() && entry.state() instanceof BackupState.Complete(var manifest))) {
             return new Read.Unfit(entry.explanation());
         }
-        var recreation = new Recreation(open.name(), key, manifest);
+        Optional<Namespace> owner = manifest.backup().namespace().flatMap(namespaces::get);
+        Optional<String> warning;
+        try {
+            warning = owner.isEmpty() ? Optional.empty() : open.exposure().checkInheritance(manifest, owner.get());
+        } catch (ProblemException e) {
+            return new Read.Unfit(e.sentence());
+        }
+        var recreation = new Recreation(open.name(), key, manifest, warning);
         Instant stored = entry.object().orElseThrow().lastModified();
         return recreation
                 .obstacle()

@@ -20,6 +20,7 @@ final class Namespaces {
     private final EtcdBackupDestination destination;
     private final Notes notes;
     private final Map<String, Boolean> known = new HashMap<>();
+    private final Map<String, Namespace> read = new HashMap<>();
 
     Namespaces(KubernetesClient client, Destinations destinations, EtcdBackupDestination destination, Notes notes) {
         this.client = client;
@@ -47,6 +48,11 @@ final class Namespaces {
         return obstacle.isEmpty();
     }
 
+    /** Returns a namespace that {@link #admits} has read. */
+    Optional<Namespace> get(String name) {
+        return Optional.ofNullable(read.get(name));
+    }
+
     private Optional<String> obstacle(String name) {
         if (!name.matches("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")) {
             return Optional.of("no namespace can have this name");
@@ -55,6 +61,7 @@ final class Namespaces {
         if (found == null) {
             return Optional.of("there is no namespace " + name + "; create it to get its backups back");
         }
+        read.put(name, found);
         if (!destinations.permits(destination, name)) {
             return Optional.of("namespace " + name + " may not use this destination; allow it in spec.namespaces");
         }

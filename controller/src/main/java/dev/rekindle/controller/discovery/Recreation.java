@@ -30,8 +30,9 @@ import java.util.regex.Pattern;
  * @param destination name of the EtcdBackupDestination
  * @param key of the object
  * @param manifest that describes it
+ * @param warning for its status
  */
-record Recreation(String destination, ObjectKey key, Manifest manifest) {
+record Recreation(String destination, ObjectKey key, Manifest manifest, Optional<String> warning) {
     private static final int LONGEST_NAME = 63;
     private static final int LONGEST_SUBDOMAIN = 253;
 
@@ -132,6 +133,9 @@ record Recreation(String destination, ObjectKey key, Manifest manifest) {
                 .addToLabels(Discovered.LABEL, destination)
                 .addToAnnotations(Discovered.KEY, key.value())
                 .addToAnnotations(Discovered.WRITER, writer())
+                .addToAnnotations(
+                        Discovered.BY_URLS,
+                        String.valueOf(manifest.backup().clusterUid().isEmpty()))
                 .build());
         backup.setSpec(new EtcdBackupSpec(
                 source(),

@@ -7,6 +7,7 @@ import dev.rekindle.controller.backup.Discovered;
 import dev.rekindle.controller.backup.DiscoveredStory;
 import dev.rekindle.controller.destination.Destinations;
 import dev.rekindle.controller.kube.LeanStore;
+import dev.rekindle.controller.kube.NamespaceLimit;
 import dev.rekindle.controller.status.ProblemException;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -37,6 +38,7 @@ public final class VerificationReconciler implements Reconciler<EtcdBackup> {
     private final StoredBytes bytes;
     private final InstantSource clock;
     private final Semaphore turns;
+    private final NamespaceLimit limit = new NamespaceLimit(AT_ONCE - 1);
 
     /** A reconciler that reads and writes by this client, which stays the caller's. */
     public VerificationReconciler(KubernetesClient client, Destinations destinations, InstantSource clock) {
@@ -63,14 +65,15 @@ public final class VerificationReconciler implements Reconciler<EtcdBackup> {
 
     @Override
     public UpdateControl<EtcdBackup> reconcile(EtcdBackup seen, Context<EtcdBackup> context) {
-        return verify(seen);
+        return Discovered.verifyRequest(seen).isEmpty()
+                ? UpdateControl.noUpdate()
+                : limit.tryRun(seen, () -> verify(seen))
+                        .orElseGet(() -> UpdateControl.<EtcdBackup>noUpdate().rescheduleAfter(TURN));
     }
 
     UpdateControl<EtcdBackup> verify(EtcdBackup seen) {
         UpdateControl<EtcdBackup> nothing = UpdateControl.noUpdate();
-        if (Discovered.verifyRequest(seen).isEmpty()) {
-            return nothing;
-        }
+
         // The threads of all reconcilers are one pool: whoever waits for a turn must not hold one of them.
         if (!turns.tryAcquire()) {
             return nothing.rescheduleAfter(TURN);

@@ -7,9 +7,12 @@ import dev.rekindle.backup.etcd.ConnectionOptions;
 import dev.rekindle.backup.etcd.Endpoint;
 import dev.rekindle.backup.member.MemberDiscovery;
 import dev.rekindle.controller.kube.EtcdClusters;
+import dev.rekindle.controller.kube.Pages;
 import dev.rekindle.controller.kube.PrivateFiles;
 import dev.rekindle.controller.kube.Secrets;
 import dev.rekindle.controller.status.ProblemException;
+import dev.rekindle.objectstore.net.AddressPolicy;
+import dev.rekindle.objectstore.net.Cidr;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -17,17 +20,24 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the etcd that a source names. Pods are told by their controlling owner, whatever their labels. */
 public final class EtcdSources {
+    /** etcd streams a snapshot in messages of 32 KiB, and all other answers to a backup are smaller. */
+    private static final int MAX_MESSAGE_BYTES = 1 << 20;
+
     private final KubernetesClient client;
+    private final AddressPolicy addresses;
     private final Connections connections;
 
-    /** Finds by this client, which stays the caller's. */
-    public EtcdSources(KubernetesClient client) {
+    /** Creates a finder whose URLs may not lead into the denied ranges. The caller keeps the client. */
+    public EtcdSources(KubernetesClient client, List<Cidr> denied) {
+        this.addresses =
+                new AddressPolicy(AddressPolicy.Loopback.ALLOWED, AddressPolicy.PrivateNetworks.ALLOWED, denied);
         this.client = client;
         this.connections = new Connections(new Secrets(client));
     }
@@ -131,7 +141,8 @@ public final class EtcdSources {
             case NAMED_ONLY -> MemberDiscovery.NAMED_ONLY;
         };
         ConnectionOptions connection = connections.named(source.tls(), source.auth(), namespace, files);
-        return new FoundEtcd(named.name(), Optional.empty(), urls, connection, discovery);
+        var guard = new ConnectionOptions.Guard(Optional.of(addresses), Map.of(), MAX_MESSAGE_BYTES);
+        return new FoundEtcd(named.name(), Optional.empty(), urls, connection.withGuard(guard), discovery);
     }
 
     /** All members are pods of the owner, so nobody else is asked, whatever they advertise. */
@@ -164,7 +175,10 @@ public final class EtcdSources {
         ConnectionOptions connection = source.tls() == null
                 ? connections.found(containers.getFirst().pod(), members.container(), source.auth(), files)
                 : connections.named(source.tls(), source.auth(), namespace, files);
-        return new FoundEtcd(name(source), Optional.of(uid), endpoints, connection, MemberDiscovery.NAMED_ONLY);
+        var guard = new ConnectionOptions.Guard(
+                Optional.empty(), PodEndpoint.serverNames(containers, source.tls() != null), MAX_MESSAGE_BYTES);
+        return new FoundEtcd(
+                name(source), Optional.of(uid), endpoints, connection.withGuard(guard), MemberDiscovery.NAMED_ONLY);
     }
 
     /** One layout of the operator puts a StatefulSet of the same name between a cluster and its pods, another none. */
@@ -182,7 +196,7 @@ public final class EtcdSources {
     }
 
     private List<Pod> pods(String namespace, Set<String> owners) {
-        return client.pods().inNamespace(namespace).list().getItems().stream()
+        return Pages.of(client.pods().inNamespace(namespace))
                 .filter(pod -> isOwnedBy(pod.getMetadata().getOwnerReferences(), owners))
                 .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
                 .toList();

@@ -3,7 +3,9 @@ package dev.rekindle.controller.etcd;
 import dev.rekindle.backup.etcd.Endpoint;
 import dev.rekindle.backup.etcd.Endpoint.Scheme;
 import io.fabric8.kubernetes.api.model.ContainerPort;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -33,41 +35,47 @@ final class PodEndpoint {
     }
 
     /**
-     * The endpoint: by the pod's address, which works before the pod is ready; but by the advertised name where TLS is spoken, since certificates carry
-     * names. Empty while the pod has no address and advertises no name.
+     * Returns the endpoint at the pod's own address, since an advertised name can lead anywhere. Empty while the pod has no address.
      *
-     * @param tls whether TLS is spoken where nothing in the pod tells
+     * @param tls whether to use TLS if the pod's settings do not say
      */
     static Optional<Endpoint> of(EtcdContainer etcd, boolean tls) {
-        Optional<ClientUrl> advertised = etcd.setting("advertise-client-urls").stream()
-                .flatMap(PodEndpoint::urls)
-                .findFirst();
-        Optional<ClientUrl> url = advertised.or(() -> listening(etcd));
+        List<ClientUrl> listening = urls(etcd, "listen-client-urls");
+        List<ClientUrl> reachable =
+                listening.stream().filter(one -> !one.isLoopback()).toList();
+        // The advertised port may be that of a load balancer.
+        Optional<ClientUrl> url = advertised(etcd)
+                .filter(named -> reachable.isEmpty() || reachable.stream().anyMatch(one -> one.port() == named.port()))
+                .or(() -> reachable.stream().findFirst())
+                .or(() -> listening.stream().findFirst());
         boolean certified = etcd.setting("cert-file").isPresent();
         Scheme scheme = url.map(ClientUrl::scheme).orElse(certified || tls ? Scheme.HTTPS : Scheme.HTTP);
         int port = url.map(ClientUrl::port).orElseGet(() -> declared(etcd));
-        Optional<String> name = advertised
-                .filter(known -> scheme == Scheme.HTTPS && known.isNamed())
-                .map(ClientUrl::host);
-        return name.or(() -> address(etcd)).map(host -> new Endpoint(scheme, host, port));
+        return address(etcd).map(host -> new Endpoint(scheme, host, port));
     }
 
+    /** Returns the advertised name of each member that has one for TLS. Its certificate carries that, and rarely the pod's address. */
+    static Map<Endpoint, String> serverNames(List<EtcdContainer> members, boolean tls) {
+        var names = new HashMap<Endpoint, String>();
+        for (EtcdContainer etcd : members) {
+            advertised(etcd)
+                    .filter(url -> url.scheme() == Scheme.HTTPS && url.isNamed())
+                    .ifPresent(url -> of(etcd, tls).ifPresent(endpoint -> names.put(endpoint, url.host())));
+        }
+        return names;
+    }
+
+    private static Optional<ClientUrl> advertised(EtcdContainer etcd) {
+        return urls(etcd, "advertise-client-urls").stream().findFirst();
+    }
+
+    /** A pod that has ended keeps its address in its status, while another pod may have it by now. */
     private static Optional<String> address(EtcdContainer etcd) {
         return Optional.ofNullable(etcd.pod().getStatus())
+                .filter(status -> !"Failed".equals(status.getPhase()) && !"Succeeded".equals(status.getPhase()))
                 .flatMap(status -> Optional.ofNullable(status.getPodIP()))
                 .filter(address -> !address.isEmpty())
                 .map(address -> address.contains(":") ? "[" + address + "]" : address);
-    }
-
-    /** What others can reach before what only the pod itself can. */
-    private static Optional<ClientUrl> listening(EtcdContainer etcd) {
-        List<ClientUrl> urls = etcd.setting("listen-client-urls").stream()
-                .flatMap(PodEndpoint::urls)
-                .toList();
-        return urls.stream()
-                .filter(url -> !url.isLoopback())
-                .findFirst()
-                .or(() -> urls.stream().findFirst());
     }
 
     private static int declared(EtcdContainer etcd) {
@@ -80,7 +88,11 @@ final class PodEndpoint {
                 .orElse(USUAL_PORT);
     }
 
-    private static Stream<ClientUrl> urls(String setting) {
+    private static List<ClientUrl> urls(EtcdContainer etcd, String flag) {
+        return etcd.setting(flag).stream().flatMap(PodEndpoint::parse).toList();
+    }
+
+    private static Stream<ClientUrl> parse(String setting) {
         return Stream.of(setting.split(",")).flatMap(url -> {
             Matcher parts = URL.matcher(url.strip());
             if (!parts.lookingAt()) {

@@ -5,12 +5,12 @@ import dev.rekindle.api.EtcdTls;
 import dev.rekindle.api.Reason;
 import dev.rekindle.backup.etcd.ConnectionOptions;
 import dev.rekindle.backup.etcd.Endpoint;
-import dev.rekindle.backup.etcd.TlsFiles;
 import dev.rekindle.controller.kube.PrivateFiles;
 import dev.rekindle.controller.kube.Secrets;
 import dev.rekindle.controller.status.ProblemException;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * member advertises.
  */
 public final class PodMember {
-    private static final int USUAL_PORT = 2379;
+    /** Room for a page of keys. */
+    private static final int MAX_MESSAGE_BYTES = 4 << 20;
 
     private final Connections connections;
 
@@ -45,25 +46,16 @@ public final class PodMember {
                 .orElseThrow(() -> new ProblemException(
                         Reason.TARGET_UNKNOWN,
                         "pod " + name + " has no container " + container + "; name the right one"));
-        String host = Optional.ofNullable(pod.getStatus())
-                .flatMap(status -> Optional.ofNullable(status.getPodIP()))
-                .filter(text -> !text.isEmpty())
-                .map(text -> text.contains(":") ? "[" + text + "]" : text)
+        Endpoint endpoint = PodEndpoint.of(etcd, tls != null)
                 .orElseThrow(() -> new ProblemException(
                         Reason.WAITING_FOR_PODS, "pod " + name + " has no address yet; look at its events"));
-        Endpoint advertised =
-                PodEndpoint.of(etcd, tls != null).orElseGet(() -> new Endpoint(Endpoint.Scheme.HTTP, host, USUAL_PORT));
+
         ConnectionOptions options = tls == null
                 ? connections.found(pod, Optional.of(container), auth, files)
                 : connections.named(tls, auth, pod.getMetadata().getNamespace(), files);
-        boolean named =
-                !advertised.host().equals(host) && options.tls().serverName().isEmpty();
         return new Way(
-                new Endpoint(advertised.scheme(), host, advertised.port()),
-                named ? options.withTls(named(options.tls(), advertised.host())) : options);
-    }
-
-    private static TlsFiles named(TlsFiles files, String name) {
-        return new TlsFiles(files.authority(), files.clientCertificate(), files.clientKey(), Optional.of(name));
+                endpoint,
+                options.withGuard(new ConnectionOptions.Guard(
+                        Optional.empty(), PodEndpoint.serverNames(List.of(etcd), tls != null), MAX_MESSAGE_BYTES)));
     }
 }

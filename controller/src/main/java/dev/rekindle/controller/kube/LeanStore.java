@@ -1,10 +1,16 @@
 package dev.rekindle.controller.kube;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.informers.cache.BasicItemStore;
 import io.fabric8.kubernetes.client.informers.cache.Cache;
 import io.javaoperatorsdk.operator.api.config.ControllerConfigurationOverrider;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What an informer holds, without {@code metadata.managedFields}: of an EtcdBackup these are 12 of 17 KB, and nobody here reads them. What comes from here
@@ -13,6 +19,12 @@ import java.util.List;
 public final class LeanStore<R extends HasMetadata> extends BasicItemStore<R> {
     /** An informer begins with a list of all that there are. In one piece that takes more memory than holding them does. */
     private static final long PAGE = 200;
+
+    /** Kubernetes lets one resource have more than a megabyte of labels and annotations. */
+    private static final int MAX_METADATA_CHARS = 4096;
+
+    /** What an entry of a map takes beside its text. */
+    private static final int ENTRY_OVERHEAD = 100;
 
     /** A store by {@code namespace/name}. */
     public LeanStore() {
@@ -26,7 +38,27 @@ public final class LeanStore<R extends HasMetadata> extends BasicItemStore<R> {
 
     @Override
     public R put(String key, R resource) {
-        resource.getMetadata().setManagedFields(List.of());
+        ObjectMeta metadata = resource.getMetadata();
+        metadata.setManagedFields(List.of());
+        metadata.setLabels(trim(metadata.getLabels()));
+        metadata.setAnnotations(trim(metadata.getAnnotations()));
         return super.put(key, resource);
+    }
+
+    /** Keeps what fits, and Rekindle's own entries first. */
+    private static Map<String, String> trim(@Nullable Map<String, String> entries) {
+        var kept = new LinkedHashMap<String, String>();
+        int left = MAX_METADATA_CHARS;
+        for (var entry : Stream.ofNullable(entries)
+                .flatMap(all -> all.entrySet().stream())
+                .sorted(Comparator.comparing(one -> !one.getKey().startsWith("rekindle.dev/")))
+                .toList()) {
+            int size = entry.getKey().length() + entry.getValue().length() + ENTRY_OVERHEAD;
+            if (size <= left) {
+                kept.put(entry.getKey(), entry.getValue());
+                left -= size;
+            }
+        }
+        return kept;
     }
 }

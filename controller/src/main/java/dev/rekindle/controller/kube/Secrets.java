@@ -9,9 +9,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** Reads Secrets and ConfigMaps by name. They are never listed, watched or kept. */
 public final class Secrets {
+    private static final Pattern NAME = Pattern.compile("[a-z0-9][-a-z0-9.]{0,252}");
+
     private final KubernetesClient client;
 
     /** Reads by this client, which stays the caller's. */
@@ -22,6 +25,10 @@ public final class Secrets {
     /** A Secret that has to be there; fails with {@code SecretNotFound}. */
     public SecretValues secret(String namespace, String name) throws ProblemException {
         String place = "Secret " + namespace + "/" + name;
+        // Kubernetes does not check the name in a pod's volume, and it becomes part of a URL here.
+        if (!NAME.matcher(name).matches()) {
+            throw missing(place);
+        }
         Secret found = client.secrets().inNamespace(namespace).withName(name).get();
         if (found == null) {
             throw missing(place);

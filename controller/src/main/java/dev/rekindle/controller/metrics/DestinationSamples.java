@@ -34,7 +34,7 @@ final class DestinationSamples {
 
     static Stream<Sample> of(List<EtcdBackupDestination> destinations, List<EtcdBackup> backups) {
         Map<String, List<Stored>> stored = backups.stream()
-                .flatMap(backup -> Optional.ofNullable(backup.getStatus()).stream())
+                .filter(backup -> backup.getStatus() != null)
                 .flatMap(Stored::of)
                 .collect(Collectors.groupingBy(one -> one.object().destination()));
         Map<String, List<CopyReport>> copies = backups.stream()
@@ -47,19 +47,21 @@ final class DestinationSamples {
                             tried(destination, name),
                             lookedThrough(destination, name),
                             holds(stored.getOrDefault(name, List.of()), name),
+                            byNamespace(stored.getOrDefault(name, List.of()), name),
                             copied(copies.getOrDefault(name, List.of()), name))
                     .flatMap(samples -> samples);
         });
     }
 
     /** An object and when the backup was complete that it is or is a copy of. */
-    private record Stored(StoredObjectReport object, Optional<Instant> time) {
-        static Stream<Stored> of(EtcdBackupStatus status) {
+    private record Stored(String namespace, StoredObjectReport object, Optional<Instant> time) {
+        static Stream<Stored> of(EtcdBackup backup) {
+            EtcdBackupStatus status = backup.getStatus();
             Optional<Instant> time = Optional.ofNullable(status.completionTime());
             return Stream.concat(
                             Optional.ofNullable(status.object()).stream(),
                             status.copies().stream().flatMap(copy -> Optional.ofNullable(copy.object()).stream()))
-                    .map(object -> new Stored(object, time));
+                    .map(object -> new Stored(backup.getMetadata().getNamespace(), object, time));
         }
     }
 
@@ -126,6 +128,19 @@ final class DestinationSamples {
                         .min(Instant::compareTo)
                         .map(time -> Sample.of(Metric.OLDEST, labels, time))
                         .stream());
+    }
+
+    private static Stream<Sample> byNamespace(List<Stored> stored, String name) {
+        return stored.stream()
+                .collect(Collectors.groupingBy(
+                        Stored::namespace,
+                        Collectors.summingLong(one -> one.object().size())))
+                .entrySet()
+                .stream()
+                .map(sum -> new Sample(
+                        Metric.NAMESPACE_BYTES,
+                        List.of(name, sum.getKey()),
+                        sum.getValue().doubleValue()));
     }
 
     private static Stream<Sample> copied(List<CopyReport> copies, String name) {

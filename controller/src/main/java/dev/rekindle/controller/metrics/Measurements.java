@@ -1,6 +1,7 @@
 package dev.rekindle.controller.metrics;
 
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
+import dev.rekindle.controller.admission.AdmissionPolicies;
 import dev.rekindle.controller.kube.Watches;
 import dev.rekindle.controller.schedule.LongestInterval;
 import dev.rekindle.controller.schedule.ScheduleFacts;
@@ -59,6 +60,8 @@ public final class Measurements implements AutoCloseable {
     private final Instant started;
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
 
+    private volatile List<AdmissionPolicies.State> policies = List.of();
+
     /** Of the scrape that goes on. */
     private boolean ready;
 
@@ -81,6 +84,11 @@ public final class Measurements implements AutoCloseable {
         new UptimeMetrics().bindTo(registry);
         collections.bindTo(registry);
         registry.getPrometheusRegistry().register(new Exposition(this::samples, tally));
+    }
+
+    /** Takes the result of the last check of the admission policies. */
+    public void setPolicies(List<AdmissionPolicies.State> states) {
+        policies = states;
     }
 
     /** For the framework to count its own work; without the names of resources, of which there is no end. */
@@ -110,6 +118,11 @@ public final class Measurements implements AutoCloseable {
                         RunSamples.of(now.backups(), now.restores()),
                         DestinationSamples.of(now.destinations(), now.backups()),
                         PolicySamples.of(now.policies()),
+                        policies.stream()
+                                .map(policy -> Sample.of(
+                                        Metric.ADMISSION_POLICY,
+                                        List.of(policy.name()),
+                                        policy.defect().isEmpty())),
                         tally.samples(now))
                 .flatMap(samples -> samples);
     }

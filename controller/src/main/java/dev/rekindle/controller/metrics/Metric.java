@@ -22,6 +22,13 @@ public enum Metric {
             "1 while the controller hears of every change and acts on it, else 0; what /readyz says."),
     STARTED("etcd_backup_operator_start_timestamp_seconds", Type.GAUGE, Origin.PROCESS, "When this controller began."),
 
+    ADMISSION_POLICY(
+            "etcd_backup_admission_policy_enforced",
+            Type.GAUGE,
+            Origin.PROCESS,
+            "1 if the admission policy is enforced, 0 if it is missing or weakened; checked every 15 s.",
+            "policy"),
+
     SCHEDULE_ENABLED(
             "etcd_backup_schedule_enabled",
             Type.GAUGE,
@@ -164,6 +171,13 @@ public enum Metric {
             "Objects of complete EtcdBackups in the destination, copies among them; others that lie there are not counted.",
             Of.DESTINATION),
     STORED_BYTES("etcd_backup_stored_bytes", Type.GAUGE, Origin.API, "Their bytes, as stored.", Of.DESTINATION),
+    NAMESPACE_BYTES(
+            "etcd_backup_namespace_stored_bytes",
+            Type.GAUGE,
+            Origin.API,
+            "Stored bytes of the EtcdBackups of one namespace.",
+            "destination",
+            "namespace"),
     OLDEST(
             "etcd_backup_oldest_timestamp_seconds",
             Type.GAUGE,

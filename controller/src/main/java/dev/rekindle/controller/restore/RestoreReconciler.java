@@ -2,6 +2,7 @@ package dev.rekindle.controller.restore;
 
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.EtcdRestoreStatus;
+import dev.rekindle.controller.kube.NamespaceLimit;
 import dev.rekindle.controller.restore.run.Next;
 import dev.rekindle.controller.restore.run.Restoration;
 import dev.rekindle.controller.restore.run.StatusStore;
@@ -31,6 +32,12 @@ public final class RestoreReconciler implements Reconciler<EtcdRestore>, Cleaner
     /** Until a restore that is left to a later release is looked at again. */
     private static final Duration LEFT = Duration.ofMinutes(5);
 
+    private static final Duration NEXT_TURN = Duration.ofSeconds(1);
+
+    /** Restores that have begun have a limit of their own, so that no crowd of dry runs keeps an etcd down. */
+    private final NamespaceLimit preflights = new NamespaceLimit(6);
+
+    private final NamespaceLimit begun = new NamespaceLimit(10);
     private final StatusStore statuses;
     private final FirstLook firstLook;
     private final Restoration restoration;
@@ -51,6 +58,12 @@ public final class RestoreReconciler implements Reconciler<EtcdRestore>, Cleaner
     @Override
     public UpdateControl<EtcdRestore> reconcile(EtcdRestore cached, Context<EtcdRestore> context)
             throws InterruptedException {
+        return (hasToken(cached) ? begun : preflights)
+                .tryRun(cached, () -> reconcileLive(cached))
+                .orElseGet(() -> UpdateControl.<EtcdRestore>noUpdate().rescheduleAfter(NEXT_TURN));
+    }
+
+    private UpdateControl<EtcdRestore> reconcileLive(EtcdRestore cached) throws InterruptedException {
         Optional<EtcdRestore> live = live(cached);
         if (live.isEmpty()) {
             return UpdateControl.noUpdate();
@@ -65,7 +78,8 @@ public final class RestoreReconciler implements Reconciler<EtcdRestore>, Cleaner
     @Override
     public DeleteControl cleanup(EtcdRestore cached, Context<EtcdRestore> context) throws InterruptedException {
         try {
-            return leave(cached);
+            return begun.tryRun(cached, () -> leave(cached))
+                    .orElseGet(() -> DeleteControl.noFinalizerRemoval().rescheduleAfter(NEXT_TURN));
         } catch (KubernetesClientException e) {
             // With a namespace go the rights in it, perhaps before this. All that a restore may have left goes as well.
             if (e.getCode() == HttpURLConnection.HTTP_FORBIDDEN

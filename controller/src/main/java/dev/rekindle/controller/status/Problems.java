@@ -36,6 +36,12 @@ public final class Problems {
                         said(e)
                                 + "; bring members back, or save the newest data that is left with an EtcdBackup that names its pod in spec.survivor",
                         e);
+            case EtcdException e
+            when hasCause(e, ForbiddenAddressException.class) ->
+                new ProblemException(
+                        Reason.ADDRESS_REFUSED,
+                        said(e) + "; name an etcd of this cluster in source.statefulSet or source.etcdCluster",
+                        e);
             case EtcdException e -> new ProblemException(reason(e.kind()), said(e), e);
             case BackupException e -> new ProblemException(reason(e.reason()), said(e), e);
             case SnapshotCorruptException e -> new ProblemException(Reason.SNAPSHOT_CORRUPT, said(e), e);

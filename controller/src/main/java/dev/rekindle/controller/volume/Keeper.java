@@ -1,6 +1,7 @@
 package dev.rekindle.controller.volume;
 
 import dev.rekindle.api.destination.EtcdBackupDestination;
+import dev.rekindle.api.destination.NamespaceAccess;
 import dev.rekindle.api.destination.PvcDestination;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -29,6 +30,12 @@ record Keeper(EtcdBackupDestination destination, PvcDestination volume, String n
     /** Of a destination that lies on a volume; empty for others. */
     static Optional<Keeper> of(EtcdBackupDestination destination, String namespace) {
         return Optional.ofNullable(destination.getSpec().pvc()).map(pvc -> new Keeper(destination, pvc, namespace));
+    }
+
+    /** Whether more than one namespace may use the volume. */
+    boolean isShared() {
+        NamespaceAccess access = destination.getSpec().namespaces();
+        return access.from() != NamespaceAccess.From.NAMES || access.names().size() > 1;
     }
 
     /** Of its objects. */

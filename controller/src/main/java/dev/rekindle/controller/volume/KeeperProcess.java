@@ -22,6 +22,7 @@ import org.slf4j.LoggerFactory;
  *
  * <ul>
  *   <li>{@code REKINDLE_VOLUME_PREFIX}: the directory on the volume. Left out: its root.
+ *   <li>{@code REKINDLE_VOLUME_SHARED}: {@code true} if several namespaces may write to it.
  *   <li>{@value #VOLUME}: where the volume is mounted; {@value #CREDENTIALS}: certificate, key and secret.
  * </ul>
  */
@@ -30,6 +31,7 @@ public final class KeeperProcess implements AutoCloseable {
     public static final String ARGUMENT = "keep-volume";
 
     static final String PREFIX = "REKINDLE_VOLUME_PREFIX";
+    static final String SHARED = "REKINDLE_VOLUME_SHARED";
     static final String VOLUME = "/var/lib/rekindle/volume";
     static final String CREDENTIALS = "/var/run/rekindle/credentials";
 
@@ -43,19 +45,24 @@ public final class KeeperProcess implements AutoCloseable {
 
     /** Serves from now on. Fails for people where the volume cannot be written to, or something is not mounted. */
     public static KeeperProcess start(Map<String, String> environment) throws IOException {
-        // They are read when the JDK's server is first used.
-        StoreServer.PROPERTIES.forEach(System::setProperty);
+
         String prefix = Optional.ofNullable(environment.get(PREFIX)).orElse("");
-        return start(Path.of(VOLUME), prefix, Path.of(CREDENTIALS), new InetSocketAddress(KeeperObjects.PORT));
+        return start(
+                Path.of(VOLUME),
+                prefix,
+                Boolean.parseBoolean(environment.get(SHARED)),
+                Path.of(CREDENTIALS),
+                new InetSocketAddress(KeeperObjects.PORT));
     }
 
     /** The same with other places; port 0 is any that is free. */
-    static KeeperProcess start(Path volume, String prefix, Path credentials, InetSocketAddress address)
+    static KeeperProcess start(Path volume, String prefix, boolean shared, Path credentials, InetSocketAddress address)
             throws IOException {
         Path directory = directory(volume, prefix);
+        FileStore files = FileStore.open(directory);
         StoreServer server = StoreServer.start(
                 address,
-                FileStore.open(directory),
+                shared ? new SharedVolume(files, directory) : files,
                 PemTls.identity(
                         read(credentials, KeeperSecret.CERTIFICATE), read(credentials, KeeperSecret.PRIVATE_KEY)),
                 SharedSecret.parse(

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -49,6 +50,20 @@ class RunsTest {
         awaitBegun("one", "two", "five", "three", "six", "four");
     }
 
+    @Test
+    void oneNamespaceNeverHasAllTurnsWhileAnotherWaits() {
+        Stream.of("a/1", "a/2", "a/3", "a/4", "b/1", "b/2", "c/1").forEach(name -> submit(name, "sound"));
+        awaitBegun("a/1", "a/2", "b/1");
+        assertThat(runs.position(new BackupId("a", "a/4", "a/4"))).hasValue(3);
+
+        end("b/1", Run.Store.THERE);
+        awaitBegun("a/1", "a/2", "b/1", "c/1");
+
+        end("a/1", Run.Store.THERE);
+        end("c/1", Run.Store.THERE);
+        awaitBegun("a/1", "a/2", "b/1", "c/1", "b/2");
+    }
+
     /** The API server refuses what it would write first. If it were looked at again at once, it would be refused as often as a request takes. */
     @Test
     void whoCannotBeginHoldsNobodyUpAndIsNotHeardOfAtOnce() {
@@ -69,7 +84,7 @@ class RunsTest {
         runs.submit(destination, new Run() {
             @Override
             public BackupId id() {
-                return new BackupId("here", name, name);
+                return new BackupId(name.contains("/") ? name.substring(0, 1) : "here", name, name);
             }
 
             @Override

@@ -23,6 +23,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,7 +56,7 @@ class EtcdSourcesTest {
 
     private static ProblemException problem(KubernetesClient client, TestNamespace namespace, Path work) {
         try (PrivateFiles files = PrivateFiles.below(work)) {
-            new EtcdSources(client)
+            new EtcdSources(client, List.of())
                     .find(source("etcdCluster: {name: prod}"), namespace.name(), Optional.empty(), files);
         } catch (ProblemException problem) {
             return problem;

@@ -16,10 +16,10 @@ class PodEndpointTest {
             --listen-client-urls=http://127.0.0.1:2379,https://0.0.0.0:3379                | https://10.0.0.7:3379
             --listen-client-urls=http://127.0.0.1:4379                                     | http://10.0.0.7:4379
             --advertise-client-urls=http://etcd-0.etcd:5379                                | http://10.0.0.7:5379
-            --advertise-client-urls=https://$(NAME).etcd.$(SPACE).svc:2379                 | https://etcd-0.etcd.team-a.svc:2379
+            --advertise-client-urls=https://$(NAME).etcd.$(SPACE).svc:2379                 | https://10.0.0.7:2379
             --advertise-client-urls=https://$(IP):2379                                     | https://10.0.0.7:2379
             --advertise-client-urls=https://${HOSTNAME}.etcd:6379                          | https://10.0.0.7:6379
-            --advertise-client-urls https://etcd-0.etcd                                    | https://etcd-0.etcd:2379
+            --advertise-client-urls https://etcd-0.etcd                                    | https://10.0.0.7:2379
             --cert-file=/tls/tls.crt                                                       | https://10.0.0.7:2379
             --data-dir=/data                                                               | http://10.0.0.7:2379
             """)
@@ -32,6 +32,23 @@ class PodEndpointTest {
         Pod pod = pod("", "exec etcd --name x \\\\\\n  --listen-client-urls http://0.0.0.0:7379");
 
         assertThat(endpoint(pod)).isEqualTo("http://10.0.0.7:7379");
+    }
+
+    @Test
+    void aForeignAdvertisedNameLeadsToThePodsOwnAddressAndPort() {
+        String listens = ", {name: ETCD_LISTEN_CLIENT_URLS, value: 'https://0.0.0.0:8379'}";
+
+        assertThat(endpoint(pod(listens, "--advertise-client-urls=https://etcd.team-b.svc:443")))
+                .isEqualTo("https://10.0.0.7:8379");
+    }
+
+    @Test
+    void theAddressOfAPodThatHasEndedMayBeAnothers() {
+        Pod pod = pod("", "--name=x");
+        pod.getStatus().setPhase("Failed");
+
+        assertThat(PodEndpoint.of(EtcdContainer.named(pod, "etcd").orElseThrow(), false))
+                .isEmpty();
     }
 
     @Test

@@ -163,11 +163,7 @@ class AlertsTest {
         assertThat(monitor.at("/spec/endpoints/0/honorLabels").asBoolean()).isTrue();
         assertThat(read("manager/network-policy.yaml").at("/spec/ingress/0/ports/0/port"))
                 .isEqualTo(port.path("containerPort"));
-        assertThat(read("manager/network-policy.yaml")
-                        .at("/spec/ingress/0/from")
-                        .isMissingNode())
-                .as("everybody may ask for metrics, so that config/prometheus needs no NetworkPolicy")
-                .isTrue();
+
         read("prometheus/kustomization.yaml")
                 .path("resources")
                 .forEach(name -> assertThat(Queries.CONFIG.resolve("prometheus").resolve(name.asText()))

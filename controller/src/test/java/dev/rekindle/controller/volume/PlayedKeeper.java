@@ -73,6 +73,7 @@ public final class PlayedKeeper implements AutoCloseable {
             process = Optional.of(KeeperProcess.start(
                     volume,
                     prefix,
+                    true,
                     credentials,
                     new InetSocketAddress(InetAddress.getLoopbackAddress(), port.number())));
         } catch (IOException e) {

@@ -18,18 +18,27 @@ class NetworkPolicyTest {
     @ParameterizedTest
     @ValueSource(strings = {"rekindle-controller", "rekindle-backup"})
     void apiServersEtcdsAndIdentityServicesAreReachedOnAnyPort(String name) throws IOException {
-        NetworkPolicy policy = Arrays.stream(
-                        Files.readString(Path.of("..", "..", "config", "manager", "network-policy.yaml"))
-                                .split("(?m)^---$"))
-                .map(text -> Serialization.unmarshal(text, NetworkPolicy.class))
-                .filter(one -> one.getMetadata().getName().equals(name))
-                .findFirst()
-                .orElseThrow();
-
-        assertThat(policy.getSpec().getEgress())
+        assertThat(policy(name).getSpec().getEgress())
                 .filteredOn(rule -> rule.getTo().isEmpty())
                 .flatMap(rule -> rule.getPorts())
                 .as("a rule without a port is for all of them")
                 .contains(new NetworkPolicyPort(null, null, "TCP"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"rekindle-controller", "rekindle-volume"})
+    void eachOpenPortNamesItsSenders(String name) throws IOException {
+        assertThat(policy(name).getSpec().getIngress())
+                .isNotEmpty()
+                .allSatisfy(rule -> assertThat(rule.getFrom()).isNotEmpty());
+    }
+
+    private static NetworkPolicy policy(String name) throws IOException {
+        return Arrays.stream(Files.readString(Path.of("..", "..", "config", "manager", "network-policy.yaml"))
+                        .split("(?m)^---$"))
+                .map(text -> Serialization.unmarshal(text, NetworkPolicy.class))
+                .filter(one -> one.getMetadata().getName().equals(name))
+                .findFirst()
+                .orElseThrow();
     }
 }

@@ -86,6 +86,13 @@ class UpgradeBackupTest {
     }
 
     @Test
+    void anAnnotationThatIsNoNameStaysOutOfTheCommand() {
+        admin.resource(yaml("prod").replace("offsite", "\"it's; date\"")).create();
+
+        assertThat(refusal("prod")).contains(REFUSAL, "DESTINATION").doesNotContain("it's");
+    }
+
+    @Test
     void whatIsOldOrFailedOrOfAnotherDoesNotCount() {
         asking("prod");
         asking("other");

@@ -9,6 +9,7 @@ import dev.rekindle.backup.etcd.EtcdMember;
 import dev.rekindle.backup.etcd.MemberList;
 import dev.rekindle.controller.etcd.InitialCluster;
 import dev.rekindle.controller.etcd.PodMember;
+import dev.rekindle.controller.kube.NamespaceLimit;
 import dev.rekindle.controller.kube.PrivateFiles;
 import dev.rekindle.controller.status.ProblemException;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -32,6 +33,9 @@ public final class GuardReconciler implements Reconciler<BootstrapGuard> {
     private static final Logger LOG = LoggerFactory.getLogger(GuardReconciler.class);
     private static final Duration EVERY = Duration.ofMinutes(1);
 
+    private static final Duration NEXT_TURN = Duration.ofSeconds(5);
+
+    private final NamespaceLimit limit = new NamespaceLimit(4);
     private final KubernetesClient client;
     private final PodMember members;
     private final Path work;
@@ -58,8 +62,12 @@ public final class GuardReconciler implements Reconciler<BootstrapGuard> {
         if (guard == null || guard.getMetadata().getDeletionTimestamp() != null) {
             return UpdateControl.noUpdate();
         }
-        refresh(guard);
-        return UpdateControl.<BootstrapGuard>noUpdate().rescheduleAfter(EVERY);
+        Duration next = limit.tryRun(guard, () -> {
+                    refresh(guard);
+                    return EVERY;
+                })
+                .orElse(NEXT_TURN);
+        return UpdateControl.<BootstrapGuard>noUpdate().rescheduleAfter(next);
     }
 
     /** Asks one member after the other until one answers. While the cluster is restored its guard is the restore's to write. */

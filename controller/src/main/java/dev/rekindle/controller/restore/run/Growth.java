@@ -2,6 +2,7 @@ package dev.rekindle.controller.restore.run;
 
 import dev.rekindle.api.Reason;
 import dev.rekindle.controller.restore.run.PodRemoval.Haste;
+import dev.rekindle.controller.status.ProblemException;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +24,7 @@ final class Growth {
      *
      * @param message what is missing
      */
-    StepResult take(Run run, String message) {
+    StepResult take(Run run, String message) throws ProblemException {
         if (!run.joiners().isEmpty()) {
             orders.ensure(run.restore(), InjectionOrder.joiners(run));
         }

@@ -1,5 +1,6 @@
 package dev.rekindle.controller.restore.run;
 
+import dev.rekindle.api.Reason;
 import dev.rekindle.api.internal.OrderedPod;
 import dev.rekindle.api.internal.OrderedRole;
 import dev.rekindle.api.internal.PodOwner;
@@ -11,6 +12,7 @@ import dev.rekindle.api.restore.Role;
 import dev.rekindle.controller.restore.target.OwnerLayout;
 import dev.rekindle.controller.restore.target.QuorumProbe;
 import dev.rekindle.controller.restore.target.TargetFacts;
+import dev.rekindle.controller.status.ProblemException;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import java.util.List;
@@ -121,9 +123,17 @@ final class InjectionOrder {
     }
 
     /** Writes one where it is missing. */
-    RestoreInjection ensure(EtcdRestore restore, RestoreInjection order) {
-        return find(restore, order.getMetadata().getName())
-                .orElseGet(() -> client.resource(order).create());
+    RestoreInjection ensure(EtcdRestore restore, RestoreInjection order) throws ProblemException {
+        String name = order.getMetadata().getName();
+        RestoreInjection found = resource(restore, name).get();
+        if (found != null && !Owned.isOf(restore, found)) {
+            throw new ProblemException(
+                    Reason.BAD_REQUEST,
+                    "RestoreInjection " + name + " belongs to EtcdRestore "
+                            + found.getSpec().restore()
+                            + "; wait until that has ended, or create an EtcdRestore of another name");
+        }
+        return found == null ? client.resource(order).create() : found;
     }
 
     /** Takes the first one away. */

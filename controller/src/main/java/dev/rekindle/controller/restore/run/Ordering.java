@@ -27,7 +27,7 @@ final class Ordering {
     }
 
     /** Writes the order where it is missing: from then on every pod of the target that starts is restored. */
-    StepResult take(Run run) {
+    StepResult take(Run run) throws ProblemException {
         Optional<RestoreInjection> there = orders.find(run.restore());
         if (there.isEmpty()) {
             orders.ensure(run.restore(), InjectionOrder.first(run));

@@ -5,6 +5,7 @@ import dev.rekindle.api.internal.RestoreInjection;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.controller.restore.run.Handshake.Answer;
 import dev.rekindle.controller.restore.run.PodRemoval.Haste;
+import dev.rekindle.controller.status.ProblemException;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Instant;
 import java.util.List;
@@ -35,7 +36,7 @@ final class Recalling {
     }
 
     /** What is waited for; empty once no other pod is left. */
-    Optional<String> take(Run run) throws InterruptedException {
+    Optional<String> take(Run run) throws ProblemException, InterruptedException {
         // The old one goes afterwards: while both stand no pod comes at all, since the gate wants it to be injected by
         // each of them, and without one a pod would come for nothing.
         RestoreInjection order = orders.ensure(run.restore(), InjectionOrder.wayBack(run));

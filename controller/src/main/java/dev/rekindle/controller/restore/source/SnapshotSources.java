@@ -3,12 +3,15 @@ package dev.rekindle.controller.restore.source;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.SnapshotReport;
 import dev.rekindle.api.restore.EtcdRestore;
+import dev.rekindle.api.restore.RestoreSource;
 import dev.rekindle.backup.manifest.Manifest;
+import dev.rekindle.controller.destination.DestinationExposure;
 import dev.rekindle.controller.destination.Destinations;
 import dev.rekindle.controller.destination.OpenDestination;
 import dev.rekindle.controller.kube.Install;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.status.Problems;
+import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.time.Duration;
@@ -58,7 +61,7 @@ public final class SnapshotSources {
      *
      * @param read what the object itself says, where it has no manifest
      */
-    private record Found(Inspection.Sound sound, Optional<UnrecordedSnapshot> read) {}
+    private record Found(Inspection.Sound sound, Optional<UnrecordedSnapshot> read, DestinationExposure exposure) {}
 
     private Found inspect(Wanted wanted, String namespace) throws ProblemException {
         try (OpenDestination open = destinations.open(wanted.destination(), namespace);
@@ -67,7 +70,8 @@ public final class SnapshotSources {
             Ticketing.tried(open, sound.object().key(), sound.version(), TRIAL);
             return new Found(
                     sound,
-                    sound.manifest().isPresent() ? Optional.empty() : unrecorded.read(open, sound, wanted.consent()));
+                    sound.manifest().isPresent() ? Optional.empty() : unrecorded.read(open, sound, wanted.consent()),
+                    open.exposure());
         } catch (ProblemException | IOException e) {
             throw withCopies(wanted, Problems.of(e, Reason.OBJECT_NOT_FOUND));
         }
@@ -146,8 +150,26 @@ public final class SnapshotSources {
                 warnings(restore, wanted, found, snapshot));
     }
 
-    private static List<String> warnings(EtcdRestore restore, Wanted wanted, Found found, SnapshotReport snapshot) {
+    /** The author of a restore by key may read the whole destination. */
+    private Optional<String> checkInheritance(EtcdRestore restore, Found found) throws ProblemException {
+        RestoreSource source = restore.getSpec().source();
+        Optional<Manifest> manifest = found.sound().manifest();
+        if (source.object() != null || manifest.isEmpty()) {
+            return Optional.empty();
+        }
+        Namespace owner = client.namespaces()
+                .withName(Optional.ofNullable(source.latest())
+                        .map(RestoreSource.Latest::namespace)
+                        .orElse(restore.getMetadata().getNamespace()))
+                .get();
+        return owner == null ? Optional.empty() : found.exposure().checkInheritance(manifest.get(), owner);
+    }
+
+    private List<String> warnings(EtcdRestore restore, Wanted wanted, Found found, SnapshotReport snapshot)
+            throws ProblemException {
         var warnings = new ArrayList<String>();
+        checkInheritance(restore, found).ifPresent(warnings::add);
+        found.exposure().customerKeyWarning().ifPresent(warnings::add);
         if (found.sound().manifest().isEmpty()) {
             warnings.add("the object has no manifest, so nobody has recorded of which etcd it is, when it was taken"
                     + (found.read().isPresent()

@@ -13,6 +13,7 @@ import dev.rekindle.api.restore.HashCheck;
 import dev.rekindle.api.restore.ManifestNeed;
 import dev.rekindle.api.restore.MissingIncrements;
 import dev.rekindle.api.restore.RestoreSource;
+import dev.rekindle.api.restore.RestoreTarget;
 import dev.rekindle.backup.catalogue.BackupState;
 import dev.rekindle.backup.catalogue.Catalogue;
 import dev.rekindle.backup.catalogue.CatalogueEntry;
@@ -21,6 +22,7 @@ import dev.rekindle.backup.lineage.RestoredClusters;
 import dev.rekindle.backup.lineage.Setback;
 import dev.rekindle.backup.lineage.Taken;
 import dev.rekindle.backup.lineage.TwoClusters;
+import dev.rekindle.controller.admission.AdmissionPolicies;
 import dev.rekindle.controller.backup.Discovered;
 import dev.rekindle.controller.destination.Destinations;
 import dev.rekindle.controller.destination.OpenDestination;
@@ -66,8 +68,9 @@ final class SourceLookup {
             return backup(namespace, source.backup());
         }
         if (source.latest() != null) {
-            return latest(source.latest(), namespace);
+            return latest(source.latest(), namespace, restore.getSpec().target());
         }
+        AdmissionPolicies.requireForRestoreByKey(client);
         RestoreSource.ObjectReference object = Optional.ofNullable(source.object())
                 .orElseThrow(() -> new IllegalArgumentException("a source is a backup, the latest or an object"));
         return new Wanted(
@@ -83,11 +86,12 @@ final class SourceLookup {
     }
 
     /** Admission has checked that the author of the restore may read the backups of {@code latest.namespace}. */
-    private Wanted latest(RestoreSource.Latest latest, String ownNamespace) throws ProblemException, IOException {
+    private Wanted latest(RestoreSource.Latest latest, String ownNamespace, RestoreTarget target)
+            throws ProblemException, IOException {
         String namespace = requireNonNullElse(latest.namespace(), ownNamespace);
         return latest.destination() == null
-                ? latestBackup(namespace, latest)
-                : latestObject(namespace, latest, latest.destination().name());
+                ? latestBackup(namespace, latest, target)
+                : latestObject(namespace, latest, latest.destination().name(), target);
     }
 
     private Wanted backup(String namespace, RestoreSource.BackupReference reference) throws ProblemException {
@@ -134,15 +138,21 @@ final class SourceLookup {
                         condition.type().equals(Condition.READY) && condition.status() == ConditionStatus.TRUE);
     }
 
-    private Wanted latestBackup(String namespace, RestoreSource.Latest latest) throws ProblemException {
+    private Wanted latestBackup(String namespace, RestoreSource.Latest latest, RestoreTarget target)
+            throws ProblemException {
         String of =
                 latest.schedule() == null ? "cluster " + latest.cluster() : "EtcdBackupSchedule/" + latest.schedule();
         if (latest.schedule() == null) {
             pending.require(namespace); // what is yet to be found may speak against the newest
         }
         RestoredClusters restored = KnownRestores.in(client, namespace);
-        Optional<EtcdBackup> newest = fitting(namespace, latest, restored).min(NEWEST_FIRST);
-        requireNoDoubt(namespace, latest, of, newest.stream().allMatch(Discovered::is), restored);
+        List<EtcdBackup> fitting =
+                fitting(namespace, latest, restored).sorted(NEWEST_FIRST).toList();
+        Optional<EtcdBackup> newest = fitting.stream().findFirst();
+        if (latest.schedule() == null) {
+            SourceKind.requireNewestToFit(fitting.stream().map(SourceKind::of).toList(), target);
+        }
+        requireNoDoubt(fitting, of, newest.stream().allMatch(Discovered::is), restored);
         return newest.flatMap(SourceLookup::stored)
                 .orElseThrow(() -> new ProblemException(
                         Reason.BACKUP_NOT_FOUND,
@@ -156,13 +166,11 @@ final class SourceLookup {
      * That nothing speaks against the newest. After the loss of everything a new and nearly empty etcd is backed up at once, and is the latest beside all that is
      * found in the store. Whoever writes there, too, can have a person asked, and never choose for them.
      */
-    private void requireNoDoubt(
-            String namespace, RestoreSource.Latest latest, String of, boolean isFound, RestoredClusters restored)
+    private static void requireNoDoubt(
+            List<EtcdBackup> newestFirst, String of, boolean isFound, RestoredClusters restored)
             throws ProblemException {
-        List<Taken> taken = fitting(namespace, latest, restored)
-                .sorted(NEWEST_FIRST)
-                .flatMap(backup -> taken(backup).stream())
-                .toList();
+        List<Taken> taken =
+                newestFirst.stream().flatMap(backup -> taken(backup).stream()).toList();
         Optional<TwoClusters> two = isFound ? TwoClusters.ofNewest(taken) : Optional.empty();
         if (two.isPresent()) {
             throw new ProblemException(
@@ -223,7 +231,7 @@ final class SourceLookup {
                 .orElse(Instant.EPOCH);
     }
 
-    private Wanted latestObject(String namespace, RestoreSource.Latest latest, String destination)
+    private Wanted latestObject(String namespace, RestoreSource.Latest latest, String destination, RestoreTarget target)
             throws ProblemException, IOException {
         var prefix = new ObjectPrefix(namespace + "/" + latest.cluster() + "/");
         try (OpenDestination open = destinations.open(destination, namespace);
@@ -236,6 +244,8 @@ final class SourceLookup {
                             CatalogueEntry.taken(List.of(entry)).stream().noneMatch(restored::isRolledBack))
                     .filter(entry -> isBefore(finished(entry), latest.before()))
                     .toList();
+            SourceKind.requireNewestToFit(
+                    fitting.stream().flatMap(SourceKind::of).toList(), target);
             List<Taken> taken = CatalogueEntry.taken(fitting);
             Optional<TwoClusters> two = TwoClusters.ofNewest(taken);
             if (two.isPresent()) {

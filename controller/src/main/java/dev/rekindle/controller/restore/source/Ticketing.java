@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Makes the ticket of {@code restore-localize}: a fresh URL for one version of one object, and what is known of the snapshot. Nothing long-lived. */
+/** Makes the ticket of {@code restore-localize}: a fresh URL for one version of one object, and what is known of the snapshot. Only a store's customer key outlives it. */
 final class Ticketing {
     private final OpenDestination destination;
     private final Pinned pinned;

@@ -9,6 +9,7 @@ import dev.rekindle.api.backup.CopyReport;
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.backup.StoredObjectReport;
 import dev.rekindle.api.destination.DiscoveryReport;
+import dev.rekindle.api.destination.EtcdBackupDestination;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.controller.restore.source.ChosenSnapshot;
 import dev.rekindle.controller.status.ProblemException;
@@ -21,6 +22,8 @@ import dev.rekindle.testing.kubernetes.TestNamespace;
 import dev.rekindle.testing.store.ObjectStore;
 import dev.rekindle.testing.store.S3Bucket;
 import dev.rekindle.testing.store.StoreServer;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -63,6 +66,28 @@ class SnapshotSourcesTest {
         assertThat(chosen.origin()).isEmpty();
         assertThat(chosen.snapshot().size()).isEqualTo(Files.size(SNAPSHOT.file()));
         assertThat(chosen.warnings()).anyMatch(warning -> warning.contains("no manifest"));
+    }
+
+    @Test
+    void backupOfAnEarlierNamespaceIsNamedAsSuchAndCanBeRefused() throws ProblemException {
+        StoredObjectReport stored = scene.stored("etcd", "nightly", SNAPSHOT, UnaryOperator.identity());
+        String latest = "{latest: {cluster: etcd, destination: {name: " + scene.namespace() + "}}}";
+        assertThat(scene.sources()
+                        .choose(of("warned", latest), Optional.empty())
+                        .warnings())
+                .anyMatch(warning -> warning.contains("an earlier namespace"));
+
+        scene.admin()
+                .resources(EtcdBackupDestination.class)
+                .withName(scene.namespace())
+                .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"inheritedBackups\": \"Refused\"}}");
+
+        assertThat(refusalOf("refused", latest)).isEqualTo(Reason.DESTINATION_NOT_PERMITTED);
+        assertThat(scene.sources()
+                        .choose(object("by-administrator", stored.key(), ""), Optional.empty())
+                        .object()
+                        .key())
+                .isEqualTo(stored.key());
     }
 
     @Test

@@ -6,6 +6,7 @@ import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.EtcdRestoreStatus;
 import dev.rekindle.api.restore.RestorePhase;
+import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
@@ -228,7 +229,7 @@ class TrialTest {
 
     /** An older release has begun it. */
     @Test
-    void doesNotHoldUpARestoreWhoseOrderStands() throws InterruptedException {
+    void doesNotHoldUpARestoreWhoseOrderStands() throws ProblemException, InterruptedException {
         EtcdRestore restore = scene.restore();
         var run = new Run(restore, scene.observe(restore), StatusDraft.of(restore, Clock.systemUTC()));
         new InjectionOrder(scene.installed().controller()).ensure(restore, InjectionOrder.first(run));

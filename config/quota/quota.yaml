@@ -1,0 +1,9 @@
+apiVersion: v1
+kind: ResourceQuota
+metadata:
+  name: rekindle
+spec:
+  hard:
+    count/etcdbackups.rekindle.dev: "2000"
+    count/etcdbackupschedules.rekindle.dev: "100"
+    count/etcdrestores.rekindle.dev: "200"

@@ -1,0 +1,219 @@
+package dev.rekindle.controller.admission;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.rekindle.api.Reason;
+import dev.rekindle.controller.status.ProblemException;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
+import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Compares the cluster's admission policies with those of this release. A policy is recognized by its content, since people may rename it or add to it. */
+public final class AdmissionPolicies {
+    private static final String VALIDATING = "ValidatingAdmissionPolicy";
+    private static final String MUTATING = "MutatingAdmissionPolicy";
+    private static final String REQUIRED = "policy";
+    private static final KubernetesSerialization JSON = new KubernetesSerialization();
+
+    /** The build copies these from {@code config/}. */
+    private static final List<Shipped> SHIPPED = Stream.of(
+                    "policy/access",
+                    "policy/schedule-access",
+                    "policy/controller-only",
+                    "policy/controller-limits",
+                    "policy/restore-gate",
+                    "policy/restore-injection",
+                    "policy/bootstrap-guard",
+                    "final-backup/policy",
+                    "upgrade-backup/policy")
+            .flatMap(AdmissionPolicies::load)
+            .toList();
+
+    private AdmissionPolicies() {}
+
+    /**
+     * The state of one policy.
+     *
+     * @param directory of {@code config/} that installs it
+     * @param defect such as "has no binding"; empty if the policy is enforced
+     */
+    public record State(String name, String directory, Optional<String> defect) {}
+
+    private record Shipped(String directory, JsonNode policy) {
+        String name() {
+            return nameOf(policy).replace(".rekindle.dev", "");
+        }
+
+        String kind() {
+            return policy.path("kind").asText();
+        }
+    }
+
+    /** Reads all policies and bindings now. */
+    public static List<State> read(KubernetesClient client) {
+        var installed = new HashMap<String, List<JsonNode>>();
+        for (String kind : List.of(VALIDATING, VALIDATING + "Binding", MUTATING, MUTATING + "Binding")) {
+            String plural = kind.toLowerCase(Locale.ROOT).replaceFirst("y$", "ie") + "s";
+            try {
+                // Null if this Kubernetes does not serve the kind.
+                String list = client.raw("/apis/admissionregistration.k8s.io/v1/" + plural);
+                if (list != null) {
+                    installed.put(
+                            kind,
+                            JSON.unmarshal(list, JsonNode.class)
+                                    .path("items")
+                                    .valueStream()
+                                    .toList());
+                }
+            } catch (KubernetesClientException e) {
+                if (e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
+                    throw e;
+                }
+                return SHIPPED.stream()
+                        .filter(one -> one.directory().equals(REQUIRED))
+                        .map(one -> new State(one.name(), "rbac", Optional.of("is hidden from the controller")))
+                        .toList();
+            }
+        }
+        return compare(installed);
+    }
+
+    /** Without these two policies anybody who may restore could name the key of another team's snapshot. */
+    public static void requireForRestoreByKey(KubernetesClient client) throws ProblemException {
+        Optional<String> defects = describe(read(client).stream()
+                .filter(state -> Set.of("restore-access", "controller-only").contains(state.name()))
+                .toList());
+        if (defects.isPresent()) {
+            throw new ProblemException(
+                    Reason.POLICY_MISSING, "nothing has checked who may use source.object: " + defects.get());
+        }
+    }
+
+    /** Returns the defects, and the commands that mend them; empty if there are none. */
+    static Optional<String> describe(List<State> states) {
+        List<State> defective =
+                states.stream().filter(state -> state.defect().isPresent()).toList();
+        return defective.isEmpty()
+                ? Optional.empty()
+                : Optional.of("admission policy "
+                        + defective.stream()
+                                .map(state ->
+                                        state.name() + " " + state.defect().orElseThrow())
+                                .collect(Collectors.joining(", "))
+                        + "; run: "
+                        + defective.stream()
+                                .map(State::directory)
+                                .distinct()
+                                .map(directory ->
+                                        "kubectl apply --server-side --force-conflicts -k config/" + directory)
+                                .collect(Collectors.joining(" && ")));
+    }
+
+    private static List<State> compare(Map<String, List<JsonNode>> installed) {
+        boolean mutates = installed.containsKey(MUTATING);
+        // An option counts as installed while one of its policies is there.
+        Set<String> options = SHIPPED.stream()
+                .filter(one -> !candidates(one, installed).isEmpty())
+                .map(Shipped::directory)
+                .collect(Collectors.toSet());
+        return SHIPPED.stream()
+                .filter(one -> one.directory().equals(REQUIRED) || options.contains(one.directory()))
+                .filter(one -> mutates || one.kind().equals(VALIDATING))
+                .map(one -> new State(one.name(), mutates ? one.directory() : "before-1.36", defect(one, installed)))
+                .toList();
+    }
+
+    private static Optional<String> defect(Shipped shipped, Map<String, List<JsonNode>> installed) {
+        return candidates(shipped, installed).stream()
+                .map(policy -> weakness(shipped, policy, installed.getOrDefault(shipped.kind() + "Binding", List.of())))
+                .min(Comparator.comparing(Optional::isPresent))
+                .orElse(Optional.of("is missing"));
+    }
+
+    private static List<JsonNode> candidates(Shipped shipped, Map<String, List<JsonNode>> installed) {
+        Set<String> requests = requests(shipped.policy());
+        return installed.getOrDefault(shipped.kind(), List.of()).stream()
+                .filter(policy -> nameOf(policy).equals(nameOf(shipped.policy()))
+                        || (requests(policy).containsAll(requests)
+                                && !Collections.disjoint(rules(policy), rules(shipped.policy()))))
+                .toList();
+    }
+
+    private static Optional<String> weakness(Shipped shipped, JsonNode policy, List<JsonNode> allBindings) {
+        List<JsonNode> bindings = allBindings.stream()
+                .filter(binding -> binding.at("/spec/policyName").asText().equals(nameOf(policy)))
+                .toList();
+        if (bindings.isEmpty()) {
+            return Optional.of("has no binding");
+        }
+        if (shipped.kind().equals(VALIDATING)
+                && bindings.stream()
+                        .flatMap(binding -> texts(binding.at("/spec/validationActions")))
+                        .noneMatch("Deny"::equals)) {
+            return Optional.of("has no binding with Deny");
+        }
+        if (ignoresFailures(policy) && !ignoresFailures(shipped.policy())) {
+            return Optional.of("has failurePolicy: Ignore");
+        }
+        return rules(policy).containsAll(rules(shipped.policy()))
+                ? Optional.empty()
+                : Optional.of("lacks a rule of this release");
+    }
+
+    private static boolean ignoresFailures(JsonNode policy) {
+        return policy.at("/spec/failurePolicy").asText().equals("Ignore");
+    }
+
+    /** Images and the controller's account stand in variables, and so in none of these expressions. */
+    private static Set<String> rules(JsonNode policy) {
+        return Stream.of("/spec/validations", "/spec/mutations")
+                .flatMap(path -> policy.at(path).findValuesAsText("expression").stream())
+                .map(expression -> expression.replaceAll("\\s+", ""))
+                .collect(Collectors.toSet());
+    }
+
+    /** Tells apart policies that have the same validation. */
+    private static Set<String> requests(JsonNode policy) {
+        return policy.at("/spec/matchConstraints/resourceRules")
+                .valueStream()
+                .flatMap(rule -> texts(rule.path("operations"))
+                        .flatMap(
+                                operation -> texts(rule.path("resources")).map(resource -> operation + " " + resource)))
+                .collect(Collectors.toSet());
+    }
+
+    private static Stream<String> texts(JsonNode list) {
+        return list.valueStream().map(JsonNode::asText);
+    }
+
+    private static String nameOf(JsonNode object) {
+        return object.at("/metadata/name").asText();
+    }
+
+    private static Stream<Shipped> load(String file) {
+        try (InputStream yaml =
+                Objects.requireNonNull(AdmissionPolicies.class.getResourceAsStream(file + ".yaml"), file)) {
+            return Stream.of(new String(yaml.readAllBytes(), StandardCharsets.UTF_8).split("(?m)^---$"))
+                    .map(document ->
+                            new Shipped(file.substring(0, file.indexOf('/')), JSON.unmarshal(document, JsonNode.class)))
+                    .filter(one -> !one.kind().endsWith("Binding"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,83 @@
+package dev.rekindle.controller.restore.source;
+
+import dev.rekindle.api.Reason;
+import dev.rekindle.api.backup.BackupSource;
+import dev.rekindle.api.backup.EtcdBackup;
+import dev.rekindle.api.backup.SourceReport;
+import dev.rekindle.api.restore.RestoreTarget;
+import dev.rekindle.backup.catalogue.BackupState;
+import dev.rekindle.backup.catalogue.CatalogueEntry;
+import dev.rekindle.controller.backup.Discovered;
+import dev.rekindle.controller.status.ProblemException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** How a backup named its etcd. Etcds of different kinds can share a name, and the author of a backup by URLs chooses any. */
+enum SourceKind {
+    ETCD_CLUSTER("an EtcdCluster"),
+    STATEFUL_SET("a StatefulSet"),
+    OBJECT("an object of Kubernetes"),
+    URLS("URLs"),
+    UNKNOWN("something unknown");
+
+    private final String text;
+
+    SourceKind(String text) {
+        this.text = text;
+    }
+
+    /** A backup, named for a message. */
+    record Backup(String name, SourceKind kind, String clusterId) {}
+
+    static Backup of(EtcdBackup backup) {
+        SourceReport source = backup.getStatus().source();
+        return new Backup(
+                "EtcdBackup/" + backup.getMetadata().getName(),
+                kindOf(backup),
+                source == null ? "" : source.clusterId());
+    }
+
+    static Stream<Backup> of(CatalogueEntry entry) {
+        return entry.state() instanceof BackupState.Complete(var manifest)
+                ? Stream.of(new Backup(
+                        entry.key().value(),
+                        manifest.backup().clusterUid().isPresent() ? OBJECT : URLS,
+                        manifest.source().clusterId()))
+                : Stream.empty();
+    }
+
+    private static SourceKind kindOf(EtcdBackup backup) {
+        if (Discovered.is(backup)) {
+            return switch (backup.getMetadata().getAnnotations().getOrDefault(Discovered.BY_URLS, "")) {
+                case "true" -> URLS;
+                case "false" -> OBJECT;
+                default -> UNKNOWN;
+            };
+        }
+        BackupSource source = backup.getSpec().source();
+        return source.etcdCluster() != null ? ETCD_CLUSTER : source.statefulSet() != null ? STATEFUL_SET : URLS;
+    }
+
+    /** Fails if the newest backup is of another kind than the target, while an older one is of the target's kind. */
+    static void requireNewestToFit(List<Backup> newestFirst, RestoreTarget target) throws ProblemException {
+        SourceKind wanted = target.etcdCluster() != null ? ETCD_CLUSTER : STATEFUL_SET;
+        Optional<Backup> own = newestFirst.stream()
+                .filter(backup -> backup.kind() == wanted || backup.kind() == OBJECT)
+                .findFirst();
+        if (own.isEmpty()) {
+            return;
+        }
+        Backup newest = newestFirst.getFirst();
+        // An EtcdCluster and its StatefulSet are one etcd. What a URL leads to can claim any id.
+        if (newest.kind() == URLS
+                || (newest.kind() != UNKNOWN
+                        && !newest.clusterId().equals(own.get().clusterId()))) {
+            throw new ProblemException(
+                    Reason.FOREIGN_CLUSTER,
+                    "the latest backup may be of another etcd with the same name: " + newest.name() + " is of "
+                            + newest.kind().text + ", and " + own.get().name() + " is of "
+                            + own.get().kind().text + "; name the backup, or set latest.before");
+        }
+    }
+}

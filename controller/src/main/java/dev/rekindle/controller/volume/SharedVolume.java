@@ -1,0 +1,168 @@
+package dev.rekindle.controller.volume;
+
+import dev.rekindle.controller.status.Sizes;
+import dev.rekindle.objectstore.ByteRange;
+import dev.rekindle.objectstore.Metadata;
+import dev.rekindle.objectstore.ObjectKey;
+import dev.rekindle.objectstore.ObjectPage;
+import dev.rekindle.objectstore.ObjectPrefix;
+import dev.rekindle.objectstore.ObjectStore;
+import dev.rekindle.objectstore.ObjectStoreException;
+import dev.rekindle.objectstore.ObjectVersion;
+import dev.rekindle.objectstore.PageToken;
+import dev.rekindle.objectstore.ReadTicket;
+import dev.rekindle.objectstore.StoreProbe;
+import dev.rekindle.objectstore.StoredObject;
+import dev.rekindle.objectstore.Upload;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.ReadableByteChannel;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A volume that several namespaces write to, each into the directory of its name. Its last quarter is for namespaces that have less than an equal share. While
+ * only one has backups, the last tenth stays free for the next. Files are counted, so backups without an EtcdBackup count too.
+ */
+record SharedVolume(ObjectStore store, Path root) implements ObjectStore {
+    private void requireRoom(ObjectKey key, long bytes) throws ObjectStoreException {
+        long free = root.toFile().getUsableSpace() - bytes;
+        if (free >= root.toFile().getTotalSpace() / 4) {
+            return;
+        }
+        String namespace = key.value().replaceFirst("/.*", "");
+        Map<String, Long> used = usedByNamespace();
+        long own = used.merge(namespace, bytes, Long::sum);
+        // The disk of a node holds other things too.
+        long capacity = free + used.values().stream().mapToLong(Long::longValue).sum();
+        long share = capacity / Math.max(2, used.size());
+        if (own > share && free < capacity / (used.size() == 1 ? 10 : 4)) {
+            throw new ObjectStoreException(
+                    ObjectStoreException.Kind.NO_SPACE,
+                    "no space is left for namespace " + namespace + ": it needs " + Sizes.of(own)
+                            + ", its share of the volume is " + Sizes.of(share)
+                            + ", and the rest is kept for other namespaces; delete backups of it, or enlarge the volume");
+        }
+    }
+
+    private Map<String, Long> usedByNamespace() throws ObjectStoreException {
+        var used = new HashMap<String, Long>();
+        try {
+            Files.walkFileTree(root, new SimpleFileVisitor<>() {
+                @Override
+                public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+                    Path key = root.relativize(file);
+                    if (key.getNameCount() > 2) { // namespace, etcd, backup
+                        used.merge(key.getName(0).toString(), attributes.size(), Long::sum);
+                    }
+                    return FileVisitResult.CONTINUE;
+                }
+
+                @Override
+                public FileVisitResult visitFileFailed(Path file, IOException failure) {
+                    return FileVisitResult.CONTINUE; // deleted meanwhile, or lost+found
+                }
+            });
+        } catch (IOException e) {
+            throw new ObjectStoreException(
+                    ObjectStoreException.Kind.UNAVAILABLE, "cannot list the volume: " + e.getMessage(), e);
+        }
+        return used;
+    }
+
+    @Override
+    public Upload create(ObjectKey key, Metadata metadata, long expectedBytes) throws ObjectStoreException {
+        return new LimitedUpload(store.create(key, metadata, expectedBytes), this);
+    }
+
+    /** Checks each piece, since an etcd can announce any size. */
+    private record LimitedUpload(Upload upload, SharedVolume volume) implements Upload {
+        @Override
+        public void write(ByteBuffer bytes) throws ObjectStoreException {
+            volume.requireRoom(key(), bytes.remaining());
+            upload.write(bytes);
+        }
+
+        @Override
+        public ObjectKey key() {
+            return upload.key();
+        }
+
+        @Override
+        public Optional<Path> staged() {
+            return upload.staged();
+        }
+
+        @Override
+        public StoredObject complete() throws ObjectStoreException {
+            return upload.complete();
+        }
+
+        @Override
+        public void abort() throws ObjectStoreException {
+            upload.abort();
+        }
+
+        @Override
+        public void close() throws ObjectStoreException {
+            upload.close();
+        }
+    }
+
+    @Override
+    public String location() {
+        return store.location();
+    }
+
+    @Override
+    public Optional<StoredObject> head(ObjectKey key) throws ObjectStoreException {
+        return store.head(key);
+    }
+
+    @Override
+    public ReadableByteChannel read(ObjectKey key, ObjectVersion version, ByteRange range) throws ObjectStoreException {
+        return store.read(key, version, range);
+    }
+
+    @Override
+    public ObjectPage list(ObjectPrefix prefix) throws ObjectStoreException {
+        return store.list(prefix);
+    }
+
+    @Override
+    public ObjectPage list(ObjectPrefix prefix, PageToken token) throws ObjectStoreException {
+        return store.list(prefix, token);
+    }
+
+    @Override
+    public void delete(ObjectKey key, ObjectVersion version) throws ObjectStoreException {
+        store.delete(key, version);
+    }
+
+    @Override
+    public ReadTicket ticket(ObjectKey key, ObjectVersion version, Duration life) throws ObjectStoreException {
+        return store.ticket(key, version, life);
+    }
+
+    @Override
+    public StoreProbe probe(ObjectPrefix prefix) throws ObjectStoreException {
+        return store.probe(prefix);
+    }
+
+    @Override
+    public int sweep(ObjectPrefix prefix, Duration age) throws ObjectStoreException {
+        return store.sweep(prefix, age);
+    }
+
+    @Override
+    public void close() {
+        store.close();
+    }
+}
