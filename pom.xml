@@ -77,6 +77,7 @@
     <jmh.version>1.37</jmh.version>
     <josdk.version>5.2.3</josdk.version>
     <jspecify.version>1.0.1</jspecify.version>
+    <record-builder.version>52</record-builder.version>
     <junit.version>6.1.3</junit.version>
     <logback.version>1.6.6</logback.version>
     <!-- Brings prometheus-metrics-* in the version that fits. -->
@@ -531,11 +532,17 @@
     </dependencies>
   </dependencyManagement>
 
-  <!-- @NullMarked on every package: annotations only, nothing of it is needed at run time. -->
+  <!-- Annotations for the compiler: @NullMarked and @RecordBuilder. Nothing needs them at run time. -->
   <dependencies>
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.soabase.record-builder</groupId>
+      <artifactId>record-builder-core</artifactId>
+      <version>${record-builder.version}</version>
       <scope>provided</scope>
     </dependency>
   </dependencies>
@@ -678,6 +685,11 @@
               <groupId>com.uber.nullaway</groupId>
               <artifactId>nullaway</artifactId>
               <version>${nullaway.version}</version>
+            </path>
+            <path>
+              <groupId>io.soabase.record-builder</groupId>
+              <artifactId>record-builder-processor</artifactId>
+              <version>${record-builder.version}</version>
             </path>
           </annotationProcessorPaths>
         </configuration>
