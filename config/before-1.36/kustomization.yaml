@@ -1,5 +1,5 @@
-# config/default for an API server that knows no MutatingAdmissionPolicy: kubectl apply --server-side -k config/before-1.36
-# Only StatefulSets that belong to nobody else are restored there (docs/decisions/0016), and no cluster is guarded.
+# config/default for an API server without MutatingAdmissionPolicy. It restores only StatefulSets without an owner (docs/decisions/0016), and has no bootstrap
+# guard. Run: kubectl apply --server-side -k config/before-1.36
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

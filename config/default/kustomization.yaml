@@ -1,4 +1,4 @@
-# Everything that an install has, for one command: kubectl apply --server-side -k config/default
+# The whole install: kubectl apply --server-side -k config/default
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
@@ -31,7 +31,7 @@ replacements:
     - spec.template.spec.imagePullSecrets.0.name
     - metadata.annotations.[rekindle.dev/pull-secret]
     options: {create: true}
-# Without a pull secret the entry goes again. A transformer runs after the replacements, a patch before them.
+# Removes the entry if no pull secret is set. A transformer runs after the replacements, a patch before them.
 transformers:
 - |
   apiVersion: builtin

@@ -1,5 +1,5 @@
-# An EtcdCluster that asks for it is backed up once more before it is deleted: kubectl apply --server-side -k config/final-backup
-# Beside config/default; Kubernetes 1.36 or newer. Before it is taken away again no EtcdCluster may ask for one (docs/how-to/final-backup.md).
+# Takes a final backup before an annotated EtcdCluster is deleted. Needs config/default and Kubernetes 1.36. Remove all such annotations before you uninstall it
+# (docs/how-to/final-backup.md). Run: kubectl apply --server-side -k config/final-backup
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

@@ -1,5 +1,5 @@
-# The annotation and the finalizer of the same name come and go together, in one write: there is no moment in which a cluster asks for a final backup and
-# could be deleted without one, and taking the annotation away lets a cluster go, whether a controller runs or not.
+# Adds and removes the finalizer in the same write as the annotation. So an annotated cluster is never unprotected, and removing the annotation unblocks
+# deletion even without a controller.
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingAdmissionPolicy
 metadata:
@@ -14,7 +14,7 @@ spec:
       operations: [CREATE, UPDATE]
       resources: [etcdclusters]
   matchConditions:
-  # What is being deleted takes no further finalizer.
+  # An object that is being deleted accepts no new finalizer.
   - name: annotation-and-finalizer-differ
     expression: >-
       'rekindle.dev/final-backup' in object.metadata.?annotations.orValue({})
@@ -39,7 +39,7 @@ metadata:
 spec:
   policyName: final-backup.rekindle.dev
 ---
-# The backup is taken with the controller's account. So whoever asks for it needs what they would need to take it themselves.
+# The controller takes the backup, so the user who requests it needs the right to take it.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -76,7 +76,7 @@ spec:
   policyName: final-backup-access.rekindle.dev
   validationActions: [Deny]
 ---
-# Foreground deletion takes the members first, and the cluster, which the finalizer holds, last: then there is nothing left to back up.
+# Foreground deletion removes the members first, and leaves nothing to back up.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -92,13 +92,13 @@ spec:
   matchConditions:
   - name: asks-for-a-final-backup
     expression: "'rekindle.dev/final-backup' in oldObject.metadata.?annotations.orValue({})"
-  # Kubernetes itself would only try again, for ever.
+  # Kubernetes itself would retry forever.
   - name: by-a-person
     expression: "!request.userInfo.username.startsWith('system:serviceaccount:kube-system:')"
   validations:
   - expression: "!has(request.options.propagationPolicy) || request.options.propagationPolicy != 'Foreground'"
     messageExpression: >-
-      'EtcdCluster ' + request.name + ' is to be backed up before it goes, and --cascade=foreground takes its members first; delete it without that'
+      'EtcdCluster ' + request.name + ' needs a final backup, and --cascade=foreground deletes its members first; delete it without that'
     reason: Invalid
 ---
 apiVersion: admissionregistration.k8s.io/v1

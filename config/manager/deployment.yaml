@@ -1,5 +1,5 @@
-# One pod at a time, without leader election: what is right must not hang on a lease, least of all on the night when the API server's etcd is
-# sick. Two at once are safe (every claim is made by compare-and-swap), and no use.
+# One pod, without leader election: a restore must not depend on a lease while the API server's etcd is unhealthy. Two pods at once are safe, since every claim
+# uses compare-and-swap.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -20,7 +20,7 @@ spec:
         app.kubernetes.io/name: rekindle-controller
     spec:
       serviceAccountName: rekindle-controller
-      # Longer than the 20 s in which it ends backups that are under way.
+      # The controller needs up to 20 s to stop running backups.
       terminationGracePeriodSeconds: 30
       priorityClassName: rekindle-controller
       # By default the pod of a lost node is replaced after five minutes, and a restore would wait as long.
@@ -42,12 +42,12 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: metadata.namespace
-        # Its own, for the pods that serve volumes.
+        # For volume servers and Jobs.
         - name: REKINDLE_IMAGE
           value: rekindle/controller:0.1.0-SNAPSHOT
         - name: REKINDLE_PULL_SECRET
           value: ""
-        # The init container: to try it before a restore, and for templates of StatefulSets where the API server acts on no mutating policy.
+        # For trial pods, and for StatefulSet templates if the API server has no mutating policies.
         - name: REKINDLE_LOCALIZE_IMAGE
           value: rekindle/localize:0.1.0-SNAPSHOT
         - name: REKINDLE_LOCALIZE_ROOT_IMAGE
@@ -88,7 +88,7 @@ spec:
         - name: tmp
           mountPath: /tmp
       volumes:
-      # Certificates of etcds and stores while they are used; in memory, as keys are among them.
+      # Holds certificates and private keys while they are used, so it is in memory.
       - name: tmp
         emptyDir:
           medium: Memory

@@ -1,4 +1,4 @@
-# The controller's namespace, its one pod, and what may talk to it.
+# The controller's namespace, Deployment and network policies.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

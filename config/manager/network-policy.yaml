@@ -1,5 +1,5 @@
-# In: probes and metrics. Out: names, pods of this cluster, and any TCP port. API servers (MicroK8s: 16443), stores, and the services that hand out credentials
-# have ports of their own everywhere. The program itself checks the addresses of stores.
+# Ingress: metrics. Egress: DNS, pods, and any TCP port, since API servers (MicroK8s: 16443), stores and identity services use many ports. The controller checks
+# the addresses of stores itself.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -37,7 +37,7 @@ spec:
   - ports:
     - protocol: TCP
 ---
-# Jobs of backups: what the controller reaches, and nobody reaches them.
+# Backup Jobs have the controller's egress, and no ingress.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -61,7 +61,7 @@ spec:
   - ports:
     - protocol: TCP
 ---
-# Pods that serve volumes: asked by the controller and by pods that are restored, each request signed; they ask nobody.
+# Volume servers accept signed requests from the controller and from restored pods. They have no egress.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -87,7 +87,7 @@ spec:
         matchLabels:
           rekindle.dev/restore: enabled
 ---
-# Nothing else in this namespace talks to anybody, until somebody says so.
+# Denies all other traffic in this namespace.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

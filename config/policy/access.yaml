@@ -1,5 +1,5 @@
-# A snapshot is everything that an etcd holds, and a restore decides what it believes. So beside the right to create an EtcdBackup or
-# EtcdRestore a person needs a verb of its own on the very things that it names. Specs never change, so creation is all there is to ask about.
+# A snapshot contains all of an etcd's data, and a restore replaces it. So creating an EtcdBackup or EtcdRestore also needs a verb on each object that it names.
+# Specs are immutable, so only CREATE is checked.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -15,7 +15,7 @@ spec:
   variables:
   - name: source
     expression: object.spec.source
-  # Plain endpoints are no object; etcdendpoints stands for them, by the name that they are given.
+  # URLs are not an object. The virtual resource etcdendpoints represents them by name.
   - name: group
     expression: >-
       has(variables.source.etcdCluster) ? 'operator.etcd.io' : has(variables.source.statefulSet) ? 'apps' : 'rekindle.dev'
@@ -97,7 +97,7 @@ spec:
       [variables.target.?tls.?secret.?name, variables.target.?auth.?secret.?name].filter(n, n.hasValue()).map(n, n.value())
   - name: sourceNamespace
     expression: variables.source.?latest.?namespace.orValue(request.namespace)
-  # An object by its key may be anybody's, so that is a right on the whole destination; the latest backup may be any of its namespace.
+  # A key can belong to any namespace, so it needs a right on the destination. The latest backup can be any of its namespace.
   - name: mayRead
     expression: >-
       has(variables.source.object)

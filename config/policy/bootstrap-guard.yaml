@@ -1,6 +1,5 @@
-# Some owners start the member with ordinal 0 as a new cluster of itself whenever its volume is empty, believe it, and take the other members
-# away. A BootstrapGuard says that the cluster has been bootstrapped: its members then start as members of it. One that has its data starts as
-# ever, since etcd heeds neither setting where it finds a log; one without founds nothing.
+# Some operators start member 0 as a new cluster whenever its volume is empty, and then remove the other members. With a BootstrapGuard, pods start as members
+# of the existing cluster. A member with data is not affected, since etcd ignores both settings if it finds a WAL.
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingAdmissionPolicy
 metadata:
@@ -40,7 +39,7 @@ spec:
     expression: "'/spec/containers/' + string(variables.index)"
   - name: names
     expression: variables.etcd.?env.orValue([]).map(e, e.name)
-  # A pod that the guard does not name yet is one that its owner adds just now, with a list that names it.
+  # A pod that the guard does not list is being added by its owner, with a member list that includes it.
   - name: members
     expression: >-
       params.spec.?initialCluster.orValue('').split(',').exists(m, m.startsWith(object.metadata.?name.orValue('') + '='))
@@ -48,8 +47,7 @@ spec:
   mutations:
   - patchType: JSONPatch
     jsonPatch:
-      # By variable, which beats what comes by envFrom, and by flag where there is one, since a flag beats the variable. Of two variables with
-      # one name the last counts.
+      # Sets the variable, which overrides envFrom, and any flag, which overrides the variable. The last variable of a name wins.
       expression: >-
         (has(variables.etcd.env) ? [] : [JSONPatch{op: "add", path: variables.path + "/env", value: []}])
         + [JSONPatch{

@@ -1,4 +1,4 @@
-# What only Rekindle's controller writes, whatever RBAC grants to others: orders, guards and what a resource is said to have done.
+# Only the controller writes RestoreInjections, BootstrapGuards and statuses, whatever RBAC grants to others.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -16,7 +16,7 @@ spec:
       operations: [UPDATE]
       resources: [etcdbackups/status, etcdbackupschedules/status, etcdrestores/status, etcdbackupdestinations/status, etcdbackuppolicies/status]
   matchConditions:
-  # A guard goes with its cluster, an order with its namespace; kube-controller-manager runs with one account for each, or with one for all.
+  # Garbage collection and namespace deletion remove them. kube-controller-manager uses one account for each, or one for all.
   - name: not-a-collector
     expression: >-
       !(request.userInfo.username in [
@@ -48,7 +48,7 @@ spec:
   policyName: controller-only.rekindle.dev
   validationActions: [Deny]
 ---
-# The mark on a target that says which restore has it. For pods of other owners than these two, add their kind to resourceRules.
+# Protects the annotation that locks a target for one restore. For other owners of pods, add their kind to resourceRules.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -57,7 +57,7 @@ spec:
   failurePolicy: Fail
   matchConstraints:
     resourceRules:
-    # With status: the API server takes annotations of a StatefulSet there too.
+    # The status subresource of a StatefulSet accepts annotations too.
     - apiGroups: [apps]
       apiVersions: ["*"]
       operations: [CREATE, UPDATE]
@@ -79,7 +79,7 @@ spec:
   - expression: request.userInfo.username == variables.controller
     messageExpression: >-
       'annotation rekindle.dev/restore-lock on ' + request.resource.resource + ' ' + object.metadata.name
-      + ' is set and taken away by Rekindle (' + variables.controller + ') alone: create an EtcdRestore, or cancel the one that it names'
+      + ' is set and removed by Rekindle (' + variables.controller + ') alone: create an EtcdRestore, or cancel the one that it names'
     reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -90,9 +90,8 @@ spec:
   policyName: restore-lock.rekindle.dev
   validationActions: [Deny]
 ---
-# The controller creates pods in a dry run, to see what becomes of them, and one kind for real: before a restore it tries restore-localize on the nodes of members
-# that run, and looks how much room their volumes have (docs/decisions/0025). This takes the rest of that right away again. Nothing here is the controller's to
-# choose but the restore, the node, the user, the claim that is looked at, and the ServiceAccount, whose token the pod does not get.
+# Outside of dry runs the controller creates only trial pods, which test restore-localize and free space on the members' nodes (docs/decisions/0025). It chooses
+# only the restore, node, user, claim and ServiceAccount. The pod gets no token.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

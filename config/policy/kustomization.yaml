@@ -1,4 +1,4 @@
-# The policies, with the images and the account of values.yaml put into their expressions. For others change values.yaml itself: a patch in an overlay comes after that.
+# Copies the images and the account from values.yaml into the policies. Edit values.yaml itself: a patch in an overlay is applied too late.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

@@ -1,5 +1,5 @@
-# The second line behind restore-injection: while an order stands, the names of its pods are for pods with the very init container that it asks
-# for. A pod that came without it, was changed by a webhook afterwards, or is somebody else's is refused, and its owner tries again.
+# Backs up restore-injection. While a RestoreInjection exists, a pod with one of its names needs exactly its init container and owner. Any other pod is
+# rejected, and its owner retries.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -20,7 +20,7 @@ spec:
       resources: [pods]
       scope: Namespaced
   matchConditions:
-  # Whoever its owner is: a StatefulSet adopts a pod that has the right name and labels.
+  # Matches any owner, since a StatefulSet adopts a pod with the right name and labels.
   - name: pod-has-a-name-of-the-target
     expression: object.metadata.?name.orValue('') in params.spec.podNames
   variables:
@@ -42,7 +42,7 @@ spec:
   - name: etcdCommand
     expression: variables.etcd[0].?command.orValue([]) + variables.etcd[0].?args.orValue([])
   - name: who
-    expression: "'pod ' + object.metadata.name + ' is wanted by EtcdRestore ' + params.spec.restore"
+    expression: "'pod ' + object.metadata.name + ' is reserved by EtcdRestore ' + params.spec.restore"
   validations:
   - expression: >-
       object.metadata.?ownerReferences.orValue([]).exists(o,
@@ -54,17 +54,17 @@ spec:
       variables.who + ' as one of ' + params.spec.owner.kind + ' ' + params.spec.owner.name
       + ', and this one is not: take another name, or wait until the restore has ended'
     reason: Forbidden
-  # A pod that joins would move its old data aside before anybody knows that the restored data is good.
+  # A joiner would archive its old data before the restored data is verified.
   - expression: "!(object.metadata.name in params.spec.?heldPods.orValue([]))"
     messageExpression: >-
-      variables.who + ', and may come only when the restored data of the first member is proved: its owner tries again'
+      variables.who + ', and may start only after the first member is verified: its owner retries'
     reason: Forbidden
   - expression: variables.etcd.size() == 1
     messageExpression: >-
       variables.who + ', which expects etcd in container ' + params.spec.container + ', and its containers are '
       + object.spec.containers.map(c, c.name).join(', ') + ': name the right one in the EtcdRestore'
     reason: Forbidden
-  # Without the image's own entrypoint, or beside etcd in place of before it, it would restore nothing.
+  # With another entrypoint, or as a sidecar, it would restore nothing.
   - expression: >-
       variables.etcd.size() != 1
       || (variables.localize.size() == 1
@@ -76,9 +76,9 @@ spec:
     messageExpression: >-
       variables.who + ', and its init container restore-localize is '
       + (variables.localize.size() == 0 ? 'not there' : 'not the one of this restore')
-      + ': a pod that is made anew has it; if none ever does, look for a webhook that changes init containers'
+      + ': recreate the pod; if that does not help, look for a webhook that changes init containers'
     reason: Forbidden
-  # The bootstrap guard may have come in between, and changes nothing else. What a webhook changes in etcd afterwards would not be restored.
+  # Only the bootstrap guard may change etcd's flags afterwards. restore-localize would miss the changes of a webhook.
   - expression: >-
       variables.etcd.size() != 1 || variables.localize.size() != 1
       || variables.localize[0].?args.orValue([]).size() < 5
@@ -109,7 +109,7 @@ spec:
     selector: {}
     parameterNotFoundAction: Allow
 ---
-# For those who put the token on the template of their pods: this needs no order, so it holds on an API server that has not heard of it yet.
+# For pod templates that carry the token. This needs no RestoreInjection, so it also works on an API server whose cache is behind.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

@@ -1,5 +1,4 @@
-# Adds the init container restore-localize to the pods of an etcd under restore. What it does is written in a RestoreInjection, which Rekindle's
-# controller alone writes; which images it takes is written here and nowhere else.
+# Adds the init container restore-localize to the pods that a RestoreInjection names. Only the controller writes those, and only this policy chooses the images.
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingAdmissionPolicy
 metadata:
@@ -11,8 +10,7 @@ spec:
   failurePolicy: Fail
   reinvocationPolicy: IfNeeded
   matchConstraints:
-    # Not in the binding: while the definition of the parameter is missing, every pod that these constraints match is refused, and the
-    # binding's selectors are not looked at.
+    # Not in the binding: while the parameter's CRD is missing, the API server ignores the binding's selectors and rejects every matching pod.
     namespaceSelector:
       matchLabels:
         rekindle.dev/restore: enabled
@@ -22,7 +20,7 @@ spec:
       operations: [CREATE]
       resources: [pods]
       scope: Namespaced
-  # Asked once for each order in the namespace of the pod.
+  # Evaluated once for each RestoreInjection in the pod's namespace.
   matchConditions:
   - name: pod-is-of-the-target
     expression: >-
@@ -49,13 +47,12 @@ spec:
   - name: role
     expression: >-
       (params.spec.?roles.orValue([]).filter(r, r.pod == object.metadata.name).map(r, r.role) + ['Member'])[0]
-  # docs/decisions/0013: of pods that come one by one, and are ready only with a quorum, the first would never be. They get their probes back by
-  # being made anew.
+  # With OrderedReady, a probe that needs a quorum blocks the first pod forever. The pods are recreated with their probes later (docs/decisions/0013).
   - name: lifted
     expression: params.spec.?liftedProbes.orValue([])
   - name: etcdPath
     expression: "'/spec/containers/' + string(object.spec.containers.map(c, c.name).indexOf(params.spec.container))"
-  # docs/decisions/0008: the image that is root only where nothing in the pod keeps etcd from being root.
+  # Uses the root image only if the pod lets etcd run as root (docs/decisions/0008).
   - name: mayBeRoot
     expression: >-
       !variables.etcd.?securityContext.?runAsUser.hasValue()
@@ -64,9 +61,8 @@ spec:
   mutations:
   - patchType: JSONPatch
     jsonPatch:
-      # An empty list first, then one entry: kube-apiserver 1.36.3 panics where a patch adds a list of typed objects.
-      # Last of the init containers: those before it may give the volume to etcd's user, or be the way out of the pod's network.
-      # The ticket is optional: its Secret goes when the restore ends, and a node that starts again mounts the volume anew.
+      # Adds an empty list first: kube-apiserver 1.36.3 panics if a patch adds a list of typed objects. The container comes last, since earlier ones may chown
+      # the volume or provide the network. The ticket is optional: its Secret is deleted after the restore, and a rebooted node mounts the volume again.
       expression: >-
         (has(object.spec.volumes) ? [] : [JSONPatch{op: "add", path: "/spec/volumes", value: []}])
         + (has(object.spec.initContainers) ? [] : [JSONPatch{op: "add", path: "/spec/initContainers", value: []}])
@@ -116,11 +112,11 @@ metadata:
 spec:
   policyName: restore-injection.rekindle.dev
   paramRef:
-    # All orders of the pod's own namespace, since none is named.
+    # Selects all RestoreInjections in the pod's namespace.
     selector: {}
     parameterNotFoundAction: Allow
 ---
-# Marks each pod with a label that nobody but Rekindle's controller gives, in a dry run: so it sees whether this API server acts on such policies at all.
+# The controller creates a pod with this label in a dry run, to check that the API server applies mutating policies.
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingAdmissionPolicy
 metadata:

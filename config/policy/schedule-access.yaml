@@ -1,5 +1,5 @@
-# A schedule takes its backups with the controller's account. So whoever makes one, or changes what it says, needs what they would need to take such a backup
-# themselves. Suspending is a change of the spec, too; whoever may only stop a schedule may be given the right to delete it, which keeps its backups.
+# The controller takes a schedule's backups, so the user who creates or changes the spec needs the right to take them. Suspending changes the spec too. A user
+# who may only stop a schedule can get the right to delete it, which keeps its backups.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -18,7 +18,7 @@ spec:
   variables:
   - name: source
     expression: object.spec.template.source
-  # Plain endpoints are no object; etcdendpoints stands for them, by the name that they are given.
+  # URLs are not an object. The virtual resource etcdendpoints represents them by name.
   - name: group
     expression: >-
       has(variables.source.etcdCluster) ? 'operator.etcd.io' : has(variables.source.statefulSet) ? 'apps' : 'rekindle.dev'
@@ -57,9 +57,8 @@ spec:
   policyName: schedule-access.rekindle.dev
   validationActions: [Deny]
 ---
-# Which schedule has made an EtcdBackup decides what retention may remove and what latest.schedule restores; that discovery has made one, that nobody takes it.
-# Anybody may take a schedule's marks away, which takes the backup out of all of these; only the controller sets them. The marks of discovery it also takes away
-# alone: without them, one that has no status yet would be one to take, from a source that a manifest has named and nobody was asked about.
+# Schedule labels decide what retention deletes and what latest.schedule restores. Only the controller sets them; anybody may remove them. Only the controller
+# sets or removes discovery labels: without them it would back up the source that a manifest names, which no policy has checked.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

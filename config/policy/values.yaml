@@ -14,7 +14,7 @@ data:
   pull-secret: ""
   # The init container: runs as 65532, or as the user that the pod names.
   localize: rekindle/localize:0.1.0-SNAPSHOT
-  # The same as root, where etcd is root.
+  # The same image as root, for an etcd that runs as root.
   localize-root: rekindle/localize:0.1.0-SNAPSHOT-root
-  # As admission sees Rekindle's controller.
+  # The controller's user name.
   controller: system:serviceaccount:rekindle-system:rekindle-controller

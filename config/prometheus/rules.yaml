@@ -1,4 +1,4 @@
-# One section a piece in docs/how-to/alerts.md. Tested by promtool: tests.yaml beside this file.
+# Each alert has a section in docs/how-to/alerts.md, and promtool tests in tests.yaml.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
@@ -20,9 +20,8 @@ spec:
       annotations:
         summary: "No backup of {{ $labels.cluster }} for twice the interval of its schedule"
         description: >-
-          EtcdBackupSchedule {{ $labels.namespace }}/{{ $labels.schedule }} has had no complete backup for longer than two of its
-          intervals: a loss of the etcd now would lose as much. Read its status.message and that of its newest EtcdBackup, and
-          take one by hand.
+          EtcdBackupSchedule {{ $labels.namespace }}/{{ $labels.schedule }} has completed no backup for more than two intervals. Read its status.message and
+          that of its newest EtcdBackup, and take a backup manually.
         runbook: docs/how-to/alerts.md#etcdbackuptooold
     - alert: EtcdBackupCopyTooOld
       expr: >-
@@ -34,11 +33,10 @@ spec:
       labels:
         severity: warning
       annotations:
-        summary: "No backup of {{ $labels.cluster }} was copied to {{ $labels.destination }} for long"
+        summary: "The newest copy of {{ $labels.cluster }} in {{ $labels.destination }} is too old"
         description: >-
-          The newest backup of EtcdBackupSchedule {{ $labels.namespace }}/{{ $labels.schedule }} that has a copy in
-          {{ $labels.destination }} is older than two intervals and an hour: who loses the first store loses all since then. Read the
-          condition Copied of its newest EtcdBackup.
+          The newest copy of EtcdBackupSchedule {{ $labels.namespace }}/{{ $labels.schedule }} in {{ $labels.destination }} is older than two intervals and an
+          hour. Read the condition Copied of its newest EtcdBackup.
         runbook: docs/how-to/alerts.md#etcdbackupcopytooold
     - alert: EtcdBackupNeverSucceeded
       expr: >-
@@ -51,8 +49,7 @@ spec:
       annotations:
         summary: "There is no backup of {{ $labels.cluster }}"
         description: >-
-          EtcdBackupSchedule {{ $labels.namespace }}/{{ $labels.schedule }} has been there for longer than its interval, and no
-          complete backup of it is there. Read status.lastFailure.
+          EtcdBackupSchedule {{ $labels.namespace }}/{{ $labels.schedule }} is older than its interval and has no completed backup. Read status.lastFailure.
         runbook: docs/how-to/alerts.md#etcdbackupneversucceeded
     - alert: EtcdBackupFailing
       expr: >-
@@ -63,8 +60,8 @@ spec:
       annotations:
         summary: "The newest backup of {{ $labels.cluster }} failed"
         description: >-
-          The newest run of EtcdBackupSchedule {{ $labels.namespace }}/{{ $labels.schedule }} failed; the next one is tried at its
-          time. Read status.lastFailure, whose reason stands in docs/reference/reasons.md with what to do.
+          The newest run of EtcdBackupSchedule {{ $labels.namespace }}/{{ $labels.schedule }} failed. The next run starts as scheduled. Read status.lastFailure,
+          and look up its reason in docs/reference/reasons.md.
         runbook: docs/how-to/alerts.md#etcdbackupfailing
     - alert: EtcdBackupScheduleStalled
       expr: >-
@@ -75,8 +72,8 @@ spec:
       annotations:
         summary: "The schedule {{ $labels.schedule }} takes no backups"
         description: >-
-          EtcdBackupSchedule {{ $labels.namespace }}/{{ $labels.schedule }} cannot be understood, or its EtcdBackups are refused.
-          Read its status.message, and correct the schedule or grant what it names.
+          EtcdBackupSchedule {{ $labels.namespace }}/{{ $labels.schedule }} is invalid, or its EtcdBackups are rejected. Read its status.message, and fix the
+          schedule or grant the missing right.
         runbook: docs/how-to/alerts.md#etcdbackupschedulestalled
     - alert: EtcdBackupMissed
       expr: >-
@@ -85,10 +82,10 @@ spec:
       labels:
         severity: warning
       annotations:
-        summary: "A backup of {{ $labels.cluster }} was due and none was taken"
+        summary: "A scheduled backup of {{ $labels.cluster }} was skipped"
         description: >-
-          EtcdBackupSchedule {{ $labels.namespace }}/{{ $labels.schedule }} has passed over a run. Read status.lastMissed: the
-          controller was down, or the run before took too long.
+          EtcdBackupSchedule {{ $labels.namespace }}/{{ $labels.schedule }} skipped a run. Read status.lastMissed: the controller was down, or the previous run
+          took too long.
         runbook: docs/how-to/alerts.md#etcdbackupmissed
     - alert: EtcdBackupUnverified
       expr: >-
@@ -99,11 +96,10 @@ spec:
       labels:
         severity: warning
       annotations:
-        summary: "No backup of {{ $labels.cluster }} was proved down to its rows for long"
+        summary: "No recent backup of {{ $labels.cluster }} has a verified HashKV"
         description: >-
-          No backup of EtcdBackupSchedule {{ $labels.namespace }}/{{ $labels.schedule }} of the last seven days and two intervals
-          has a hash over all rows. Read status.verification of the newest EtcdBackup; where HashKv was skipped, the controller has too little
-          memory for the database.
+          No backup of EtcdBackupSchedule {{ $labels.namespace }}/{{ $labels.schedule }} in the last seven days and two intervals has a HashKV. Read
+          status.verification of the newest EtcdBackup. If HashKv was skipped, the controller needs more memory for this database.
         runbook: docs/how-to/alerts.md#etcdbackupunverified
     - alert: EtcdBackupShrank
       expr: >-
@@ -114,11 +110,10 @@ spec:
       labels:
         severity: warning
       annotations:
-        summary: "The newest backup of {{ $labels.cluster }} is less than half of what is usual"
+        summary: "The newest backup of {{ $labels.cluster }} is less than half its usual size"
         description: >-
-          The newest backup of EtcdBackupSchedule {{ $labels.namespace }}/{{ $labels.schedule }} has less than half the bytes or
-          keys of the last seven days. If nobody has deleted or defragmented that much, or restored an older state, suspend its
-          retention by dryRun: true, so that older backups stay, and look at the etcd.
+          The newest backup of EtcdBackupSchedule {{ $labels.namespace }}/{{ $labels.schedule }} has less than half the bytes or keys of the last seven days. If
+          no deletion, defragmentation or restore explains it, set retention.dryRun: true to keep older backups, and check etcd.
         runbook: docs/how-to/alerts.md#etcdbackupshrank
     - alert: EtcdBackupSourceHashMismatch
       expr: >-
@@ -138,10 +133,10 @@ spec:
       labels:
         severity: info
       annotations:
-        summary: "Backups of {{ $labels.cluster }} that nobody wants do not go"
+        summary: "Expired backups of {{ $labels.cluster }} cannot be deleted"
         description: >-
-          For a day EtcdBackupSchedule {{ $labels.namespace }}/{{ $labels.schedule }} has held backups that its retention does not
-          want. Read status.retention.decisions: a lock of the store runs out by itself, and what cannot be deleted names why.
+          EtcdBackupSchedule {{ $labels.namespace }}/{{ $labels.schedule }} has kept backups past their retention for a day. status.retention.decisions has the
+          cause for each. An object lock expires by itself.
         runbook: docs/how-to/alerts.md#etcdbackupgcblocked
     - alert: EtcdBackupSlowStream
       expr: >-
@@ -152,9 +147,8 @@ spec:
       annotations:
         summary: "Snapshots take more than a minute to stream"
         description: >-
-          Of twenty snapshots of the last day one took longer than a minute from its first byte to its last. etcd keeps old pages
-          for as long: look at the members' disks, at the network, and whether a slow store holds them up
-          (REKINDLE_SPOOL_DIRECTORY).
+          More than 5 percent of the last day's snapshots took over a minute to stream. etcd cannot reuse pages meanwhile. Check the members' disks and the
+          network. For a slow store, set REKINDLE_SPOOL_DIRECTORY.
         runbook: docs/how-to/alerts.md#etcdbackupslowstream
     - alert: EtcdBackupDestinationUnavailable
       expr: >-
@@ -165,8 +159,7 @@ spec:
       annotations:
         summary: "Backups cannot be stored in {{ $labels.destination }}"
         description: >-
-          The trial of EtcdBackupDestination {{ $labels.destination }} failed for fifteen minutes. Read its status.message and
-          status.findings, which say what the store refuses.
+          Probes of EtcdBackupDestination {{ $labels.destination }} have failed for fifteen minutes. Read its status.message and status.findings.
         runbook: docs/how-to/alerts.md#etcdbackupdestinationunavailable
     - alert: EtcdBackupDiscoveryFailing
       expr: >-
@@ -176,10 +169,10 @@ spec:
       labels:
         severity: warning
       annotations:
-        summary: "{{ $labels.destination }} cannot be looked through for backups"
+        summary: "Discovery of backups in {{ $labels.destination }} fails"
         description: >-
-          EtcdBackupDestination {{ $labels.destination }} asks for discovery, and looking through it has broken off for fifteen
-          minutes: backups that lie there get no EtcdBackup, and a restore of the latest may wait. Read status.discovery.message.
+          Discovery in EtcdBackupDestination {{ $labels.destination }} has failed for fifteen minutes. Its stored backups get no EtcdBackup, and a restore of
+          the latest backup may wait. Read status.discovery.message.
         runbook: docs/how-to/alerts.md#etcdbackupdiscoveryfailing
     - alert: EtcdBackupPolicyNotReady
       expr: >-
@@ -213,8 +206,8 @@ spec:
       annotations:
         summary: "A restore has held {{ $labels.target }} for more than half an hour"
         description: >-
-          An EtcdRestore into {{ $labels.target }} of namespace {{ $labels.namespace }} began more than half an hour ago and holds
-          its target. Read status.message and status.members: a pod that does not come is named there with why.
+          An EtcdRestore into {{ $labels.target }} of namespace {{ $labels.namespace }} has locked its target for more than half an hour. status.message and
+          status.members say which pod does not start, and why.
         runbook: docs/how-to/alerts.md#etcdrestorestalled
     - alert: EtcdBackupOperatorDown
       expr: >-
@@ -224,11 +217,10 @@ spec:
       labels:
         severity: critical
       annotations:
-        summary: "The controller of Rekindle is not there, not ready, or begins again and again"
+        summary: "The Rekindle controller is down, not ready, or keeps restarting"
         description: >-
-          For most of ten minutes no controller was scraped that was ready, or it began five times within an hour. No schedule is
-          followed and no restore goes on. Look at the Deployment rekindle-controller of rekindle-system; if it runs, at what
-          Prometheus says of its target.
+          No ready controller was scraped for most of ten minutes, or it started five times in an hour. Schedules and restores do not run. Check the Deployment
+          rekindle-controller in rekindle-system. If it runs, check its target in Prometheus.
         runbook: docs/how-to/alerts.md#etcdbackupoperatordown
     - alert: EtcdBackupAdmissionPolicyMissing
       expr: >-
@@ -264,8 +256,8 @@ spec:
       annotations:
         summary: "A backup on the node {{ $labels.instance }} is more than an hour late"
         description: >-
-          The backup of etcd that the node {{ $labels.instance }} was to take into {{ $labels.store }} is missing. Read the log of
-          the pod rekindle-keep there, or, where the API server does not answer, below /var/log/pods on the node.
+          Node {{ $labels.instance }} has not stored its scheduled backup in {{ $labels.store }}. Read the log of its rekindle-keep pod. If the API server is
+          down, the log is under /var/log/pods on the node.
         runbook: docs/how-to/alerts.md#etcdnodebackupoverdue
     - alert: EtcdNodeBackupNotRunning
       expr: >-

@@ -13,5 +13,5 @@ spec:
   - port: http
     path: /metrics
     interval: 30s
-    # The label namespace is that of the schedule; without this, Prometheus would put the controller's in its place.
+    # Keeps the schedule's namespace label. Prometheus would replace it with the controller's.
     honorLabels: true

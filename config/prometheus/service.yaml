@@ -1,4 +1,4 @@
-# For whoever scrapes; without the Prometheus operator, a job of the role endpoints finds it by its name.
+# For scraping. Without the Prometheus operator, a job with role endpoints finds it by name.
 apiVersion: v1
 kind: Service
 metadata:
@@ -8,7 +8,7 @@ metadata:
     app.kubernetes.io/name: rekindle-controller
 spec:
   clusterIP: None
-  # The metrics are there before the controller is ready, and tell why it is not.
+  # Metrics are served before the controller is ready.
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/name: rekindle-controller

@@ -1,5 +1,4 @@
-# Each alert of rules.yaml fires where it should and not where it should not. Run by AlertsTest of the controller, which puts the rules beside this file
-# as promtool reads them. What takes days stands in tests-of-days.yaml.
+# Each alert has a firing and a quiet case. AlertsTest runs them with promtool. Cases that span days are in tests-of-days.yaml.
 rule_files:
 - rules.yaml
 evaluation_interval: 1m

@@ -1,4 +1,4 @@
-# A volume of the default StorageClass. It is lost with the cluster: a start, until there is a bucket. Its size does not change what is kept: that is the policy's retention.
+# A volume of the default StorageClass. It is lost with the cluster, so move to a bucket later. The policy's retention decides what is kept.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:

@@ -11,7 +11,7 @@ rules:
 - apiGroups: [apps]
   resources: [statefulsets]
   verbs: [list]
-# Those of cozystack only to name them as unprotected.
+# To find EtcdClusters. Those of cozystack are only reported as unprotected.
 - apiGroups: [operator.etcd.io, etcd-operator.cozystack.io]
   resources: [etcdclusters]
   verbs: [list]
@@ -23,7 +23,7 @@ rules:
 - apiGroups: [rbac.authorization.k8s.io]
   resources: [rolebindings]
   verbs: [create]
-# The one role that it may give away.
+# The only role that it may bind.
 - apiGroups: [rbac.authorization.k8s.io]
   resources: [clusterroles]
   resourceNames: [rekindle-enabled-namespace]

@@ -13,11 +13,11 @@ rules:
 - apiGroups: [rekindle.dev]
   resources: [etcdbackuppolicies]
   verbs: [list, watch]
-# What schedules ask for, and what their retention or their failed history does not keep.
+# To run schedules and retention.
 - apiGroups: [rekindle.dev]
   resources: [etcdbackups]
   verbs: [create, delete]
-# Finalizers are written on the object itself, and so is the deletion policy of what retention removes; the rest of a spec never changes.
+# To set finalizers, and the deletion policy of expired backups.
 - apiGroups: [rekindle.dev]
   resources: [etcdbackups, etcdrestores]
   verbs: [patch]
@@ -25,27 +25,27 @@ rules:
 - apiGroups: [rekindle.dev]
   resources: [etcdbackups/status, etcdbackupschedules/status, etcdrestores/status, etcdbackupdestinations/status, etcdbackuppolicies/status]
   verbs: [update]
-# An order is written once and taken away; a guard follows the size of its cluster.
+# To inject the init container, and to keep restored members from starting a new cluster.
 - apiGroups: [internal.rekindle.dev]
   resources: [restoreinjections]
   verbs: [get, list, create, delete]
 - apiGroups: [internal.rekindle.dev]
   resources: [bootstrapguards]
   verbs: [get, list, watch, create, update, delete]
-# News for people; read by nobody here.
+# To record Events.
 - apiGroups: [events.k8s.io]
   resources: [events]
   verbs: [create]
-# Which namespaces a destination is for, and which are enabled.
+# To check a namespace's labels and age.
 - apiGroups: [""]
   resources: [namespaces]
   verbs: [get]
-# Which namespaces have let it in, to show them their destinations. It sees no binding of another name.
+# To find the enabled namespaces, and list their destinations for them.
 - apiGroups: [rbac.authorization.k8s.io]
   resources: [rolebindings]
   resourceNames: [rekindle-controller]
   verbs: [list]
-# Whether what is needed is installed.
+# To check before a restore that injection is installed.
 - apiGroups: [admissionregistration.k8s.io]
   resources: [mutatingadmissionpolicies, mutatingadmissionpolicybindings]
   verbs: [get]

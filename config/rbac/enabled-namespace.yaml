@@ -7,7 +7,7 @@ metadata:
       What a namespace grants the controller with config/namespace. It reads every Secret there by name. Admission policies narrow its
       writes, and only those of the controller: anybody else with this role can act as each ServiceAccount of the namespace.
 rules:
-# Schedules take backups as the controller, which the policies ask for the same rights as a person (config/policy/access.yaml): only in namespaces that grant them.
+# To create the backups of schedules. Admission checks the controller like any user.
 - apiGroups: [rekindle.dev]
   resources: [etcdendpoints]
   verbs: [backup]
@@ -17,11 +17,11 @@ rules:
 - apiGroups: [apps]
   resources: [statefulsets]
   verbs: [backup]
-# Members are found, and let start anew for a restore. Pods are created in a dry run, and to try the init container before a restore: a policy refuses anything else.
+# To find and restart members, and to create trial pods.
 - apiGroups: [""]
   resources: [pods]
   verbs: [get, list, watch, create, delete]
-# What the init container says, and the last words of an etcd that does not start.
+# To read the init container's progress, and why etcd does not start.
 - apiGroups: [""]
   resources: [pods/log]
   verbs: [get]
@@ -29,11 +29,11 @@ rules:
 - apiGroups: [""]
   resources: [persistentvolumeclaims]
   verbs: [list]
-# Where an etcd's variables come from by reference (envFrom), read by name.
+# To read etcd's variables from envFrom.
 - apiGroups: [""]
   resources: [configmaps]
   verbs: [get]
-# The list of the destinations that the namespace may use, written by server-side apply.
+# To list the destinations that the namespace may use.
 - apiGroups: [""]
   resources: [configmaps]
   resourceNames: [rekindle-destinations]
@@ -46,7 +46,7 @@ rules:
 - apiGroups: [operator.etcd.io]
   resources: [etcdclusters]
   verbs: [get, list, create, patch]
-# Certificates and logins of etcds, by the names that resources give, and the tickets of restores, which are deleted when these end.
+# To read etcd's certificates and logins by name, and to write the tickets of restores.
 - apiGroups: [""]
   resources: [secrets]
   verbs: [get, create, update, delete]

@@ -25,7 +25,7 @@ rules:
 - apiGroups: [batch]
   resources: [jobs]
   verbs: [get, list, create, delete]
-# Why a pod of these does not start.
+# To report why a Job or volume server does not start.
 - apiGroups: [""]
   resources: [pods]
   verbs: [list]

@@ -1,4 +1,4 @@
-# What the controller may do everywhere, and roles for people. What it may do with the pods and Secrets of a namespace, that namespace grants: config/namespace.
+# The controller's cluster-wide rights, and roles for users. Each namespace grants access to its pods and Secrets with config/namespace.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

@@ -4,7 +4,7 @@ metadata:
   name: rekindle-controller
   namespace: rekindle-system
 ---
-# Of the pods that serve volumes: no right, and no token in the pod.
+# For volume servers. It has no rights, and its token is not mounted.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

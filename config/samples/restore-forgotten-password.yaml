@@ -1,5 +1,5 @@
-# For an etcd with authentication whose password of then is forgotten: the user in the Secret, who needs the role root in the backup, gets the
-# password in the Secret. Authentication stays on, and all other users have the passwords that they had when the backup was taken.
+# Resets a forgotten password: the user in the Secret gets the password in the Secret. That user needs the role root in the backup. Authentication stays on, and
+# other users keep their passwords from the backup.
 apiVersion: rekindle.dev/v1alpha1
 kind: EtcdRestore
 metadata:

@@ -1,4 +1,4 @@
-# Root, since only root may read the keys of kubeadm, but without any of its further rights. Of the node it sees three files and one directory.
+# Runs as root without capabilities, since only root can read kubeadm's keys. It mounts three files and one directory of the node.
 apiVersion: apps/v1
 kind: DaemonSet
 metadata:
@@ -78,7 +78,7 @@ spec:
         - name: backups
           mountPath: /var/lib/rekindle
       volumes:
-      # File by file: beside them lies the key of etcd's authority.
+      # Single files, since the directory also holds the key of etcd's CA.
       - name: authority
         hostPath:
           path: /etc/kubernetes/pki/etcd/ca.crt

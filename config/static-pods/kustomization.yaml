@@ -1,5 +1,5 @@
-# For clusters whose etcd runs as static pods, as kubeadm makes them: each control-plane node keeps backups of its own etcd on its own disk. It has no right in
-# the API and asks it nothing; docs/how-to/static-pods.md has the way back.
+# For an etcd in static pods, as with kubeadm. Each control-plane node backs up its member to its own disk, without the API server. To restore, see
+# docs/how-to/static-pods.md.
 #   kubectl apply -k config/static-pods
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
@@ -24,7 +24,7 @@ replacements:
     - spec.template.spec.imagePullSecrets.0.name
     - metadata.annotations.[rekindle.dev/pull-secret]
     options: {create: true}
-# Without a pull secret the entry goes again. A transformer runs after the replacements, a patch before them.
+# Removes the entry if no pull secret is set. A transformer runs after the replacements, a patch before them.
 transformers:
 - |
   apiVersion: builtin

@@ -1,4 +1,4 @@
-# Nothing else belongs here: directories of the node and its network take the level privileged.
+# hostPath and hostNetwork need the level privileged, so run nothing else here.
 apiVersion: v1
 kind: Namespace
 metadata:

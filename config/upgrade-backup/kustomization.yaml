@@ -1,5 +1,5 @@
-# An EtcdCluster that asks for it changes its version only after a backup: kubectl apply --server-side -k config/upgrade-backup
-# Beside config/default; Kubernetes 1.36 or newer. Nothing runs for it, and it may be taken away at any time.
+# Allows a version change of an annotated EtcdCluster only after a backup. Needs config/default and Kubernetes 1.36, and can be removed at any time. Run:
+# kubectl apply --server-side -k config/upgrade-backup
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

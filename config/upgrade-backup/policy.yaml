@@ -1,5 +1,5 @@
-# Two policies, as one that refuses can only ask for something of every EtcdBackup, and one is enough (docs/decisions/0024). The first is asked once for each
-# EtcdBackup in the cluster's namespace, and notes one that will do; the second refuses what has no note of this very write.
+# A validating policy must pass for every EtcdBackup, but one recent backup is enough (docs/decisions/0024). So a mutating policy records a suitable backup in
+# an annotation, and a validating policy requires that annotation for this write.
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingAdmissionPolicy
 metadata:
@@ -8,7 +8,7 @@ spec:
   paramKind:
     apiVersion: rekindle.dev/v1alpha1
     kind: EtcdBackup
-  # Where it cannot look, nothing is noted, and who asks for a backup is refused; nobody else is.
+  # If this policy fails, only annotated clusters are rejected.
   failurePolicy: Ignore
   reinvocationPolicy: IfNeeded
   matchConstraints:
@@ -22,14 +22,14 @@ spec:
     expression: >-
       'rekindle.dev/upgrade-backup' in object.metadata.?annotations.orValue({})
       && object.spec.version != oldObject.spec.version
-  # And not of an earlier one of the same name.
+  # Excludes backups of an earlier cluster with the same name.
   - name: backup-is-of-this-cluster
     expression: >-
       params.spec.source.?etcdCluster.?name.orValue('') == object.metadata.name
       && timestamp(params.metadata.creationTimestamp) >= timestamp(object.metadata.creationTimestamp)
   - name: backup-is-complete
     expression: params.?status.?phase.orValue('') == 'Completed'
-  # A policy is not told the time; but the API server has written it beside the fields that change, before it asks.
+  # CEL has no clock, but the API server sets the time in managedFields before admission.
   - name: backup-is-of-the-last-hour
     expression: >-
       object.metadata.?managedFields.orValue([]).size() > 0
@@ -82,7 +82,7 @@ spec:
   - expression: >-
       object.metadata.annotations[?'rekindle.dev/upgrade-backup-found'].orValue('').endsWith('@' + oldObject.metadata.resourceVersion)
     messageExpression: >-
-      'EtcdCluster ' + object.metadata.name + ' is to be backed up before its version changes, and no EtcdBackup of it was completed within the last hour; '
+      'EtcdCluster ' + object.metadata.name + ' needs a backup before its version changes, and no EtcdBackup of it was completed within the last hour; '
       + 'take one, and change the version once it is complete: '
       + "echo '" + '{"apiVersion": "rekindle.dev/v1alpha1", "kind": "EtcdBackup", "metadata": {"generateName": "' + object.metadata.name + '-upgrade-"}, '
       + '"spec": {"source": {"etcdCluster": {"name": "' + object.metadata.name + '"}}, '
