@@ -82,7 +82,7 @@ unpack() { # TAR DIRECTORY
   done
 }
 
-# As whom the images in a tar run, in their order.
+# Prints the user of each image in a tar.
 users_of() { # TAR
   local config
   for config in $(tar -xOf "$1" manifest.json | grep -o '"Config":"[^"]*"' | cut -d '"' -f 4); do
@@ -100,7 +100,7 @@ only_java() { # ROOT
   [ -x "$1/jre/bin/java" ] || die "there is no java in $1"
 }
 
-# The bill of materials names whatever holds code, and nothing that is not inside; the same file lies beside the image.
+# Checks that the SBOM lists exactly the files with code, and equals the file beside the image.
 lists_its_materials() { # NAME ROOT
   local file=$2/sbom/$1.cdx.json listed inside code jars
   cmp -s "$file" "$OUT/$1.cdx.json" || die "the image has another list of materials than target/images/$1.cdx.json"
@@ -112,12 +112,12 @@ lists_its_materials() { # NAME ROOT
   jars=$(find "$2/app/lib" -name '*.jar' | wc -l)
   [ -z "$(comm -23 <(echo "$listed") <(echo "$inside"))" ] || die "listed in $file, but not in the image: $(comm -23 <(echo "$listed") <(echo "$inside"))"
   [ -z "$(comm -23 <(echo "$code") <(echo "$listed"))" ] || die "in the image, but not listed in $file: $(comm -23 <(echo "$code") <(echo "$listed"))"
-  # The module whose main it is comes first, as what all this is for.
+  # The main module comes first, as the subject of the SBOM.
   [ "$(grep -c '"purl" : "pkg:maven/' "$file")" -eq "$jars" ] || die "$file does not list $jars modules of Maven"
   say "$1: lists its $(wc -l <<<"$listed") files with code, $jars of them jars"
 }
 
-# Runs the image with the cache of linked classes or not at all, its sums compared.
+# Runs the image so that it fails without a valid AOT cache.
 java_strictly() { # ROOT USER ARGUMENT...
   local root=$1 user=$2
   shift 2
@@ -126,7 +126,7 @@ java_strictly() { # ROOT USER ARGUMENT...
     -Xlog:class+load:file=/tmp/loaded:none:filesize=0 @/app/options "$@"
 }
 
-# Of the classes that the last strict run loaded, nearly all are to come from the cache, or the list that it was made of is out of date.
+# Nearly all loaded classes must come from the cache. Otherwise the class list is stale.
 mostly_linked() { # NAME ROOT
   local all linked
   all=$(grep -c ' source: ' "$2/tmp/loaded" || true)
@@ -146,7 +146,7 @@ refuses_what_was_recorded_for_other_jars() { # ROOT
   touch -d @"$STAMP" "$jar"
 }
 
-# The one in the middle of so many runs.
+# Prints the median.
 median() { sort -n | sed -n "$(((RUNS + 1) / 2))p"; }
 
 # A real etcd in DIRECTORY, on sockets unless a client URL is given.
@@ -191,7 +191,7 @@ until_it() { # PID LOG COMMAND...
   die "did not come up: $*"
 }
 
-# Whether MinIO is alive there, and not somebody else.
+# Checks that it is MinIO that answers.
 is_minio() { # PORT
   (
     exec 3<>"/dev/tcp/127.0.0.1/$1"

@@ -8,7 +8,7 @@
 
 OCI=application/vnd.oci.image
 STAMP=1
-# A layer that is not sent anywhere need not be packed: "tar" makes it sooner.
+# A layer that stays local needs no compression, and "tar" is faster.
 LAYER_FORMAT=tar+gzip
 case $(uname -m) in
   x86_64 | amd64) ARCH=amd64 ;;
@@ -60,7 +60,7 @@ blob() { # FILE
   mv "$1" "$IMAGE_DIR/blobs/sha256/$BLOB"
 }
 
-# Packs what lies at PATHS under ROOT; a path that ends in a slash is that directory alone, without what is in it.
+# Packs PATHS under ROOT. A path that ends in a slash means the directory without its content.
 layer() { # NAME ROOT PATH...
   local name=$1 root=$2 path plain=$IMAGE_DIR/layer.tar unpacked diff
   shift 2

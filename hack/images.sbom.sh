@@ -1,8 +1,7 @@
 # shellcheck shell=bash
-# The bill of materials of an image: Maven's list of the jars, and what no Maven knows of. CycloneDX 1.6, as `trivy` and `syft` read it. Sourced by
-# hack/images.
+# Writes an image's SBOM in CycloneDX 1.6: Maven's jars, the runtime and native libraries. Sourced by hack/images.
 
-# The names of glibc's.
+# The libraries of glibc.
 GLIBC='ld-linux*.so.* libc.so.* libm.so.* libdl.so.* libpthread.so.* librt.so.*'
 
 released() { sed -n "s/^$1=\"\(.*\)\"/\1/p" "$JAVA_HOME/release"; } # KEY
@@ -70,7 +69,7 @@ sbom() { # NAME ROOT MODULE
     libraries_components "$root"
     printf ',\n{"type":"data","bom-ref":"cacerts","name":"certificates of authorities","version":"%s","components":%s},\n' "$(released JAVA_VERSION)" \
       "$(echo jre/lib/security/cacerts | file_components "$root")"
-    # To Maven that module is what all this is for, and no part of it.
+    # Maven lists that module as the subject, not as a component.
     file_component "$root" "app/lib/$(basename "$(jar_of "$3")")"
   )
   awk -v more="$more" '{ print } /^  "components" : \[/ { print more "," }' "$REKINDLE_ROOT/$3/target/bom.json" >"$file"

@@ -2,7 +2,7 @@
 # Shared by the scripts beside it: finds a JDK 25, prints steps. Source it; do not run it.
 set -euo pipefail
 
-# Where nothing says it, as in a service of systemd, it is what the system knows of this user.
+# A systemd service has no HOME, so it comes from the user database.
 [ -n "${HOME:-}" ] || { unset HOME; HOME=~; export HOME; }
 REKINDLE_ROOT=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 REKINDLE_CACHE=${REKINDLE_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/rekindle}
@@ -21,8 +21,7 @@ make_directory() { # DIRECTORY WHAT_TO_DO
   { mkdir -p "$1" && [ -w "$1" ]; } 2>/dev/null || die "$1 is no directory that $(id -un) can write to; $2"
 }
 
-# Two at a time would undo each other's work. The lock is let go by the kernel, however this ends. What is started and goes on by itself must not
-# inherit it: 9>&-
+# Serializes concurrent runs. The kernel releases the lock on exit. Background processes must not inherit it: 9>&-
 lock() { # FILE
   command -v flock >/dev/null || return 0
   exec 9>"$1"
@@ -110,7 +109,7 @@ cluster_driver() {
   fi
 }
 
-# Whether nothing that goes into these modules' jars, nor a directory from which a file was taken, is newer than a file.
+# Succeeds if no source of these modules, and no source directory, is newer than a file.
 older_than() { # FILE MODULE...
   local file=$1 module paths=("$REKINDLE_ROOT/pom.xml")
   shift

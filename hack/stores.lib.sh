@@ -18,7 +18,7 @@ end_stores() {
   rm -rf "$work"
 }
 
-# Starts a server in a session of its own, so that a Ctrl-C reaches those who still need the server, and not itself.
+# Starts a server in its own process session, so that it survives a Ctrl-C until its clients have cleaned up.
 serve() { # LOG COMMAND...
   local log=$1 apart=()
   shift

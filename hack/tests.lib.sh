@@ -12,8 +12,8 @@ GROUP_SECONDS=500                                # the classes of a group take a
 # The directories of all modules, in the order of their dependencies.
 modules() { sed -n 's|^ *<module>\(.*\)</module>|\1|p' "$REKINDLE_ROOT/pom.xml"; }
 
-# Compiles and packs every module; where nothing has changed it is done at once. A module that does not compile has no class path afterwards, and those
-# that stand on it have none either. REKINDLE_AS_BUILT=1 says that the caller has done it, and that tests may be running.
+# Compiles and packages every changed module. A module that fails, and each that depends on it, has no class path afterwards. REKINDLE_AS_BUILT=1 skips this,
+# since tests may be running.
 compile_tests() {
   [ -z "${REKINDLE_AS_BUILT:-}" ] || return 0
   local module log=$REKINDLE_ROOT/target/compile.log started=$SECONDS
@@ -26,7 +26,7 @@ compile_tests() {
   rm -f "$COMPILED"
   touch "$COMPILED.begun"
   say "compiling all modules; Maven's output is in ${log#"$REKINDLE_ROOT/"}"
-  # The lists of what is in each jar are for hack/images, which must not run Maven while tests run.
+  # The SBOMs are for hack/images, which must not run Maven while tests run.
   if ! mvn_here -B -T 2 --fail-at-end package dependency:build-classpath org.cyclonedx:cyclonedx-maven-plugin:makeBom -DskipTests \
     -Dmdep.outputFile=target/test.classpath >"$log" 2>&1; then
     grep -E '^\[ERROR\]|SKIPPED$' "$log" | head -n 60 >&2
@@ -55,7 +55,7 @@ test_classes() {
   done
 }
 
-# Of the classes on stdin those that were asked for: modules, and names of classes, which may have wildcards and name a method: Name#method.
+# Filters the classes on stdin by module, or by class name with wildcards and an optional #method.
 asked_for() { # [WORD...]
   local seconds module class word name
   [ $# -gt 0 ] || { cat; return; }
@@ -72,7 +72,7 @@ asked_for() { # [WORD...]
   done
 }
 
-# Of the classes on stdin those in whose bytes a text stands, such as the name of a tag; a JVM for each of the others would run nothing.
+# Filters the classes on stdin by a text in their bytes, such as a tag, to save a JVM for each of the others.
 that_contain() { # TEXT
   local seconds module class file
   while read -r seconds module class; do
@@ -82,7 +82,7 @@ that_contain() { # TEXT
   done
 }
 
-# Of the groups on stdin those that have not ended yet, where an earlier run is to go on; all are written down in `plan`.
+# Prints the groups on stdin that have not finished yet, and records all in `plan`.
 still_open() { # DIRECTORY
   local line name
   mkdir -p "$1"
@@ -93,7 +93,7 @@ still_open() { # DIRECTORY
   done
 }
 
-# Deals the classes on stdin out to groups of one module each that take about equally long, the longest group first: "seconds name module class...".
+# Splits the classes on stdin into groups of one module and similar duration, longest first: "seconds name module class...".
 deal() {
   sort -k2,2 -k1,1nr | awk -v wanted="$GROUP_SECONDS" '
     function flush(  groups, i, g, least, name, sum, classes) {
@@ -147,13 +147,12 @@ run_group() { # DIRECTORY MODULE CLASS... -- JUNIT_OPTION...
       --config=junit.jupiter.execution.timeout.default="${TESTS_TIMEOUT:-10 m}" --config=junit.jupiter.execution.timeout.threaddump.enabled=true \
       "${classes[@]}" "${methods[@]}" "$@" >"$group/said" 2>&1 </dev/null || status=$?
     echo $((SECONDS - started)) >"$group/took"
-    # Ended because the time was up: it begins anew in the next run.
+    # The time was up, so the next run repeats this group.
     [ "$status" -eq 124 ] && [ -n "${UNTIL:-}" ] || echo "$status" >"$group/exit"
   )
 }
 
-# Runs the groups of a plan, as many at once as are asked for. Begins none after the time UNTIL (seconds since 1970), and ends those that still run by then.
-# To be called by the script itself and not in a pipe: end_groups finds the groups among its jobs.
+# Runs the groups of a plan in parallel, and stops at UNTIL (epoch seconds). Do not call it in a pipe: end_groups finds the groups among the script's jobs.
 run_groups() { # PLAN RESULTS AT_ONCE JUNIT_OPTION...
   local plan=$1 results=$2 at_once=$3 seconds name module classes pids=()
   shift 3
@@ -180,7 +179,7 @@ await_one() { # RESULTS PLAN
   say_what_ended "$@"
 }
 
-# Ends what runs beside a script, with all that it has started.
+# Stops the script's background jobs and their children.
 end_groups() {
   local pid
   for pid in $(jobs -p); do kill -- "-$pid" 2>/dev/null || kill "$pid" 2>/dev/null || true; done
@@ -197,7 +196,7 @@ say_what_ended() { # RESULTS PLAN
     echo "$tests $failed $skipped" >"$group/counted"
     said="$name: $tests tests"
     [ "$failed" -eq 0 ] || said="$said, $failed FAILED"
-    # As fast as until now. Groups that run count as not begun, so it is a little too much.
+    # Extrapolates the pace so far. Running groups count as not started, so the estimate is a little high.
     if [ "$left_groups" -gt 0 ]; then
       said="$said; left: $left_groups groups, about $((left_seconds * (SECONDS - begun) / (done_seconds + 1) / 60 + 1)) min"
     fi
@@ -209,7 +208,7 @@ say_what_ended() { # RESULTS PLAN
   done <"$2"
 }
 
-# "tests failed skipped" of a directory with JUnit's reports. What ended otherwise than JUnit does counts as one test that failed.
+# Prints "tests failed skipped" for a directory of JUnit reports. A crashed JVM counts as one failed test.
 count() { # DIRECTORY
   find "$1" -name exit | while read -r ended; do
     reports=$(find "$(dirname "$ended")" -maxdepth 1 -name 'TEST-*.xml')
@@ -222,7 +221,7 @@ count() { # DIRECTORY
     END { print tests + 0, failed + 0, skipped + 0 }'
 }
 
-# How long the tests of each class took that needs two seconds or more, the longest first: "seconds class".
+# Prints "seconds class" for each class that takes two seconds or more, longest first.
 class_seconds() { # DIRECTORY
   find "$1" -name 'TEST-*.xml' -exec grep -ho '<testcase [^>]*' {} + |
     sed -n 's/.* classname="\([^"$]*\)[^"]*".* time="\([0-9.]*\)".*/\1 \2/p' |

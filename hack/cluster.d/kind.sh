@@ -2,7 +2,7 @@
 # The kind driver: one call of kind for each verb. hack/cluster sources it.
 
 KIND_NAME=rekindle
-# The image that kind v0.33.0 was released with, by digest: a tag alone may be built anew for another release of kind.
+# The node image of kind v0.33.0, by digest: tags are rebuilt for other releases of kind.
 KIND_IMAGE=kindest/node:v1.36.4@sha256:099e049362a1526b2db71494e1947aae99bd16290d7c895f2b7ea312e3cbfaed
 
 kind() { # the one on PATH, else the pinned one

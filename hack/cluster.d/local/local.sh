@@ -1,7 +1,6 @@
 # shellcheck shell=bash
-# The local driver: a node in namespaces of its own (processes, mounts, network), as a container would have them, without a container engine. All
-# that a node does to a machine, it does in there, and the kernel takes it back when the node's first process ends, however that ends. Left for
-# `down` are cgroups, one directory, and the mount points that were missing; these are written down before they are made. hack/cluster sources it.
+# The local driver, sourced by hack/cluster. The node runs in its own PID, mount and network namespaces, without a container engine. The kernel cleans these up
+# when its first process exits. `down` removes the rest: cgroups, one directory and created mount points, which are recorded before they are created.
 # shellcheck source=hack/cluster.d/local/settings.sh
 . "$REKINDLE_ROOT/hack/cluster.d/local/settings.sh"
 # shellcheck source=hack/cluster.d/local/pki.sh
@@ -142,7 +141,7 @@ join_network() {
   ip link add "$LINK" type veth peer name eth0 netns "$pid" || die "no link to the node could be made; see above"
   ip address add "$MACHINE/29" dev "$LINK"
   ip link set "$LINK" up
-  # Tests that run a controller outside of the cluster ask pods as it does inside. The route goes with the link.
+  # Lets a controller outside of the cluster reach pods. The route disappears with the link.
   ip route replace "$PODS" via "$NODE" dev "$LINK"
 }
 
@@ -178,7 +177,7 @@ local_is_up() {
   return 1
 }
 
-# By what was written down and by what is found, so that it works after an `up` that was killed at any point.
+# Uses both the record and what it finds, so that it works after a killed `up`.
 local_down() {
   local pid path
   for pid in $(node_processes); do

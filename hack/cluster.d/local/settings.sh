@@ -17,8 +17,7 @@ DNS=10.96.0.10
 
 CGROUP=rekindle-cluster
 
-# Directories that containerd, CNI and the kubelet use whatever they are told, and those of static pods and of their backups. The node sees empty ones of
-# its own in their places.
+# Fixed directories of containerd, CNI, the kubelet, static pods and their backups. The node mounts empty ones over them.
 PRIVATE_DIRECTORIES='/run/containerd /var/lib/cni /var/lib/kubelet /var/log/containers /var/log/pods /etc/cni /etc/kubernetes /var/lib/rekindle'
 
 api_server() { echo "$NETWORK.$(($1 + 1))"; } # NUMBER, from 1 -> its address
