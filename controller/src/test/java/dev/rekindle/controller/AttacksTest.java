@@ -48,9 +48,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Attacks by somebody with rights in a namespace, against a whole installation. Images, orders, tickets and locks of pods are attacked beside the policies
- * themselves (test/policy, AttackTest), addresses of every spelling beside the store (objectstore, AddressPolicyTest), and secrets are looked for in all that
- * is said (CanaryTest).
+ * Tests what a tenant can do against a whole installation. See also AttackTest for pods and locks, AddressPolicyTest
+ * for addresses, and CanaryTest for secrets.
  */
 @ApiServer(audit = ApiServer.Audit.SERVICE_ACCOUNTS)
 class AttacksTest {
@@ -82,7 +81,7 @@ class AttacksTest {
     private record Attack(String threat, String what, List<PolicyRule> rights, String object, String message) {}
 
     @Test
-    void theApiServerRefusesWhatMustNotBeAsked() {
+    void apiServerRejectsForbiddenRequests() {
         List<PolicyRule> owner = List.of(EVERYTHING);
         List<PolicyRule> asks = List.of(rule("rekindle.dev", "etcdbackups", "create"));
         List<PolicyRule> backsUp =
@@ -192,9 +191,9 @@ class AttacksTest {
         assertThat(answers).isEqualTo(wanted).hasSize(attacks.size());
     }
 
-    /** T9 and T13: what the store holds now is another thing than what was backed up; and a snapshot of somebody else, whatever its key. */
+    /** T9 and T13: an object that was replaced in the store, and another tenant's snapshot. */
     @Test
-    void theControllerRefusesSwappedAndForeignObjectsAndTouchesNothing(
+    void refusesSwappedAndForeignObjects(
             @ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         try (EtcdProcess etcd = etcd();
                 var _ = RunningController.start(installation.controller(), Installation.SYSTEM);
@@ -238,8 +237,8 @@ class AttacksTest {
     }
 
     /**
-     * T6: whoever may write destinations still cannot have the controller talk to what is inside. Only this machine is tried; AddressPolicyTest has the
-     * addresses of others.
+     * T6: a destination cannot point the controller at internal addresses. This tries only loopback; AddressPolicyTest
+     * covers the rest.
      */
     @Test
     void noEndpointLeadsInside() throws IOException {
@@ -336,7 +335,7 @@ class AttacksTest {
                 .orElse("");
     }
 
-    /** What somebody with these rights is answered; empty where the object is created. */
+    /** Returns the API server's error for a user with these rights; empty if the object is created. */
     private String answer(Attack attack, String name) {
         ApiUser user = api.user(
                 name + "-" + namespace.name(), namespace, attack.rights().toArray(PolicyRule[]::new));

@@ -94,7 +94,7 @@ class BackupControllerTest {
     }
 
     @Test
-    void storesABackupAndTellsWhatItsManifestTells(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) throws Exception {
+    void storesBackupAndReportsItsManifest(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) throws Exception {
         String destination = site.destination(bucket);
 
         site.backup("nightly", destination, etcd.clientUrl());
@@ -136,7 +136,7 @@ class BackupControllerTest {
     }
 
     @Test
-    void savesTheOneMemberThatIsNamedWhereThereIsNoQuorum(
+    void savesNamedSurvivorWithoutQuorum(
             @ObjectStore(StoreServer.MINIO) S3Bucket bucket, @TempDir Path directory) {
         String destination = site.destination(bucket);
         try (EtcdCluster cluster = EtcdCluster.start(EtcdVersion.V3_6, 2, directory)) {
@@ -158,7 +158,7 @@ class BackupControllerTest {
         }
     }
 
-    /** What an etcd is called may be longer than any status takes. */
+    /** A member's name can exceed the length limits of the status. */
     @Test
     void anEtcdMayHaveAnyName(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         String name = "n".repeat(300);
@@ -180,9 +180,9 @@ class BackupControllerTest {
         }
     }
 
-    /** For whatever nobody has thought of: a policy of the API server's, which is this test's own, refuses what is to be said. */
+    /** Simulates an unforeseen rejection of the status with an admission policy. */
     @Test
-    void anEndThatTheApiServerRefusesIsAFailureAndHoldsNobodyUp(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
+    void rejectedFinalStatusFailsOnlyThatBackup(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         String destination = site.destination(bucket);
         try (var _ = RefusedStatus.of(site, "object.status.phase != 'Completed' || object.metadata.name == 'next'")) {
             site.backup("refused", destination, etcd.clientUrl(), "deletionPolicy: Delete");
@@ -207,7 +207,7 @@ class BackupControllerTest {
     }
 
     @Test
-    void wrongKeysEndItAtOnce(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
+    void failsAtOnceWithWrongKeys(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         String destination =
                 site.destination(bucket, bucket.server().access().as("nobody", "wrong-secret-key"), "{from: All}");
 
@@ -224,14 +224,14 @@ class BackupControllerTest {
     }
 
     @Test
-    void aDestinationThatIsNotThereEndsItAtOnce() {
+    void failsAtOnceWithoutDestination() {
         site.backup("lost", "nowhere", etcd.clientUrl());
 
         assertThat(reason(site.awaitEnd("lost"))).isEqualTo("DestinationNotFound");
     }
 
     @Test
-    void aDestinationOfOthersEndsItAtOnceAndStaysUntouched(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
+    void failsAtOnceIfDestinationIsNotPermitted(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         String destination =
                 site.destination(bucket, bucket.server().access(), "{from: Names, names: [somebody-else]}");
 
@@ -242,7 +242,7 @@ class BackupControllerTest {
     }
 
     @Test
-    void whatMayHealIsTriedAgainUntilTheAttemptsAreUsedUp(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
+    void retriesUntilAttemptsAreExhausted(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         String destination = site.destination(bucket);
         etcd.stop();
 
@@ -270,9 +270,9 @@ class BackupControllerTest {
         assertThat(site.awaitEnd("patient").phase()).isEqualTo(BackupPhase.COMPLETED);
     }
 
-    /** One that was taken for dead may write its manifest after the next one has removed its object. */
+    /** An attempt that was taken over may write its manifest after the next attempt has deleted its object. */
     @Test
-    void aManifestThatHasLostItsObjectIsRemovedWhereItIsOurs(@ObjectStore(StoreServer.MINIO) S3Bucket bucket)
+    void deletesOwnOrphanedManifest(@ObjectStore(StoreServer.MINIO) S3Bucket bucket)
             throws IOException {
         String destination = site.destination(bucket);
         site.backup("first", destination, etcd.clientUrl());
@@ -302,7 +302,7 @@ class BackupControllerTest {
     }
 
     @Test
-    void othersWaitInTheOrderInWhichTheyCame(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
+    void queuesBackupsInOrder(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         String destination = site.destination(bucket);
         try (TcpFaultProxy slow = slow()) {
             site.backup("first", destination, "http://127.0.0.1:" + slow.port());
@@ -327,7 +327,7 @@ class BackupControllerTest {
     }
 
     @Test
-    void tellsHowFarItIs(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
+    void reportsProgress(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         String destination = site.destination(bucket);
         try (TcpFaultProxy slow = slow()) {
             site.backup("slow", destination, "http://127.0.0.1:" + slow.port());
@@ -370,7 +370,7 @@ class BackupControllerTest {
     }
 
     @Test
-    void whatTakesLongerThanItMayEnds(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
+    void failsAfterTimeout(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         String destination = site.destination(bucket);
         try (TcpFaultProxy slow = slow()) {
             site.backup("late", destination, "http://127.0.0.1:" + slow.port(), "timeout: 1m");
@@ -414,7 +414,7 @@ class BackupControllerTest {
     }
 
     @Test
-    void deleteLeavesWhatIsNotItsOwnAnyMore(
+    void deleteKeepsReplacedObject(
             @ObjectStore(value = StoreServer.MINIO, options = BucketOption.VERSIONING) S3Bucket bucket) {
         String destination = site.destination(bucket);
         site.backup("taken", destination, etcd.clientUrl(), "deletionPolicy: Delete");
@@ -446,7 +446,7 @@ class BackupControllerTest {
             assertThatItWaits("held", "StoreUnavailable");
             assertThat(keys(bucket)).hasSize(2);
             way.disarm();
-            // It is tried again after half of the time that it has been deleted for.
+            // The retry delay is half the time since the deletion.
             site.awaitGone("held", Duration.ofMinutes(4));
             assertThat(keys(bucket)).isEmpty();
         }
@@ -491,7 +491,7 @@ class BackupControllerTest {
                 .isEqualTo("not ours".getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The way to the large etcd, so slow that a test can look at a backup while it runs. */
+    /** Returns a proxy to the large etcd that is slow enough to observe a running backup. */
     private static TcpFaultProxy slow() {
         return TcpFaultProxy.before(URI.create(large.clientUrl()).getPort())
                 .throttle(TcpFault.Direction.TO_CLIENT, MEBIBYTE / 16);
@@ -509,14 +509,14 @@ class BackupControllerTest {
                 JsonNode.class);
     }
 
-    /** Without what a trial of the destination puts there for a moment. */
+    /** Ignores the temporary objects of probes. */
     private static List<S3Requests.Version> versions(S3Bucket bucket) {
         return bucket.server().requests().versions(bucket.name()).stream()
                 .filter(version -> !version.key().contains("rekindle-probe-"))
                 .toList();
     }
 
-    /** Without the same. */
+    /** Ignores the temporary objects of probes. */
     private static List<String> keys(S3Bucket bucket) {
         return bucket.server().requests().keys(bucket.name()).stream()
                 .filter(key -> !key.contains("rekindle-probe-"))

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Backups with {@code execution: Job}, on an API server without nodes: the Job is the controller's, and what its pod would run is run as a process of its own. */
+/** Tests {@code execution: Job} on an API server without nodes. A local process runs what the Job's pod would. */
 @ApiServer
 class BackupJobTest {
     private static final int MEBIBYTE = 1 << 20;
@@ -81,7 +81,7 @@ class BackupJobTest {
     }
 
     @Test
-    void aPodOfItsOwnTakesIt(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
+    void jobTakesBackup(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         site.backup("large", site.destination(bucket), etcd.clientUrl(), "execution: Job", "timeout: 10m");
 
         Job job = awaitJob();
@@ -106,7 +106,7 @@ class BackupJobTest {
     }
 
     @Test
-    void aPodThatNeverBeginsIsAFailedAttempt(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
+    void podThatNeverStartsFailsAttempt(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         site.backup("large", site.destination(bucket), etcd.clientUrl(), "execution: Job", "maxAttempts: 2");
         for (int attempt = 1; attempt <= 2; attempt++) {
             fail(awaitJob(attempt), "Error", "no room for heap");
@@ -121,7 +121,7 @@ class BackupJobTest {
         assertThat(jobs()).hasSize(2);
     }
 
-    /** The pod is played: its attempt stands in the status, and then it is killed. */
+    /** Simulates a pod that records its attempt and is then killed. */
     @Test
     void aPodThatRunsOutOfMemoryIsAFailedAttemptThatSaysWhatToRaise(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         String destination = site.destination(bucket);
@@ -153,7 +153,7 @@ class BackupJobTest {
     /** A pod that dies in the middle is silent, Kubernetes says that its Job has failed, and the next takes its place. */
     @Tag("soak")
     @Test
-    void anAttemptWhosePodDiedIsMadeAgain(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) throws InterruptedException {
+    void retriesAfterPodDies(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) throws InterruptedException {
         for (int i = 0; i < 16; i++) {
             etcd.api().put(Bytes.of("filling-" + i), Bytes.of("x".repeat(MEBIBYTE / 2)));
         }
@@ -185,7 +185,7 @@ class BackupJobTest {
     }
 
     @Test
-    void aDeletedBackupTakesItsJobWithIt(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
+    void deletingBackupDeletesJob(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         site.backup("large", site.destination(bucket), etcd.clientUrl(), "execution: Job");
         awaitJob();
         site.delete("large");
@@ -195,7 +195,7 @@ class BackupJobTest {
     }
 
     @Test
-    void aPodThatCannotStartIsSaidWhy(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
+    void reportsWhyPodCannotStart(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         site.backup("large", site.destination(bucket), etcd.clientUrl(), "execution: Job");
         Job job = awaitJob();
         Pod pod = site.client().resource(pod(job)).create();
@@ -235,7 +235,7 @@ class BackupJobTest {
                 .findFirst();
     }
 
-    /** Those of the test's backup; they lie where the controller is installed. */
+    /** Returns the backup's Jobs, which are in the controller's namespace. */
     private List<Job> jobs() {
         return site.client().batch().v1().jobs().inNamespace(installed.namespace()).list().getItems().stream()
                 .filter(job -> (site.namespace() + "/large")
@@ -243,7 +243,7 @@ class BackupJobTest {
                 .toList();
     }
 
-    /** As the controller of Jobs, and the kubelet, would say it. */
+    /** Writes the statuses that the Job controller and the kubelet would. */
     private void fail(Job job, String reason, String said) {
         Pod pod = site.client().resource(pod(job)).create();
         pod.setStatus(new PodBuilder()

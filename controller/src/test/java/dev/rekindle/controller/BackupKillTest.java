@@ -36,22 +36,22 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A controller that is killed, and another one after it: one object, one manifest, and the backup complete. */
+/** Kills the controller during a backup. The next one completes it with one object and one manifest. */
 @ApiServer
 class BackupKillTest {
     private static final Duration SOON = Duration.ofMinutes(4);
     private static final Set<String> WITHOUT_AN_END = Set.of("Interrupted", "CutOff");
     private static final RequestMatch MANIFEST = RequestMatch.method("PUT").path(".*[.]manifest[.]json");
 
-    /** Of the second one, beside which nobody works any more. */
+    /** Short, since the second controller runs alone. */
     private static final Duration TAKE_OVER = Duration.ofSeconds(4);
 
-    /** What further attempts may fail for, on a busy machine that answers late. Anything else is a defect. */
+    /** Reasons that a busy machine can cause. Any other is a defect. */
     private static final Set<String> FOR_WANT_OF_AN_ANSWER = Set.of("SourceUnreachable", "StoreUnavailable");
 
     private static final int MAY_FAIL = 2;
 
-    /** Of which the run for every change takes two, the first and the fourth or those after them. */
+    /** A normal run samples two of these. */
     private static final List<Named<Scenario>> SCENARIOS = List.of(
             Named.of("killed while it streams", (test, bucket, _) -> test.killedWhileItStreams(bucket)),
             Named.of(
@@ -72,7 +72,7 @@ class BackupKillTest {
     private final EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start();
     private Site site;
 
-    /** How the first controller ends, and what the second makes of its backup, which goes to one of these buckets. */
+    /** How the first controller ends, and what the second must do. */
     interface Scenario {
         void play(BackupKillTest test, S3Bucket bucket, S3Bucket locked) throws InterruptedException;
     }
@@ -105,7 +105,7 @@ class BackupKillTest {
 
     @ParameterizedTest
     @MethodSource("some")
-    void theNextOneCompletesWhatItHasBegun(
+    void nextControllerCompletesSampledScenarios(
             Scenario scenario,
             @ObjectStore(StoreServer.MINIO) S3Bucket bucket,
             @ObjectStore(value = StoreServer.MINIO, options = BucketOption.LOCKED_FOR_A_DAY) S3Bucket locked)
@@ -116,7 +116,7 @@ class BackupKillTest {
     @Tag("soak")
     @ParameterizedTest
     @MethodSource("all")
-    void theNextOneCompletesWhateverItHasBegun(
+    void nextControllerCompletesAllScenarios(
             Scenario scenario,
             @ObjectStore(StoreServer.MINIO) S3Bucket bucket,
             @ObjectStore(value = StoreServer.MINIO, options = BucketOption.LOCKED_FOR_A_DAY) S3Bucket locked)
@@ -146,7 +146,7 @@ class BackupKillTest {
         }
     }
 
-    /** It takes itself for alive when it goes on, and what it was about to store has been stored meanwhile. */
+    /** The first controller resumes after the second has stored the backup. */
     private void frozenWhileItStreamsAndThawedWhenAnotherHasDoneItsWork(S3Bucket bucket) {
         String destination = site.destination(bucket);
         try (TcpFaultProxy slow = TcpFaultProxy.before(
@@ -186,7 +186,7 @@ class BackupKillTest {
         completesOnce(bucket);
     }
 
-    /** What the first one has left stays until its lock ends, and is in nobody's way. */
+    /** The leftover object stays until its lock expires, and blocks nothing. */
     private void killedWhenTheObjectIsThereAndLockedAndItsManifestIsNot(S3Bucket bucket) throws InterruptedException {
         killedAt(bucket, Fault.stall(), 1);
         List<String> left = keys(bucket);
@@ -306,7 +306,7 @@ class BackupKillTest {
         }
     }
 
-    /** The first one's; and the last one has succeeded. */
+    /** Asserts that the first attempt was cut off and the last one succeeded. */
     private static void assertThatOneWasCutOff(List<BackupAttempt> attempts) {
         assertThat(attempts.getLast().reason()).isNull();
         List<String> failed = attempts.stream()

@@ -8,18 +8,17 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Secrets under names of their own, which are looked for in whatever is said; also as Base64, which is how Secrets hold them. */
+/** Named secrets to search for in output, also in Base64. */
 final class Canaries {
     private final Map<String, String> secrets = new TreeMap<>();
 
-    /** Adds one. */
     Canaries add(String name, String secret) {
         secrets.put(name, secret);
         secrets.put(name + " in Base64", Base64.getEncoder().encodeToString(secret.getBytes(StandardCharsets.UTF_8)));
         return this;
     }
 
-    /** The names of those that stand in one of the texts, with where; never a secret itself. */
+    /** Returns the name and place of each secret found, but never its value. */
     Set<String> in(Map<String, String> texts) {
         var found = new TreeSet<String>();
         texts.forEach((place, text) -> secrets.forEach((name, secret) -> {
@@ -30,7 +29,6 @@ final class Canaries {
         return found;
     }
 
-    /** How many there are. */
     int size() {
         return secrets.size() / 2;
     }

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/** No secret that the controller is given or makes is in anything that it says: its log, its metrics, and every object that is no Secret, Events among them. */
+/** Checks that no secret appears in the controller's log, metrics, Events, or any object other than a Secret. */
 @ApiServer(audit = ApiServer.Audit.SERVICE_ACCOUNTS)
 class CanaryTest {
     private static final String PASSWORD = "canary-password-of-root";
@@ -77,7 +77,7 @@ class CanaryTest {
     }
 
     @Test
-    void saysNoSecretWhateverHappens(@ObjectStore(StoreServer.MINIO) S3Bucket bucket)
+    void leaksNoSecret(@ObjectStore(StoreServer.MINIO) S3Bucket bucket)
             throws IOException, InterruptedException {
         canaries.add("the store's secret key", bucket.server().secretKey())
                 .add("the wrong secret key", WRONG_KEY)
@@ -133,9 +133,9 @@ class CanaryTest {
         }
     }
 
-    /** The proof that the test above could fail. */
+    /** Shows that the test above can fail. */
     @Test
-    void wouldFindOneThatIsSaid() {
+    void detectsLeakedSecret() {
         canaries.add("the password", PASSWORD);
         LoggerFactory.getLogger(Controller.class).trace("on purpose", new IllegalStateException("it is " + PASSWORD));
         installation.apply("""
@@ -211,7 +211,7 @@ class CanaryTest {
                         && Boolean.TRUE.equals(backup.getStatus().terminal()));
     }
 
-    /** What a ticket holds that opens something: the signature of its URL, and the key of its data. */
+    /** Adds the ticket's URL signature and data key. */
     private void addTicket(String restore) {
         Secret ticket = installation.await(Secret.class, restore + "-ticket", "there", secret -> true);
         String url = decoded(ticket, "url");

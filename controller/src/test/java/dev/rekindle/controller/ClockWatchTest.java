@@ -14,15 +14,15 @@ class ClockWatchTest {
     private final ClockWatch watch = new ClockWatch(time::get, nanos::get);
 
     @Test
-    void seesAClockThatIsPutBackOnce() {
+    void detectsBackwardJumpOnce() {
         assertThat(after(Duration.ofSeconds(10), Duration.ofSeconds(10))).isFalse();
         assertThat(after(Duration.ofSeconds(10), Duration.ofHours(-5))).isTrue();
         assertThat(after(Duration.ofSeconds(10), Duration.ofSeconds(10))).isFalse();
     }
 
-    /** A machine that slept is one, too. */
+    /** A suspended machine also jumps forward. */
     @Test
-    void mindsNeitherOneThatIsPutForwardNorALittle() {
+    void ignoresForwardAndSmallJumps() {
         assertThat(after(Duration.ofSeconds(10), Duration.ofHours(5))).isFalse();
         assertThat(after(Duration.ofSeconds(10), Duration.ofSeconds(-50))).isFalse();
     }

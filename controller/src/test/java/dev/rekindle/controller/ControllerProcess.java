@@ -14,11 +14,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** The program as a process of its own, as an image starts it, which can be killed. */
+/** Runs the controller as a separate process, as its image does, so that a test can kill it. */
 final class ControllerProcess implements AutoCloseable {
     private static final String EC_KEYS = "-Dkubernetes.certs.client.key.algo=EC";
 
-    /** It lives for a minute, of which the second one would take its part. */
+    /** The process is too short-lived for C2 to pay off. */
     private static final String ONE_COMPILER = "-XX:TieredStopAtLevel=1";
 
     private final TemporaryDirectory directory;
@@ -47,7 +47,7 @@ final class ControllerProcess implements AutoCloseable {
                 here(command(options), api, user, namespace, directory).start());
     }
 
-    /** What the pod of a backup's Job runs, as the Job says. */
+    /** Runs the command of a backup Job's pod. */
     static ControllerProcess backup(KubernetesApi api, String namespace, Job job) {
         TemporaryDirectory directory = TemporaryDirectory.create("backup-job");
         Container container =
@@ -77,7 +77,7 @@ final class ControllerProcess implements AutoCloseable {
     /** The program, ready to be given an environment. */
     static Command command(List<String> options) {
         return Command.of(Path.of(System.getProperty("java.home"), "bin", "java"))
-                // As the image has it (hack/images.d/controller), with two fifths of the limit in config/manager.
+                // The image's options, with 40 % of Cost.MEMORY_LIMIT as heap.
                 .with(List.of("-XX:+UseSerialGC", "-Xms32m", "-Xmx307m", "-XX:+ExitOnOutOfMemoryError"))
                 .with(List.of("-cp", System.getProperty("java.class.path")))
                 .with(options)
@@ -85,7 +85,6 @@ final class ControllerProcess implements AutoCloseable {
                 .within(Duration.ofMinutes(5));
     }
 
-    /** Of the process. */
     long pid() {
         return running.process().pid();
     }
@@ -95,12 +94,12 @@ final class ControllerProcess implements AutoCloseable {
         running.process().destroyForcibly().waitFor();
     }
 
-    /** By SIGSTOP: it stands still, and its connections stay. */
+    /** Sends SIGSTOP. Connections stay open. */
     void freeze() {
         signal("STOP");
     }
 
-    /** By SIGCONT: it goes on as if nothing had been. */
+    /** Sends SIGCONT. */
     void thaw() {
         signal("CONT");
     }
@@ -125,14 +124,14 @@ final class ControllerProcess implements AutoCloseable {
         return running.process().exitValue();
     }
 
-    /** All that it has said so far. */
+    /** Returns the output so far. */
     String output() {
         return running.output();
     }
 
     @Override
     public void close() {
-        // It may write until its very end, which is not when it is told to.
+        // The process can write until it has exited.
         running.process().destroyForcibly().onExit().join();
         running.close();
         directory.close();

@@ -43,12 +43,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Copies of backups, by the whole controller, from one real store to another that other people have written. */
+/** Tests copies with the whole controller, between two different real stores. */
 @ApiServer
 class CopyControllerTest {
     private static final int MEBIBYTE = 1 << 20;
 
-    /** Twice as many as it lets ask one store. */
+    /** Twice the limit of concurrent calls to one store. */
     private static final int RECONCILERS = 16;
 
     private static final int DELETED_AT_ONCE = RECONCILERS + 4;
@@ -128,7 +128,7 @@ class CopyControllerTest {
     }
 
     @Test
-    void aStoreThatRefusesHoldsNoBackupUpAndGetsItsCopyOnceItIsMended() {
+    void deniedCopyBlocksNoBackupAndIsRetried() {
         S3Access denied = second.server().access().as(second.server().accessKey(), "wrong-secret-key");
         String to = site.destination(second, denied, "{from: All}");
         backup("nightly", site.destination(first), to);
@@ -168,8 +168,7 @@ class CopyControllerTest {
         String to = site.destination(second);
         backup("forgotten", site.destination(first), to, "deletionPolicy: Delete");
         awaitCopied("forgotten");
-        // As it stands where the API server was away when the copy was complete, and the store refused all who came
-        // after it.
+        // The status after the API server was down when the copy finished, and the store denied all later attempts.
         patchStatus(
                 "forgotten",
                 Serialization.asJson(Map.of(
@@ -185,7 +184,7 @@ class CopyControllerTest {
     }
 
     @Test
-    void aSecondStoreThatAnswersNothingHoldsNobodyButWhatItHas(KubernetesApi api) {
+    void unresponsiveCopyStoreBlocksOnlyItsOwnBackups(KubernetesApi api) {
         try (TcpFaultProxy silent =
                 TcpFaultProxy.before(second.server().endpoint().getPort())) {
             String to = site.destination(second, second.server().access().at(URI.create(silent.url())), "{from: All}");
@@ -210,7 +209,9 @@ class CopyControllerTest {
         }
     }
 
-    /** Those that are being deleted and say what they wait for. One whose turn it is to ask the store says nothing as long as that is silent. */
+    /**
+     * Returns the deleting backups that report a wait. Those that are blocked in a call to the store report nothing.
+     */
     private List<EtcdBackup> waited() {
         return site.client().resources(EtcdBackup.class).inNamespace(site.namespace()).list().getItems().stream()
                 .filter(backup ->
@@ -218,7 +219,7 @@ class CopyControllerTest {
                 .toList();
     }
 
-    /** One that is being deleted and looks as another does; no controller runs yet. */
+    /** Creates a deleting clone of a backup, before the controller starts. */
     private void deleted(String name, EtcdBackup other) {
         var backup = new EtcdBackup();
         backup.setMetadata(new ObjectMetaBuilder()
@@ -265,7 +266,7 @@ class CopyControllerTest {
     }
 
     @Test
-    void twoDestinationsThatAreOnePlaceMakeNoCopy() {
+    void refusesCopyToSameLocation() {
         String from = site.destination(first);
         backup("alone", from, site.destination(first));
 
@@ -277,7 +278,7 @@ class CopyControllerTest {
     }
 
     @Test
-    void whatTheFirstStoreHasLostIsNotCopied() {
+    void doesNotCopyLostObject() {
         S3Access denied = second.server().access().as(second.server().accessKey(), "wrong-secret-key");
         String to = site.destination(second, denied, "{from: All}");
         backup("damaged", site.destination(first), to);
@@ -296,7 +297,7 @@ class CopyControllerTest {
 
     /** As a copy leaves it that is cut off between its signature and its manifest, while another removes the object. */
     @Test
-    void aSignatureOfNothingIsInNobodysWay() {
+    void ignoresOrphanedSignature() {
         SigningKeys signing = SigningKeys.generate();
         site.secret("signing-key", Map.of("privateKey", signing.privatePem()));
         S3Access denied = second.server().access().as(second.server().accessKey(), "wrong-secret-key");
@@ -338,7 +339,7 @@ class CopyControllerTest {
         assertThat(keys(second)).isEmpty();
     }
 
-    /** On a busy machine one may take the other for dead, which is not dead; it is the store that decides then. */
+    /** On a busy machine one may take over from the other. The store's create-only write then decides. */
     @Test
     void twoControllersMakeOneCopy(KubernetesApi api) {
         try (var _ = RunningController.start(api, installed.namespace(), 1)) {
@@ -391,7 +392,7 @@ class CopyControllerTest {
         return bucket.server().requests().get(bucket.name(), "production/" + key);
     }
 
-    /** Without what a trial of the destination puts there for a moment. */
+    /** Ignores the temporary objects of probes. */
     private static List<String> keys(S3Bucket bucket) {
         return bucket.server().requests().keys(bucket.name()).stream()
                 .filter(key -> !key.contains("rekindle-probe-"))

@@ -8,16 +8,16 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * What a stretch of a controller's time took.
+ * The resources that the controller used in a period.
  *
- * @param calls of the API server, by its audit log
- * @param most memory of the process so far, its libraries included, in bytes
+ * @param calls to the API server, from its audit log
+ * @param most peak resident memory in bytes
  */
 record Cost(Duration time, long calls, long most) {
-    /** {@code resources.limits.memory} in config/manager/deployment.yaml. */
+    /** The part of the memory limit in config/manager that one namespace may use. The rest is for the spare slots. */
     static final long MEMORY_LIMIT = 768L << 20;
 
-    /** Of the controller while this is done. */
+    /** Measures the controller while the action runs. */
     static Cost of(KubernetesApi api, ControllerProcess controller, Runnable work) throws IOException {
         long before = api.calls(Installation.ACCOUNT).size();
         Instant begun = Instant.now();

@@ -19,8 +19,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The kinds of resources that an API server of the tests has: those of Rekindle and EtcdCluster. Who changes or removes one puts it back, since
- * classes share the server.
+ * Installs the CRDs of Rekindle and EtcdCluster. Test classes share the API server, so a test that changes one must
+ * restore it.
  */
 public final class Definitions {
     private static final Path OURS = Path.of("..", "config", "crd");
@@ -81,7 +81,7 @@ public final class Definitions {
         return admin.apiextensions().v1().customResourceDefinitions().list().getItems();
     }
 
-    /** Those of them that an API server has. */
+    /** Returns those that are installed. */
     static List<CustomResourceDefinition> installed(KubernetesClient admin) {
         Set<String> names = names();
         return all(admin).stream()
@@ -89,7 +89,7 @@ public final class Definitions {
                 .toList();
     }
 
-    /** Waits until all of them can be asked for, which is a moment after each says that it is established. */
+    /** Waits until all are served, which is shortly after they are Established. */
     public static void awaitServed(KubernetesClient admin) {
         Await.patiently(
                 "the definitions to be served",

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What the status of a destination says once it was tried against a real store, and what the controller's own probes say. */
+/** Tests a destination's status after a probe of a real store, and the controller's health endpoints. */
 @ApiServer
 class DestinationControllerTest {
     private static final Duration SOON = Duration.ofMinutes(2);
@@ -59,7 +59,7 @@ class DestinationControllerTest {
     }
 
     @Test
-    void oneThatWorksIsReadyAndSaysWhereItIsAndWhatWasTried(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
+    void workingDestinationReportsLocationAndFindings(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         EtcdBackupDestinationStatus status = tried(site.destination(bucket));
 
         assertThat(ready(status).status()).isEqualTo(ConditionStatus.TRUE);
@@ -78,7 +78,7 @@ class DestinationControllerTest {
     }
 
     @Test
-    void whatAStoreLacksIsNotedAndLeftOutOfBackups(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
+    void reportsAndAvoidsUnsupportedFeatures(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         try (FaultServer service = S3Profile.BACKBLAZE.start();
                 EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start()) {
             etcd.api().put("name", "rekindle");
@@ -120,7 +120,7 @@ class DestinationControllerTest {
 
     /** Its interval is five minutes. */
     @Test
-    void oneThatFailsIsTriedAgainSoon(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
+    void reprobesFailingDestinationSoon(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         String late = bucket.name() + "-late";
         String name = site.destination(new S3Bucket(bucket.server(), late));
         assertThat(ready(tried(name)).status()).isEqualTo(ConditionStatus.FALSE);
@@ -134,7 +134,7 @@ class DestinationControllerTest {
     }
 
     @Test
-    void readinessFollowsWhatItIsToldAndLivenessDoesNot() throws IOException, InterruptedException {
+    void onlyReadinessDependsOnWatches() throws IOException, InterruptedException {
         var ready = new AtomicBoolean();
         try (Probes probes = Probes.listen(0, ready::get, () -> "")) {
             assertThat(answer(probes, "/livez")).isEqualTo(200);
@@ -148,7 +148,7 @@ class DestinationControllerTest {
     }
 
     @Test
-    void metricsThatCannotBeMadeAreAnErrorAndNoSilence() throws IOException, InterruptedException {
+    void failedMetricsReturnError() throws IOException, InterruptedException {
         var broken = new AtomicBoolean(true);
         try (Probes probes = Probes.listen(0, () -> true, () -> {
             if (broken.get()) {

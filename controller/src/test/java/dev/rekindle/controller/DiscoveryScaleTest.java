@@ -29,7 +29,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Ten thousand objects below one prefix: a run takes little memory, and little time where nothing is new. What it takes is printed. */
+/** Measures time and memory of discovery with 10,000 objects. */
 @Tag("soak")
 @ApiServer(audit = ApiServer.Audit.SERVICE_ACCOUNTS)
 class DiscoveryScaleTest {
@@ -43,7 +43,7 @@ class DiscoveryScaleTest {
     private static final long MOST_MEMORY = 128L << 20;
 
     @Test
-    void looksThroughTenThousandObjects(
+    void discoversTenThousandObjects(
             KubernetesApi api, TestNamespace namespace, @ObjectStore(StoreServer.MINIO) S3Bucket bucket)
             throws Exception {
         try (var installation = Installation.of(api, namespace);
@@ -110,7 +110,7 @@ class DiscoveryScaleTest {
                 .map(status -> status.discovery());
     }
 
-    /** Backups by the real one's manifest, older than that, of one byte each. */
+    /** Stores older one-byte backups with copies of the real manifest. */
     private static void fill(S3Bucket bucket, Installation installation, EtcdBackup real) throws IOException {
         StoredObjectReport stored = requireNonNull(real.getStatus().object());
         Manifest manifest = ManifestJson.read(

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Backups that lie in a real store and have lost their resources. */
+/** Tests discovery of stored backups whose resources are lost. */
 @ApiServer
 class DiscoveryTest {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
@@ -92,7 +92,7 @@ class DiscoveryTest {
     }
 
     @Test
-    void makesABackupAgainByItsManifestAndProvesItWhenAsked(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
+    void recreatesBackupAndVerifiesOnRequest(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         String destination = site.destination(bucket);
         EtcdBackup lost = lost("nightly", destination);
 
@@ -214,7 +214,7 @@ class DiscoveryTest {
     }
 
     @Test
-    void twoAtOnceAndOneThatWasKilledMakeOneEach(KubernetesApi api, @ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
+    void concurrentAndKilledRunsCreateNoDuplicates(KubernetesApi api, @ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         String destination = site.destination(bucket);
         EtcdBackup killed = lost("a", destination);
         lost("b", destination);
@@ -273,7 +273,7 @@ class DiscoveryTest {
 
     /** Its controller was killed between creation and status, and the other store has a copy of the same object. */
     @Test
-    void whatIsBegunForOneStoreIsNotMadeAgainForAnother(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
+    void copyInSecondStoreCreatesNoDuplicate(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         String first = site.destination(bucket);
         String second = site.destination(bucket);
         EtcdBackup lost = lost("a", first);
@@ -307,7 +307,7 @@ class DiscoveryTest {
     }
 
     @Test
-    void saysWhatItLeavesOutAndWhy(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
+    void reportsSkippedObjects(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         String destination = site.destination(bucket);
         lost("old", destination);
         EtcdBackup newer = lost("newer", destination);
@@ -369,7 +369,7 @@ class DiscoveryTest {
     }
 
     @Test
-    void leavesOutOneThatCannotBeAndGoesOnWithTheOthers(@ObjectStore(StoreServer.MINIO) S3Bucket bucket)
+    void skipsInvalidBackupAndContinues(@ObjectStore(StoreServer.MINIO) S3Bucket bucket)
             throws Exception {
         String destination = site.destination(bucket);
         EtcdBackup lost = lost("nightly", destination);
@@ -424,7 +424,7 @@ class DiscoveryTest {
     }
 
     @Test
-    void looksAtTheNewestOfEachEtcd(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
+    void discoversNewestOfEachEtcd(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         String destination = site.destination(bucket);
         EtcdBackup first = lost("z-first", destination);
         Await.patiently(
@@ -441,7 +441,7 @@ class DiscoveryTest {
     }
 
     @Test
-    void saysWhenTheBytesAreNotWhatTheManifestSays(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
+    void reportsObjectThatDiffersFromManifest(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         String destination = site.destination(bucket);
         EtcdBackup lost = lost("nightly", destination);
         String key = "production/" + stored(lost).key();
@@ -468,7 +468,7 @@ class DiscoveryTest {
         assertThat(other.message()).contains("another version than was found");
     }
 
-    /** Taken by the controller, and without its resource since. */
+    /** Takes a backup and deletes its resource. */
     private EtcdBackup lost(String name, String destination) {
         site.backup(name, destination, etcd.clientUrl());
         site.awaitEnd(name);
@@ -478,7 +478,7 @@ class DiscoveryTest {
         return backup;
     }
 
-    /** Asks for a run, of so many, and waits for its end. */
+    /** Runs discovery with this limit and waits for the report. */
     private DiscoveryReport discovered(String destination, int limit) {
         EtcdBackupDestination asked = site.client()
                 .resources(EtcdBackupDestination.class)
@@ -536,7 +536,7 @@ class DiscoveryTest {
         return status.verification().stream().collect(Collectors.toMap(Verification::layer, Verification::result));
     }
 
-    /** An object like the real one, under another key, and a manifest that says these things of it. Gives the key. */
+    /** Stores an object and a manifest with these values, and returns the key. */
     private static String copy(
             S3Bucket bucket,
             String base,

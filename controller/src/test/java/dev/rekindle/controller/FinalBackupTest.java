@@ -30,7 +30,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** An installation with {@code config/final-backup}: a cluster that asks for it does not go without a backup, and nothing hangs without a word. */
+/**
+ * Tests {@code config/final-backup}: an annotated cluster is deleted only after a backup, and a blocked deletion is
+ * reported.
+ */
 @ApiServer
 class FinalBackupTest {
     private static final Duration SOON = Duration.ofMinutes(1);
@@ -56,7 +59,7 @@ class FinalBackupTest {
     }
 
     @Test
-    void aClusterGoesOnceItsFinalBackupIsComplete(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
+    void deletesClusterAfterFinalBackup(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         String destination = installation.store(bucket);
         try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6)
                         .plan(MemberPlan.loopback("ec-0"))
@@ -90,7 +93,7 @@ class FinalBackupTest {
     }
 
     @Test
-    void oneThatCannotBeBackedUpStaysAndSaysSoUntilNobodyAsksAnyMore() {
+    void failedBackupBlocksDeletionUntilAnnotationIsRemoved() {
         asking("held", installation.namespace(), "Not_A_Name");
 
         delete("held", installation.namespace());
@@ -107,7 +110,7 @@ class FinalBackupTest {
 
     /** Attempts go on for half an hour. */
     @Test
-    void oneWhoseBackupIsTriedAgainSaysWhyMeanwhile(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
+    void reportsCauseWhileRetrying(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         asking("bare", installation.namespace(), installation.store(bucket));
 
         delete("bare", installation.namespace());
@@ -126,7 +129,7 @@ class FinalBackupTest {
 
     /** A policy is in force a moment after it was applied, and the next command of the page may be faster. */
     @Test
-    void oneThatAskedBeforeThePolicyWasInForceIsHeldAllTheSame() {
+    void protectsClusterAnnotatedBeforePolicyWasEnforced() {
         installation.kubectl("delete", "-k", CONFIG);
         Await.until("the policy to be forgotten", SOON, () -> !isInForce());
         installation
@@ -148,9 +151,9 @@ class FinalBackupTest {
         delete("early", installation.namespace());
     }
 
-    /** Here nobody clears a namespace that is deleted; so what goes, goes by the controller alone. */
+    /** No namespace controller runs here, so only Rekindle deletes anything. */
     @Test
-    void aNamespaceThatGoesIsNotHeld() {
+    void doesNotBlockNamespaceDeletion() {
         String doomed = installation
                         .namespace()
                         .substring(0, Math.min(50, installation.namespace().length())) + "-doomed";
@@ -209,7 +212,7 @@ class FinalBackupTest {
         installation.kubectl(arguments.toArray(String[]::new));
     }
 
-    /** What is said of a cluster by the Events of a namespace. */
+    /** Returns the Events about a cluster. */
     private static String events(String cluster, String namespace) {
         return installation.admin().events().v1().events().inNamespace(namespace).list().getItems().stream()
                 .filter(event -> event.getRegarding().getName().equals(cluster)

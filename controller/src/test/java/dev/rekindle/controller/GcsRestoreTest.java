@@ -37,8 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Google Cloud Storage, from the spec of a destination with a service account's key to an etcd that starts from what a pod of a restore is told. The pod has
- * a signed URL and the certificate of the endpoint, and nothing of the account.
+ * Backs up to Google Cloud Storage and restores from a ticket, which has a signed URL and the CA but no account key.
  */
 @ApiServer
 class GcsRestoreTest {
@@ -170,7 +169,7 @@ class GcsRestoreTest {
     }
 
     @Test
-    void aBackupGoesWithItsResource() {
+    void deletesObjectWithResource() {
         String destination = destination();
         site.backup("nightly", destination, etcd.clientUrl(), "deletionPolicy: Delete");
         site.awaitEnd("nightly");

@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A namespace that is deleted: all that lies in it goes in any order, what lets the controller in perhaps first. */
+/** Objects of a terminating namespace are deleted in any order, so the controller may lose its RoleBinding first. */
 @ApiServer
 class GoingNamespaceTest {
     private static final Duration PATIENCE = Duration.ofMinutes(4);
@@ -47,14 +47,14 @@ class GoingNamespaceTest {
                     .withName("rekindle-controller")
                     .delete();
             Await.until("the rights to be gone", PATIENCE, () -> !mayReadSecrets(account, namespace));
-            // No controller of namespaces runs here: it goes on going.
+            // No namespace controller runs here, so the namespace stays in Terminating.
             admin.namespaces().withName(namespace.name()).delete();
 
             installation.delete(EtcdRestore.class, NAME);
         }
     }
 
-    /** As one has that has touched its target, and so may have left something there. */
+    /** A restore with a token may have changed its target, and needs cleanup. */
     private static void giveToken(KubernetesClient account, TestNamespace namespace) {
         GenericKubernetesResource restore = account.genericKubernetesResources("rekindle.dev/v1alpha1", "EtcdRestore")
                 .inNamespace(namespace.name())

@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A schedule that has kept an hourly backup for more than a year: whether the next one is taken, and by how much memory, is printed. */
+/** Measures a schedule that has kept hourly backups for more than a year. */
 @Tag("soak")
 @ApiServer(audit = ApiServer.Audit.SERVICE_ACCOUNTS)
 class HistoryScaleTest {
@@ -75,7 +75,7 @@ class HistoryScaleTest {
         }
     }
 
-    /** Thousands more of the one that is there, each an hour before the other. */
+    /** Clones the backup thousands of times, an hour apart. */
     private static void keep(KubernetesClient controller, String namespace) {
         EtcdBackup real = controller
                 .resources(EtcdBackup.class)

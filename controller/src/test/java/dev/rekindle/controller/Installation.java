@@ -76,14 +76,14 @@ final class Installation implements AutoCloseable {
             kubectl("apply", "--server-side", "-k", CONFIG.resolve("default").toString());
         }
         enable(namespace);
-        // One of each role that it is bound to: without the first no controller starts.
+        // One right of each bound role. The controller cannot start without the first.
         awaitRight("list", "rekindle.dev", "etcdbackups", "");
         awaitRight("get", "", "secrets", SYSTEM);
         awaitRight("list", "discovery.k8s.io", "endpointslices", "default");
         Await.until("the policies to be in force", PATIENCE, this::isInForce);
     }
 
-    /** Every resource of Rekindle is lost, and the definitions with them. What is nobody's but its owner's stays: namespaces, their labels and rights, Secrets. */
+    /** Deletes Rekindle's resources and CRDs. Namespaces, their labels, RoleBindings and Secrets stay. */
     void loseEverything() {
         close();
         destinations.clear();
@@ -142,13 +142,13 @@ final class Installation implements AutoCloseable {
         awaitRight("get", "", "secrets", name);
     }
 
-    /** Takes away what lets Rekindle work in the namespace, but for its label. */
+    /** Deletes the namespace's RoleBinding, and keeps its label. */
     void disable() {
         kubectl("delete", "-n", namespace, "-k", CONFIG.resolve("namespace").toString());
         Await.until("the right to be gone", PATIENCE, () -> !isAllowed("get", "", "secrets", namespace));
     }
 
-    /** The API server hears of roles and bindings a moment after it has taken them. No namespace is all of them. */
+    /** RBAC changes take effect after a moment. An empty namespace means cluster-wide. */
     private void awaitRight(String verb, String group, String resource, String where) {
         Await.until(
                 "the right to " + verb + " " + resource + " in '" + where + "'",
@@ -172,8 +172,8 @@ final class Installation implements AutoCloseable {
     }
 
     /**
-     * The lock's policy is the last that kubectl applies; for a moment the gate refuses every pod, as it has read no orders yet; and of policies that change pods the
-     * API server hears by another watch.
+     * Checks the lock's policy, which is applied late; the gate, which rejects all pods until its cache is filled; and
+     * mutating policies, which have their own watch.
      */
     private boolean isInForce() {
         String pod = """
@@ -204,7 +204,7 @@ final class Installation implements AutoCloseable {
         return tried(yaml).isEmpty();
     }
 
-    /** What would become of an object; empty where it is refused. */
+    /** Creates the object in a dry run; empty if it is rejected. */
     private Optional<HasMetadata> tried(String yaml) {
         try {
             return Optional.of(admin().resource(yaml).dryRun().create());
@@ -213,17 +213,15 @@ final class Installation implements AutoCloseable {
         }
     }
 
-    /** An administrator's. */
     KubernetesClient admin() {
         return server.client(api.admin());
     }
 
-    /** Somebody else's. */
     KubernetesClient as(ApiUser user) {
         return server.client(user);
     }
 
-    /** What the controller reaches the API server with: its account, by its own name and groups. */
+    /** Returns the client configuration for the controller's ServiceAccount. */
     Config controller() {
         return server.config(account);
     }
@@ -233,7 +231,6 @@ final class Installation implements AutoCloseable {
         return server.kubeconfig(account);
     }
 
-    /** The one that is enabled. */
     String namespace() {
         return namespace;
     }
@@ -305,12 +302,12 @@ final class Installation implements AutoCloseable {
                 """.formatted(name, namespace) + spec.indent(2));
     }
 
-    /** Waits until an object of the namespace is so, and returns it. */
+    /** Waits until an object of the namespace matches, and returns it. */
     <T extends HasMetadata> T await(Class<T> type, String name, String what, Predicate<T> wanted) {
         return await(type, name, what, wanted, () -> "");
     }
 
-    /** The same, and shows more where it does not come. */
+    /** The same, with details for the timeout message. */
     <T extends HasMetadata> T await(
             Class<T> type, String name, String what, Predicate<T> wanted, Supplier<String> details) {
         var found = new AtomicReference<Optional<T>>(Optional.empty());
@@ -341,7 +338,7 @@ final class Installation implements AutoCloseable {
                 admin().resources(type).inNamespace(namespace).withName(name).get());
     }
 
-    /** As the administrator; what it says. */
+    /** Runs kubectl as the administrator, and returns its output. */
     String kubectl(String... arguments) {
         return asAdministrator(Command.of(TestCache.binary("kube-api", "kubectl"), arguments))
                 .run()
@@ -367,7 +364,7 @@ final class Installation implements AutoCloseable {
                 .within(Duration.ofMinutes(5));
     }
 
-    /** Takes away what controllers of other tests would go on with. */
+    /** Deletes what the controllers of later tests would reconcile. */
     @Override
     public void close() {
         if (!policies.isEmpty()) {

@@ -84,7 +84,7 @@ class LaterReleaseTest {
         assertThat(status("EtcdBackup", "before", "phase")).isEqualTo(LaterResource.MADE_UP);
     }
 
-    /** What is left out must not be what the definition requires. */
+    /** Dropping an unknown value must not drop a required field. */
     @Test
     void canWriteAStatusThatItHasRead() {
         site.backup("read", "nowhere", etcd.clientUrl());
@@ -102,7 +102,7 @@ class LaterReleaseTest {
         assertThat(status("EtcdBackup", "read", "copies").toString()).contains("phase=Completed");
     }
 
-    /** Where a default would do something else than was asked for. */
+    /** A default would differ from what the user asked for. */
     @Test
     void refusesSpecsThatItDoesNotKnow(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         try (RunningController _ = RunningController.start(api, site.namespace(), 1)) {

@@ -5,11 +5,11 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** The right time, but for as long as a test has it be later, so that nobody waits for minutes to pass. */
+/** A system clock that a test can move ahead, so that it need not wait. */
 final class LeapingClock implements InstantSource {
     private final AtomicReference<Duration> ahead = new AtomicReference<>(Duration.ZERO);
 
-    /** Is ahead by so much until what it returns is closed. */
+    /** Moves the clock ahead until the result is closed. */
     Leap leap(Duration by) {
         ahead.set(by);
         return () -> ahead.set(Duration.ZERO);

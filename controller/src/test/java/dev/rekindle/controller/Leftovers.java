@@ -10,16 +10,15 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.net.HttpURLConnection;
 
 /**
- * What earlier tests of this JVM have left on the API server that they share. A controller looks at all namespaces: it would go on with their
- * restores, take the backups of their schedules, and hold up the deletion of definitions by its finalizers. That it removes its finalizers itself is
- * what {@link UninstallTest} shows.
+ * Deletes what earlier tests left on the shared API server, since a controller reconciles all namespaces. {@link
+ * UninstallTest} checks that the controller removes its own finalizers.
  */
 final class Leftovers {
     private static final String SYSTEM = "rekindle-system";
 
     private Leftovers() {}
 
-    /** Removes every resource of Rekindle and every EtcdCluster, whoever wants to hold it. To be called while no controller runs. */
+    /** Deletes all Rekindle resources and EtcdClusters despite finalizers. No controller may be running. */
     static void remove(KubernetesClient admin) {
         try (KubernetesClient client = PlayingClient.of(admin.getConfiguration())) {
             Definitions.installed(client).forEach(kind -> removeAll(client, kind));

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The controller loses its way to the API server, watches included, and what people want of it afterwards happens all the same. */
+/** The controller keeps working after it loses its connections to the API server, including watches. */
 @ApiServer
 class LostConnectionsTest {
     private static final ApiClients.Patience IMPATIENCE =
@@ -63,12 +63,12 @@ class LostConnectionsTest {
     }
 
     @Test
-    void workGoesOnOverNewConnectionsWhereTheOldOnesAreTornDown() {
+    void reconnectsAfterReset() {
         worksAfter(way::resetAll, "reset");
     }
 
     @Test
-    void workGoesOnOverNewConnectionsWhereTheOldOnesFallSilent() {
+    void reconnectsAfterSilentConnectionLoss() {
         worksAfter(way::freezeAll, "frozen");
     }
 

@@ -27,13 +27,13 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** What people do with an installation, one method a story; each waits for its good end. */
+/** Common user workflows. Each method runs one and waits for its success. */
 record MainJob(Installation installation) {
     private static final String TICKET_LIFE = "rekindle.dev/ticket-good-until";
     private static final String EXPIRED = "2026-01-01T00:00:00Z";
     private static final Duration PATIENCE = Duration.ofMinutes(4);
 
-    /** A destination is tried. */
+    /** Waits until a destination is probed. */
     void tries(String destination) {
         Await.patiently("the destination to be tried", PATIENCE, () -> {
             EtcdBackupDestination found = installation
@@ -45,7 +45,7 @@ record MainJob(Installation installation) {
         });
     }
 
-    /** A backup that goes with its resource. */
+    /** Takes a backup with {@code deletionPolicy: Delete}. */
     EtcdBackup backsUp(String name, String source, String destination) {
         installation.backup(name, """
                 source: %s
@@ -85,7 +85,7 @@ record MainJob(Installation installation) {
         completes(name);
     }
 
-    /** A person ends a restore while its pod waits for a node. */
+    /** Cancels a restore while its pod is unscheduled. */
     void cancels(String name, String source, PlayedSet set, String more) {
         set.kubelet(Kubelet.WAITS);
         installation.restore(name, inPlace(source, set, more));
@@ -102,7 +102,7 @@ record MainJob(Installation installation) {
                 .anyMatch(one -> one.getArgs().contains("--restore=" + restore));
     }
 
-    /** A destination on a volume that no pod comes to serve. */
+    /** Creates a volume destination whose server never starts. */
     void waitsForAVolume() {
         String destination = installation.destination("pvc: {claimName: etcd-backups}");
         Await.patiently("the destination to say that its volume is not served", PATIENCE, () -> {
@@ -117,7 +117,7 @@ record MainJob(Installation installation) {
         });
     }
 
-    /** A backup whose Job's pod never comes is taken back. */
+    /** Deletes a backup whose Job never starts. */
     void givesUpAJob(String name, String source, String destination) {
         installation.backup(
                 name, "source: %s\ndestination: {name: %s}\nexecution: Job\n".formatted(source, destination));
@@ -143,7 +143,7 @@ record MainJob(Installation installation) {
                         .isEmpty());
     }
 
-    /** An etcd that nobody has asked for is backed up by a policy, until its owner opts out. */
+    /** Lets a policy back up an etcd until its owner opts out. */
     void protects(PlayedSet set, String destination) {
         installation.allowProtection();
         String policy = installation.policy(destination, "statefulSets: [{matchLabels: {protect: me}}]");
@@ -190,13 +190,13 @@ record MainJob(Installation installation) {
                 .getStatus();
     }
 
-    /** A schedule takes a backup at once, and goes on by its hour, which is not one of this test. */
+    /** Creates a schedule that runs at once, and not again during the test. */
     void takesBySchedule(String name, String source, String destination) {
         schedule(name, "failedHistoryLimit: 1", source, destination);
         awaitSchedule(name, "successful", status -> status.lastSuccess() != null);
     }
 
-    /** What a schedule's backup leaves behind that fails is removed. */
+    /** Lets a scheduled backup fail and be cleaned up. */
     void failsBySchedule(String name, String source) {
         schedule(name, "failedHistoryLimit: 0", source, "nowhere");
         awaitSchedule(name, "failed", status -> status.lastFailure() != null);
@@ -235,7 +235,7 @@ record MainJob(Installation installation) {
                 schedule -> schedule.getStatus() != null && wanted.test(schedule.getStatus()));
     }
 
-    /** A restore that only looks. */
+    /** Runs a dry run. */
     EtcdRestore looks(String name, String spec) {
         installation.restore(name, spec + "\ndryRun: true\n");
         return installation.await(EtcdRestore.class, name, "over", MainJob::isOver);

@@ -30,7 +30,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** A controller that does all of its work, seen from outside: what it says of it in {@code /metrics} and in Events. */
+/** Checks {@code /metrics} and Events of a controller that runs all workflows. */
 @ApiServer(audit = ApiServer.Audit.SERVICE_ACCOUNTS)
 class MetricsTest {
     private static final Duration SOON = Duration.ofMinutes(2);
@@ -39,7 +39,7 @@ class MetricsTest {
     private static final Set<Metric> NOT_NOW = Set.of(Metric.RESTORE_RUNNING);
 
     @Test
-    void saysAllThatItsAlertsAndItsDashboardAskFor(
+    void exportsAllMetricsOfAlertsAndDashboard(
             KubernetesApi api, TestNamespace namespace, @ObjectStore(StoreServer.MINIO) S3Bucket bucket)
             throws IOException, InterruptedException {
         try (var installation = Installation.of(api, namespace);
@@ -50,7 +50,7 @@ class MetricsTest {
             etcd.api().put("name", "rekindle");
             try (var controller = RunningController.start(installation.controller(), Installation.SYSTEM)) {
                 work(installation, set, bucket);
-                System.gc(); // Java tells of a pause once there was one
+                System.gc(); // the GC pause metric appears after the first pause
                 Await.until(
                         "the metrics to have followed",
                         SOON,
@@ -125,7 +125,7 @@ class MetricsTest {
                         Metric::toString, metric -> new TreeSet<>(metric.labels()), (one, other) -> one, TreeMap::new));
     }
 
-    /** Of the labels of the framework none grows with what happens; retries have no end. */
+    /** A label with the retry count would have unbounded cardinality. */
     private static void theFrameworkCountsNoRetries(Scrape scrape) {
         assertThat(scrape.labels().entrySet())
                 .filteredOn(one -> one.getKey().startsWith("operator_sdk_"))

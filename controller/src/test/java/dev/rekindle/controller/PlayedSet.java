@@ -22,9 +22,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * A StatefulSet of one etcd whose surroundings are played: its controller makes its pod, a kubelet says that what is in that has run, and where it is an
- * {@code EtcdCluster} the operator makes the set. No data is restored: the etcd is a real one that runs all the time, so it must still be as it was when it was
- * backed up, and a restore must leave its revision alone ({@code revisionBump: {mode: None}}). {@link RestoringSet} restores real data.
+ * A one-member StatefulSet with a simulated controller, kubelet and operator. No data is restored: one real etcd runs
+ * throughout, so it must be unchanged since the backup, and the restore needs {@code revisionBump: {mode: None}}.
+ * {@link RestoringSet} restores real data.
  */
 final class PlayedSet implements AutoCloseable {
     private static final int PAUSE_MILLIS = 50;
@@ -41,7 +41,6 @@ final class PlayedSet implements AutoCloseable {
 
     /** Who the set belongs to. */
     enum Owner {
-        /** Nobody. */
         NONE,
         /** An EtcdCluster of its name, which a person or a restore makes. */
         OPERATOR
@@ -49,7 +48,6 @@ final class PlayedSet implements AutoCloseable {
 
     /** What becomes of pods with our init container. */
     enum Kubelet {
-        /** They run. */
         RUNS,
         /** They wait for a node. */
         WAITS
@@ -63,7 +61,7 @@ final class PlayedSet implements AutoCloseable {
         this.thread = Thread.ofVirtual().name("played " + name()).start(this::play);
     }
 
-    /** Called as the member of this etcd is: {@code etcd} for {@code etcd-0}. */
+    /** Names the set after the member: {@code etcd} for {@code etcd-0}. */
     static PlayedSet of(Installation installation, EtcdProcess etcd, Owner owner) {
         var set = new PlayedSet(installation, etcd, owner);
         if (owner == Owner.NONE) {
@@ -74,12 +72,10 @@ final class PlayedSet implements AutoCloseable {
         return set;
     }
 
-    /** Its name. */
     String name() {
         return pod().substring(0, pod().length() - 2);
     }
 
-    /** Of its one pod. */
     String pod() {
         return etcd.plan().name();
     }
@@ -96,7 +92,7 @@ final class PlayedSet implements AutoCloseable {
                 try {
                     step();
                 } catch (KubernetesClientException e) {
-                    // Refused or outrun: a controller tries again.
+                    // A real controller also retries after a rejection or conflict.
                 }
             }
         } catch (InterruptedException e) {
@@ -238,7 +234,7 @@ final class PlayedSet implements AutoCloseable {
         }
     }
 
-    /** Whether its restore tells that the init container runs, which it does for as long as nobody has looked at it. */
+    /** Returns whether the restore has reported the running init container. */
     private boolean isSeen(Pod pod) {
         return admin.resources(EtcdRestore.class).inNamespace(namespace).list().getItems().stream()
                 .filter(restore -> MainJob.isInjected(pod, restore.getMetadata().getName()))
@@ -275,7 +271,7 @@ final class PlayedSet implements AutoCloseable {
                 .build();
     }
 
-    /** Nobody plays any more; the objects stay. */
+    /** Stops the simulation. The objects stay. */
     @Override
     public void close() {
         closed.countDown();

@@ -8,8 +8,8 @@ import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.Interceptor;
 
 /**
- * An administrator's client for tests that also play what the controller writes, such as the status of a backup. The policies of an installation let
- * nobody but the controller write that, so requests for Rekindle's own resources impersonate it.
+ * An administrator's client that impersonates the controller for Rekindle's resources, so that tests can write
+ * statuses.
  */
 final class PlayingClient {
     private static final String CONTROLLER = "system:serviceaccount:rekindle-system:rekindle-controller";

@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What those get who ask for metrics and do not read them: no more than a few answers are held, and none for long. */
+/** Clients that do not read their metrics hold only a few responses, and only for a short time. */
 class ProbesTest {
     private static final Duration SOON = Duration.ofMinutes(1);
 
@@ -32,7 +32,7 @@ class ProbesTest {
     }
 
     @Test
-    void whoComesWhileFourDoNotReadIsToldSo() throws IOException {
+    void rejectsScrapeWhileFourAreStalled() throws IOException {
         try (Probes probes = Probes.listen(0, () -> true, () -> LARGE, Duration.ofMinutes(10))) {
             fill(probes);
 
@@ -56,7 +56,7 @@ class ProbesTest {
     }
 
     @Test
-    void whoDoesNotReadIsCutOff() throws IOException {
+    void cutsOffStalledScrape() throws IOException {
         try (Probes probes = Probes.listen(0, () -> true, () -> LARGE, Duration.ofSeconds(1))) {
             fill(probes);
 

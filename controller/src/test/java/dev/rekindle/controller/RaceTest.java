@@ -42,8 +42,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * An owner that makes pods without a pause, over both API servers, while a restore begins. What came before the order has to go; what comes afterwards has
- * our init container, or goes before a kubelet has started its etcd.
+ * An owner creates pods continuously through two API servers while a restore starts. Each pod either has the init
+ * container, or is deleted before a kubelet could start its etcd.
  */
 @ApiServer(servers = 2)
 class RaceTest {
@@ -55,7 +55,7 @@ class RaceTest {
     /** The soonest that a kubelet was seen to start the etcd of a pod, from the pod's creation on, on a real node. */
     private static final Duration KUBELET = Duration.ofMillis(519);
 
-    /** On a machine that hears of a pod's end later than this, nobody can tell whether a kubelet would have been faster. */
+    /** If watch events take longer than this, the comparison with a kubelet means nothing. */
     private static final Duration LATEST_NEWS = Duration.ofSeconds(1);
 
     private Installation installation;
@@ -81,7 +81,7 @@ class RaceTest {
         etcd.close();
     }
 
-    /** Without a look at the clock, so that it may run beside anything. */
+    /** Measures no time, so it can run under load. */
     @Test
     void noPodStaysUninjected(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         race(bucket, FEW_PODS, race -> {});
@@ -127,7 +127,7 @@ class RaceTest {
         private final List<KubernetesClient> servers;
         private final StatefulSet set;
         private final Map<String, Fate> fates = new ConcurrentHashMap<>();
-        /** When each pod was gone; one may be before its maker has heard of its creation. */
+        /** Deletion times. A deletion can be seen before the create call returns. */
         private final Map<String, Instant> ends = new ConcurrentHashMap<>();
 
         private final AtomicInteger made = new AtomicInteger();
@@ -170,7 +170,7 @@ class RaceTest {
             Await.patiently(pods + " to be made", Duration.ofMinutes(5), made);
         }
 
-        /** A pod that is injected is taken away by its owner again, so that there is room for the next. */
+        /** Deletes each injected pod again, to free its name. */
         private void make(KubernetesClient server, String name) {
             while (!over.get()) {
                 try {
@@ -230,8 +230,7 @@ class RaceTest {
 
         void assertThatNoneStarted() {
             List<Duration> slipped = lives(late().stream().filter(fate -> !fate.injected()));
-            // Their makers delete these at once: what they live for all the same is how late this machine hears of an
-            // end. The slowest say more of the machine than of these pods.
+            // Injected pods are deleted at once, so their lifetime measures this machine's watch delay.
             List<Duration> others = lives(late().stream().filter(Fate::injected).filter(this::isGone));
             Duration delay = others.get(others.size() * 9 / 10);
             System.out.printf(

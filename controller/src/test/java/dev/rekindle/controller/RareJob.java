@@ -21,11 +21,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** What happens to an installation now and then, beside {@link MainJob}; one method a story, and each waits for its end. */
+/** Less common workflows than those of {@link MainJob}. Each method runs one and waits for its end. */
 record RareJob(Installation installation) {
     private static final Duration PATIENCE = Duration.ofMinutes(4);
 
-    /** Another cluster than the restored one answers, and the old data gets its place back. */
+    /** Rolls back because the wrong cluster answers. */
     void rollsBack(String name, String source, PlayedSet set) {
         set.kubelet(Kubelet.WAITS);
         installation.restore(name, MainJob.inPlace(source, set, ""));
@@ -40,7 +40,7 @@ record RareJob(Installation installation) {
         set.kubelet(Kubelet.RUNS);
     }
 
-    /** The init container of the pod that has this role ends well, with these words. */
+    /** Lets the init container of this role succeed with this message. */
     private void ends(String restore, PlayedSet set, String role, String message) {
         Predicate<Pod> isMeant = pod -> MainJob.isInjected(pod, restore)
                 && pod.getSpec().getInitContainers().stream()
@@ -104,7 +104,7 @@ record RareJob(Installation installation) {
                 backup -> status(backup).map(EtcdBackupStatus::discovered).isPresent());
     }
 
-    /** A destination whose spec changes is looked at at once. */
+    /** Changes the spec, which triggers reconciliation. */
     private void looksAgain(String destination) {
         installation
                 .admin()

@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
 import org.slf4j.LoggerFactory;
 
-/** All that is logged while it is open, with arguments and stack traces; our own packages say everything they can. */
+/** Captures all log output with arguments and stack traces. Rekindle's packages log at the finest level. */
 final class Recording extends AppenderBase<ILoggingEvent> implements AutoCloseable {
     private static final String OURS = "dev.rekindle";
 
@@ -24,7 +24,6 @@ final class Recording extends AppenderBase<ILoggingEvent> implements AutoCloseab
         this.loggers = loggers;
     }
 
-    /** Begins. */
     static Recording begin() {
         var recording = new Recording((LoggerContext) LoggerFactory.getILoggerFactory());
         recording.setContext(recording.loggers);
@@ -47,12 +46,10 @@ final class Recording extends AppenderBase<ILoggingEvent> implements AutoCloseab
         lines.add(new String(encoder.encode(event), StandardCharsets.UTF_8));
     }
 
-    /** All of it so far. */
     String text() {
         return lines.stream().collect(Collectors.joining());
     }
 
-    /** How much that is. */
     int count() {
         return lines.size();
     }

@@ -8,9 +8,9 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.time.Duration;
 
-/** A policy of the API server by which it takes only some statuses of the site's backups, for as long as this is open. */
+/** An admission policy that rejects some backup statuses until it is closed. */
 final class RefusedStatus implements AutoCloseable {
-    /** What it says of the others. */
+    /** The rejection message. */
     static final String MESSAGE = "nobody has thought of this";
 
     private static final Duration SOON = Duration.ofMinutes(2);

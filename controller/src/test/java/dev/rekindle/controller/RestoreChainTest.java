@@ -66,7 +66,7 @@ class RestoreChainTest {
         StoredObjectReport stored = requireNonNull(backup.object());
         countOneKeyMore(bucket, "production/" + stored.manifestKey(), second.liveKeys());
         restore("from-an-old-manifest", RestoreTickets.from(store, stored), second);
-        // Of each restore one with the snapshot, and one with the volume.
+        // Each restore has one trial pod for the snapshot and one for the volume.
         assertThat(set.trials()).isEqualTo(2 * 3);
     }
 

@@ -26,8 +26,8 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Restores as far as the ticket that a pod gets: of a StatefulSet of one member whose pods nobody makes. What a pod would do with the ticket, the real
- * program of the init container does.
+ * Runs restores up to their ticket, for a StatefulSet without pods. The real init container program then uses the
+ * ticket.
  */
 record RestoreTickets(Site site, Supplier<String> output) {
     private static final Duration SOON = Duration.ofMinutes(3);
@@ -82,7 +82,7 @@ record RestoreTickets(Site site, Supplier<String> output) {
                 """.formatted(name, site.namespace(), source));
     }
 
-    /** Waits until a restore is there. */
+    /** Waits until a restore reaches the phase. */
     EtcdRestoreStatus await(String name, RestorePhase phase) {
         Await.patiently(
                 name + " to be " + phase,
@@ -154,7 +154,7 @@ record RestoreTickets(Site site, Supplier<String> output) {
                 output);
     }
 
-    /** What a ticket leads to is what is expected: an etcd that starts from it has the same keys, at a revision that is raised as the ticket says. */
+    /** Restores from the ticket, boots etcd, and checks its keys and bumped revision. */
     static void boots(Path directory, Map<String, String> ticket, ExpectedKeyspace expected) throws IOException {
         try (var plan = ClusterPlan.loopback(1)) {
             var localize = new LocalizeRun(directory, plan);

@@ -34,8 +34,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A StatefulSet of one etcd whose controller and kubelet are played by this class. Other than with {@link PlayedSet}, the data is really restored: the
- * kubelet runs the real program of Rekindle's containers with the ticket that the pod mounts, and then a real etcd from what lies on the volume.
+ * A one-member StatefulSet with a simulated controller and kubelet. Unlike {@link PlayedSet} it restores real data: it
+ * runs the init container program with the pod's ticket, and then a real etcd.
  */
 final class RestoringSet implements AutoCloseable {
     static final String NAME = "etcd";
@@ -118,7 +118,7 @@ final class RestoringSet implements AutoCloseable {
                 .etcd();
     }
 
-    /** What lies on the volume, as this process sees it. */
+    /** Returns the data directory as this process sees it. */
     Path dataDir() {
         return limit.map(PrivateMount::view).orElse(volume.dataDir());
     }

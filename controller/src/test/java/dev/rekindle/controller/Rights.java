@@ -20,7 +20,7 @@ record Rights(List<Right> all, String enabled) {
     static final String EVERYWHERE = "everywhere";
     static final String ENABLED = "an enabled namespace";
 
-    /** One of them; where it is granted for names alone, these stand behind the resource. */
+    /** One verb on one resource. */
     record Right(String verb, String group, String resource, String where) {
         boolean covers(ApiCall call, String enabled) {
             String place = call.namespace().equals(enabled) ? ENABLED : call.namespace();

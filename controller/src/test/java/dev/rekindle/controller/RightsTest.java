@@ -32,8 +32,8 @@ import org.junit.jupiter.api.Test;
 @ApiServer(audit = ApiServer.Audit.SERVICE_ACCOUNTS)
 class RightsTest {
     /**
-     * What is asked of the API server within, and stands in no audit log: by policies, when the controller creates a schedule's backup, without which none is created
-     * (ScheduleAccessTest); and by itself, when an apply finds nothing and creates, or when a RoleBinding is made (ProtectionInstallTest).
+     * Rights that the API server checks internally, and so are in no audit log: in admission policies, in an apply that
+     * creates, and for a new RoleBinding.
      */
     private static final Set<String> NOT_SHOWN_HERE = Set.of(
             "bind clusterroles.rbac.authorization.k8s.io everywhere",
@@ -98,10 +98,7 @@ class RightsTest {
         }
     }
 
-    /**
-     * Of this test's controller, and not of those before it, the end of whose watches may be written down only now. What every account may ask, such as which kinds
-     * there are, is no right of this one.
-     */
+    /** Returns the resource requests of this test's controller. Watches of earlier controllers may be logged late. */
     private static List<ApiCall> calls(KubernetesApi api, TestNamespace namespace, int others) {
         Set<String> elsewhere = api.client().namespaces().withLabel(TestNamespace.LABEL).list().getItems().stream()
                 .map(one -> one.getMetadata().getName())

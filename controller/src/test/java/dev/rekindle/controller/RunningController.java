@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 
 /** The whole controller in this process, with shorter waits. */
 final class RunningController implements AutoCloseable {
-    /** An address of this machine that stands for {@code REKINDLE_DENIED_NETWORKS}. */
+    /** A loopback address in {@code REKINDLE_DENIED_NETWORKS}. */
     static final String DENIED = "127.254.254.254";
 
     private static final Duration FIRST_RETRY = Duration.ofMillis(300);
@@ -45,13 +45,10 @@ final class RunningController implements AutoCloseable {
     private final Controller controller;
 
     /**
-     * How one differs from another.
+     * Settings of a test controller.
      *
-     * @param concurrency how many backups it takes at a time
-     * @param takeOver how long an attempt has to be silent before it takes who makes that for dead
-     * @param pods which are to run its image
-     * @param loopback whether stores may be on this machine
-     * @param tuning of what users cannot set
+     * @param takeOver how long an attempt may be silent before it is taken over
+     * @param tuning settings that users cannot change
      */
     record Options(
             int concurrency,
@@ -72,7 +69,7 @@ final class RunningController implements AutoCloseable {
             return new Options(other, takeOver, pods, loopback, tuning);
         }
 
-        /** Only where no other controller works on a busy machine: it may be silent for seconds. */
+        /** Only for a single controller, since a busy machine can stall one for seconds. */
         Options withTakeOver(Duration other) {
             return new Options(concurrency, other, pods, loopback, tuning);
         }
@@ -118,7 +115,7 @@ final class RunningController implements AutoCloseable {
         }
     }
 
-    /** Under the name that policies look at and with all rights, for objects in any namespace; destinations find their Secrets in this one. */
+    /** Starts with the controller's user name and all rights, installed in this namespace. */
     static RunningController start(KubernetesApi api, String namespace, Options options) {
         return new RunningController(
                 ApiClients.of(api.server().config(new InstalledApi(api, namespace).user())), namespace, options);
@@ -129,12 +126,12 @@ final class RunningController implements AutoCloseable {
         return start(api, namespace, Options.USUAL.withConcurrency(concurrency));
     }
 
-    /** As whom this configuration says; destinations find their Secrets in this namespace. */
+    /** Starts with this client configuration, installed in this namespace. */
     static RunningController start(Config config, String namespace) {
         return start(ApiClients.of(config), namespace);
     }
 
-    /** As whom this configuration says, installed where {@code config/default} has it. */
+    /** Starts with this client configuration, installed in {@code rekindle-system}. */
     static RunningController start(Config config, Options options) {
         return new RunningController(ApiClients.of(config), Installation.SYSTEM, options);
     }
@@ -144,12 +141,12 @@ final class RunningController implements AutoCloseable {
         return new RunningController(ApiClients.of(config), namespace, Options.USUAL.withLoopback(loopback));
     }
 
-    /** As whom this client is, which it closes. */
+    /** Starts with this client, and closes it at the end. */
     static RunningController start(KubernetesClient client, String namespace) {
         return new RunningController(client, namespace, Options.USUAL);
     }
 
-    /** Waits until no key and no certificate lies there that was used. Destinations of other tests are tried at any time, and have theirs there meanwhile. */
+    /** Waits until the work directory has no keys or certificates. Probes put some there for a moment. */
     void awaitNoKeys() {
         Await.until("no key to be left", PATIENCE, () -> {
             try (Stream<Path> files = Files.list(directory.path().resolve("work"))) {
@@ -160,7 +157,7 @@ final class RunningController implements AutoCloseable {
         });
     }
 
-    /** Waits until it says that it is ready, which it does not while one of its watches begins anew. */
+    /** Waits until the controller is ready, which it is not while a watch restarts. */
     void awaitReady() {
         Await.until("the controller to be ready", PATIENCE, () -> {
             try {
@@ -174,7 +171,6 @@ final class RunningController implements AutoCloseable {
         });
     }
 
-    /** The status of a probe. */
     int probe(String path) throws IOException, InterruptedException {
         try (HttpClient http = HttpClient.newHttpClient()) {
             return http.send(
@@ -185,7 +181,7 @@ final class RunningController implements AutoCloseable {
         }
     }
 
-    /** What it says to Prometheus. */
+    /** Fetches {@code /metrics}. */
     HttpResponse<String> scrape() throws IOException, InterruptedException {
         try (HttpClient http = HttpClient.newHttpClient()) {
             return http.send(
@@ -198,7 +194,7 @@ final class RunningController implements AutoCloseable {
     @Override
     public void close() {
         controller.close();
-        // What was interrupted removes its own.
+        // Interrupted work deletes its own files.
         awaitNoKeys();
         directory.close();
     }

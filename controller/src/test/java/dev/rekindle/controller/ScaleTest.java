@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Many backups and restores at once against small etcds: all of them end well, in the memory that the Deployment grants; what it takes is printed. */
+/** Runs many backups and restores at once, within the Deployment's memory limit, and prints the cost. */
 @Tag("soak")
 @ApiServer(audit = ApiServer.Audit.SERVICE_ACCOUNTS)
 class ScaleTest {
@@ -39,7 +39,7 @@ class ScaleTest {
     private final List<AutoCloseable> open = new ArrayList<>();
 
     @Test
-    void endsAllOfThemWell(KubernetesApi api, TestNamespace namespace, @ObjectStore(StoreServer.MINIO) S3Bucket bucket)
+    void completesAll(KubernetesApi api, TestNamespace namespace, @ObjectStore(StoreServer.MINIO) S3Bucket bucket)
             throws Exception {
         try (Installation installation = Installation.of(api, namespace);
                 ControllerProcess controller = ControllerProcess.start(

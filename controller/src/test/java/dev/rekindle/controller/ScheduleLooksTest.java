@@ -16,15 +16,15 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** What makes the controller look at a schedule. */
+/** Tests which changes trigger the reconciliation of a schedule. */
 @ApiServer
 class ScheduleLooksTest {
     private static final Duration SOON = Duration.ofMinutes(1);
     private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
 
-    /** Its own status would else make it look again, at every backup and into the store, and write another. */
+    /** A status change would otherwise trigger an endless loop. */
     @Test
-    void aNewSpecAndANewEtcdDoAndAStatusDoesNot(KubernetesApi api, TestNamespace namespace) {
+    void reconcilesOnSpecOrEtcdChangeButNotOnStatus(KubernetesApi api, TestNamespace namespace) {
         try (Site site = Site.of(api, namespace)) {
             site.apply("""
                     apiVersion: rekindle.dev/v1alpha1

@@ -35,7 +35,7 @@ class ScheduleScaleTest {
     private static final Duration LATEST = Duration.ofMinutes(2);
 
     @Test
-    void beginsAllOfThemInTime(
+    void startsAllInTime(
             KubernetesApi api, TestNamespace namespace, @ObjectStore(StoreServer.MINIO) S3Bucket bucket)
             throws Exception {
         try (Installation installation = Installation.of(api, namespace);

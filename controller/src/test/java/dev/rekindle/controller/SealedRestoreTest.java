@@ -42,8 +42,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Backups that are compressed, encrypted and signed, from the spec of a destination to an etcd that starts from what a pod of a restore is told; by the whole
- * controller, the real program of the init container, a real API server with the policies that are shipped, and a real store.
+ * Tests compressed, encrypted and signed backups end to end, with the real controller, init container, API server and
+ * store.
  */
 @ApiServer
 class SealedRestoreTest {
@@ -102,7 +102,7 @@ class SealedRestoreTest {
     }
 
     @Test
-    void storesWhatNobodyButItsRecipientsCanReadAndSignsWhatItMeans() throws IOException {
+    void encryptsForRecipientsAndSignsManifest() throws IOException {
         StoredObjectReport stored = tickets.backup(sealed(encryption("private-key"), signing(true)), etcd);
 
         byte[] object = get(stored.key());
@@ -119,7 +119,7 @@ class SealedRestoreTest {
     }
 
     @Test
-    void aPodIsToldEnoughToRestoreItFromABackupAnObjectOrTheLatest() throws IOException {
+    void ticketRestoresFromEachKindOfSource() throws IOException {
         String destination = sealed(encryption("private-key"), signing(true));
         StoredObjectReport stored = tickets.backup(destination, etcd);
         ExpectedKeyspace expected = ExpectedKeyspace.observe(etcd);
@@ -141,7 +141,7 @@ class SealedRestoreTest {
     }
 
     @Test
-    void refusesWhatItHasNoKeyForAndSaysWhatToAdd() {
+    void refusesWithoutPrivateKey() {
         StoredObjectReport stored = tickets.backup(sealed(encryption("private-key"), signing(true)), etcd);
         site.secret("other-key", Map.of("privateKey", PrivateKeys.generate().json()));
         String without = sealed(encryption(""), signing(true));
@@ -160,7 +160,7 @@ class SealedRestoreTest {
     }
 
     @Test
-    void refusesAManifestThatWasChangedWhoseSignatureIsGoneOrIsAStrangers() throws IOException {
+    void refusesChangedManifestAndBadSignature() throws IOException {
         String destination = sealed(encryption("private-key"), signing(true));
         StoredObjectReport stored = tickets.backup(destination, etcd);
         String manifest = text(stored.manifestKey());
@@ -183,9 +183,9 @@ class SealedRestoreTest {
         tickets.cancel("again");
     }
 
-    /** Nobody signs here, and all the same nobody can give one cluster's backup out as that of another. */
+    /** Even without signatures, encryption binds a backup to its cluster. */
     @Test
-    void refusesAnUnsignedManifestThatWasGivenAnotherMeaning() throws IOException {
+    void refusesUnsignedManifestWithChangedAssociatedData() throws IOException {
         String destination = sealed(encryption("private-key"));
         StoredObjectReport stored = tickets.backup(destination, etcd);
         JsonNode manifest = Serialization.unmarshal(text(stored.manifestKey()), JsonNode.class);

@@ -28,7 +28,7 @@ public final class SecondWriter {
                 .build();
     }
 
-    /** Once in each way. */
+    /** Writes once with each method. */
     public void write() {
         write(() -> client.resource(declared)
                 .fieldManager("gitops")
@@ -46,7 +46,7 @@ public final class SecondWriter {
         }
     }
 
-    /** What the API server has said to writes that it did not take. */
+    /** Returns the errors of rejected writes. */
     public List<String> refusals() {
         return refusals;
     }

@@ -29,7 +29,7 @@ class SettingsTest {
     }
 
     @Test
-    void needNothing() {
+    void haveDefaults() {
         Settings settings = Settings.from(Map.of());
 
         assertThat(settings.install().namespace()).isEqualTo("rekindle-system");
@@ -40,7 +40,7 @@ class SettingsTest {
     }
 
     @Test
-    void takeWhatIsGiven() {
+    void readEnvironment() {
         Settings settings = Settings.from(Map.of(
                 "REKINDLE_NAMESPACE", "backup",
                 "REKINDLE_CONCURRENT_BACKUPS", "9",
@@ -70,14 +70,14 @@ class SettingsTest {
             REKINDLE_WORK_DIRECTORY     | /not/there   | REKINDLE_WORK_DIRECTORY: /not/there is not a directory that can be written to
             REKINDLE_SPOOL_DIRECTORY    | /not/there   | REKINDLE_SPOOL_DIRECTORY: /not/there is not a directory that can be written to
             """)
-    void refuseWhatMakesNoSense(String name, String value, String sentence) {
+    void rejectInvalidValues(String name, String value, String sentence) {
         assertThatThrownBy(() -> Settings.from(Map.of(name, value)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage(sentence);
     }
 
     @Test
-    void wrongOnesEndTheProgramWithOneSentence() {
+    void invalidValueExitsWithOneSentence() {
         CommandResult result = ControllerProcess.command(List.of())
                 .environment("REKINDLE_CONCURRENT_BACKUPS", "none")
                 .run();

@@ -84,7 +84,7 @@ class ShortLivedKeysTest {
 
     @Tag("soak")
     @Test
-    void aDownloadOutlivesThem(@TempDir Path mounted) throws Exception {
+    void downloadOutlivesCredentials(@TempDir Path mounted) throws Exception {
         mount(mounted);
         HttpSource first = ((HttpSource) Ticket.read(mounted).source().orElseThrow())
                 .within(new HttpLimits(RANGE, 1, Duration.ofMinutes(1), Duration.ofMinutes(5)));

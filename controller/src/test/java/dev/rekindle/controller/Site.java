@@ -33,7 +33,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** A real API server with our definitions, seen from one test: makes the objects that people make, and waits for what the controller says about them. */
+/** One test's view of a real API server with the CRDs. It creates resources and waits for their status. */
 public final class Site implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofMinutes(4);
 
@@ -55,17 +55,19 @@ public final class Site implements AutoCloseable {
         return new Site(PlayingClient.of(api.server().config(api.admin())), namespace, namespace);
     }
 
-    /** That of one more test, beside a controller that is installed here and runs on after it. */
+    /** Returns a fixture for another test that shares this one's controller. */
     public Site beside(TestNamespace test) {
         return new Site(client, test, namespace);
     }
 
-    /** The administrator's, with which a test may also play what the controller writes. */
+    /** Returns an administrator's client that can also write statuses. */
     public KubernetesClient client() {
         return client;
     }
 
-    /** In which the test's objects lie, and the install too, unless the test is {@linkplain #beside beside} others. */
+    /**
+     * Returns the test's namespace. The controller is installed there too, unless it is {@linkplain #beside shared}.
+     */
     public String namespace() {
         return namespace.name();
     }
@@ -190,7 +192,6 @@ public final class Site implements AutoCloseable {
         return Objects.requireNonNull(get(name));
     }
 
-    /** As it is now. */
     public EtcdBackup get(String name) {
         return client().resources(EtcdBackup.class)
                 .inNamespace(namespace())
@@ -198,22 +199,21 @@ public final class Site implements AutoCloseable {
                 .get();
     }
 
-    /** As it is now. */
     public EtcdBackupDestination destination(String name) {
         return client().resources(EtcdBackupDestination.class).withName(name).get();
     }
 
-    /** Waits until a backup is so. */
+    /** Waits until a backup's status matches. */
     public EtcdBackupStatus await(String name, String what, Predicate<EtcdBackupStatus> wanted) {
         return await(name, what, PATIENCE, wanted);
     }
 
-    /** The same for so long. */
+    /** The same with a timeout. */
     public EtcdBackupStatus await(String name, String what, Duration within, Predicate<EtcdBackupStatus> wanted) {
         return await(name, what, within, wanted, () -> "");
     }
 
-    /** The same, and shows more where it does not come. */
+    /** The same, with details for the timeout message. */
     public EtcdBackupStatus await(
             String name, String what, Duration within, Predicate<EtcdBackupStatus> wanted, Supplier<String> details) {
         var found = new AtomicReference<Optional<EtcdBackupStatus>>(Optional.empty());
@@ -258,13 +258,13 @@ public final class Site implements AutoCloseable {
                 .anyMatch(condition -> condition.type().equals(type) && condition.status() == ConditionStatus.TRUE);
     }
 
-    /** Takes away what has no namespace to go with, and ends what still runs. */
+    /** Deletes the destinations and backups. */
     @Override
     public void close() {
         destinations.forEach(name ->
                 client().resources(EtcdBackupDestination.class).withName(name).delete());
         if (install.equals(namespace)) {
-            // No controller runs any more that would let go of them.
+            // No controller runs that would remove the finalizers.
             deleteBackups("{\"metadata\":{\"finalizers\":null}}");
             client.close();
             return;
@@ -278,7 +278,7 @@ public final class Site implements AutoCloseable {
                 () -> "\nthere are: " + Serialization.asYaml(backups()));
     }
 
-    /** After this change, which a backup may escape by being gone already. */
+    /** Patches and deletes each backup that still exists. */
     private void deleteBackups(String patch) {
         for (EtcdBackup backup : backups()) {
             try {

@@ -31,12 +31,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** There is no election of a leader: two that work at once do what one would have done. */
+/** There is no leader election, so two controllers at once must do the work of one. */
 @ApiServer
 class TwoControllersTest {
     private static final Duration SOON = Duration.ofMinutes(2);
 
-    /** How often one may take the other for dead. */
+    /** Allowed number of needless takeovers. */
     private static final int MISTAKEN = 2;
 
     private Installation installation;
@@ -72,7 +72,7 @@ class TwoControllersTest {
 
             List<BackupAttempt> attempts = requireNonNull(backup.getStatus()).attempts();
             assertThat(attempts.getLast().reason()).isNull();
-            // On a busy machine one may take the other for dead, which is not dead; it is the store that decides then.
+            // On a busy machine one may take over from the other. The store's create-only write then decides.
             assertThat(attempts.subList(0, attempts.size() - 1))
                     .hasSizeLessThanOrEqualTo(MISTAKEN)
                     .allSatisfy(attempt -> assertThat(attempt.reason()).isIn("Interrupted", "CutOff"));
@@ -122,7 +122,7 @@ class TwoControllersTest {
             return locks;
         }
 
-        /** Those of etcd; a trial before the restore is none. */
+        /** Returns etcd's pods, without trial pods. */
         private Set<String> members() {
             var members = pods.values(pod -> pod.getMetadata().getLabels().containsValue("rekindle-trial")
                     ? ""

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A volume, from a destination that names a claim to an etcd that starts from what a pod of a restore is told: backup, loss, restore, deletion. */
+/** Tests backup, restore and deletion with a volume destination. */
 @ApiServer
 class VolumeRestoreTest {
     private static final Duration SOON = Duration.ofMinutes(3);
@@ -120,7 +120,7 @@ class VolumeRestoreTest {
     }
 
     @Test
-    void aBackupGoesWithItsResource() {
+    void deletesObjectWithResource() {
         serve();
         site.backup("nightly", destination, etcd.clientUrl(), "deletionPolicy: Delete");
         site.awaitEnd("nightly");
@@ -144,7 +144,7 @@ class VolumeRestoreTest {
         Await.until(count + " files", SOON, () -> files().size() == count, () -> "; there are " + files());
     }
 
-    /** Those of the test; a trial of the destination has its own there for a moment. */
+    /** Ignores the temporary files of probes. */
     private List<String> files() {
         var found = new ArrayList<String>();
         try {

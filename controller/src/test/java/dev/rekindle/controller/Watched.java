@@ -10,7 +10,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Everything that objects of one kind have ever been in an installation's namespace, as an administrator has seen it. */
+/** Records every version of the objects of one kind in a namespace. */
 final class Watched<T extends HasMetadata> implements Watcher<T>, AutoCloseable {
     private final List<T> seen = new CopyOnWriteArrayList<>();
     private final Watch watch;
@@ -23,7 +23,7 @@ final class Watched<T extends HasMetadata> implements Watcher<T>, AutoCloseable 
                 .watch(this);
     }
 
-    /** Begins to look. */
+    /** Starts to watch. */
     static <T extends HasMetadata> Watched<T> of(Installation installation, Class<T> type) {
         return new Watched<>(installation, type);
     }
