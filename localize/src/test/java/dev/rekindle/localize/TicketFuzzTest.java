@@ -65,14 +65,22 @@ class TicketFuzzTest {
         return files;
     }
 
-    /** What a URL has from its question mark on, every header's value and the hash of a password, unless a file is named so. */
+    /** Returns a URL's query, header values and the password hash, unless the same text is also in a public part. */
     private static List<String> secrets(Map<String, byte[]> files) {
         return files.entrySet().stream()
                 .map(file -> secret(file.getKey(), new String(file.getValue(), StandardCharsets.UTF_8))
                         .strip())
                 .filter(secret -> secret.length() >= TELLING)
-                .filter(secret -> files.keySet().stream().noneMatch(name -> name.contains(secret)))
+                .filter(secret -> files.entrySet().stream()
+                        .noneMatch(file -> publicText(file).contains(secret)))
                 .toList();
+    }
+
+    private static String publicText(Map.Entry<String, byte[]> file) {
+        String value = new String(file.getValue(), StandardCharsets.UTF_8);
+        return file.getKey() + "\0"
+                + value.substring(
+                        0, value.length() - secret(file.getKey(), value).length());
     }
 
     private static String secret(String name, String value) {
