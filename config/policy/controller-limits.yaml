@@ -24,10 +24,9 @@ spec:
     message: Rekindle's controller writes only Secrets of the type Opaque
     reason: Forbidden
   - expression: >-
-      request.namespace == request.userInfo.username.split(':')[2]
-      || variables.secrets.all(secret, secret.metadata.?ownerReferences.orValue([]).exists(owner,
+      variables.secrets.all(secret, 'rekindle.dev/volume-of' in secret.metadata.?labels.orValue({}) || secret.metadata.?ownerReferences.orValue([]).exists(owner,
         owner.kind == 'EtcdRestore' && secret.metadata.name == owner.name + '-ticket'))
-    message: outside of its own namespace Rekindle's controller writes no Secrets but the tickets of restores
+    message: Rekindle's controller writes only the Secrets of its volume servers and the tickets of restores
     reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -173,6 +173,7 @@ class TenantsTest {
         try (var silent = new ServerSocket(0, 1000, InetAddress.getLoopbackAddress())) {
             String crowded = crowd(0, "");
             installation.enable(crowded);
+            installation.kubectl("create", "serviceaccount", "default", "-n", crowded);
             copyEtcd(crowded, silent.getLocalPort());
             for (int i = 0; i < 100; i++) {
                 installation.apply("""
@@ -264,22 +265,22 @@ class TenantsTest {
                 .resource("""
             apiVersion: internal.rekindle.dev/v1alpha1
             kind: RestoreInjection
-            metadata: {name: x-joiners}
+            metadata: {name: back}
             spec: {restore: x, token: x, container: etcd, podNames: [other-1], owner: {kind: StatefulSet, name: other}, ticketSecret: x-ticket}
             """)
                 .inNamespace(installation.namespace())
                 .create();
 
-        installation.restore("x-joiners", MainJob.inPlace("{backup: {name: first}}", set, ""));
+        installation.restore("back", MainJob.inPlace("{backup: {name: first}}", set, ""));
 
         Await.patiently(
                 "the restore to name the other",
                 SOON,
                 () -> String.valueOf(installation
-                                .found(EtcdRestore.class, "x-joiners")
+                                .found(EtcdRestore.class, "back")
                                 .orElseThrow()
                                 .getStatus())
-                        .contains("RestoreInjection x-joiners belongs to EtcdRestore x"));
+                        .contains("RestoreInjection back belongs to EtcdRestore x"));
     }
 
     /** Creates backups in the namespace of another team, and returns its name. */
