@@ -60,7 +60,7 @@ final class PolicyScene implements AutoCloseable {
                         .build())
                 .build();
         this.install = new Install(
-                site.namespace(),
+                "rekindle-system",
                 new Install.Directories(Path.of("/no/work"), Path.of("/no/token")),
                 Install.Pods.ofCluster(Optional.empty(), Map.of()),
                 AddressPolicy.Loopback.REFUSED,
