@@ -11,8 +11,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * What an etcd container's own command and environment say about its member. A pure function of both: a flag beats its {@code ETCD_…}
- * variable, the last one of two equal flags wins, and an empty variable counts as absent, as in etcd (pkg/flags/flag.go, {@code setFlagFromEnv}).
+ * The identity and directories of an etcd member, from its {@link EtcdFlags} and etcd's defaults.
  *
  * @param name {@code --name}
  * @param dataDir {@code --data-dir}, relative to the container's working directory if it is relative
@@ -29,20 +28,19 @@ public record EtcdCommandLine(
             List.of("config-file", "discovery", "discovery-srv", "discovery-endpoints");
 
     /**
-     * Reads a command whose {@code $(VAR)} are already expanded, as they are inside a container.
+     * Reads a command in which {@code $(VAR)} is already expanded, as it is inside a container.
      *
      * @param command the executable and its arguments
-     * @param environment of the container
-     * @throws UsageException when the command is a shell's, or etcd would take its identity from somewhere else
+     * @throws UsageException if a script starts etcd, or etcd gets its identity from a file or from discovery
      */
     public static EtcdCommandLine of(List<String> command, Map<String, String> environment) throws UsageException {
         return of(command, environment, Optional::empty);
     }
 
     /**
-     * The same where etcd may put in the machine's own address.
+     * Reads a command for which etcd may advertise the machine's address.
      *
-     * @param address of the machine, asked for only where it is needed
+     * @param address called only if the address is needed
      */
     static EtcdCommandLine of(List<String> command, Map<String, String> environment, Supplier<Optional<String>> address)
             throws UsageException {
@@ -69,7 +67,10 @@ public record EtcdCommandLine(
                 advertised);
     }
 
-    /** Then etcd advertises the machine's address in place of its default (embed/config.go, {@code UpdateDefaultClusterFromName}). */
+    /**
+     * Returns true if etcd advertises the machine's address instead of its default (embed/config.go, {@code
+     * UpdateDefaultClusterFromName}).
+     */
     private static boolean listensEverywhere(Flags flags) {
         return flags.get("listen-peer-urls")
                 .filter(urls -> urls.equals("http://0.0.0.0:2380") || urls.equals("http://[::]:2380"))
@@ -110,7 +111,7 @@ public record EtcdCommandLine(
         return out.toString();
     }
 
-    /** The initial cluster that consists of this member alone, as etcd itself forms it without {@code --initial-cluster}. */
+    /** Returns an initial cluster of this member alone, which is etcd's default. */
     public String clusterOfOne() {
         return clusterOfOne(name, advertisePeerUrls);
     }

@@ -39,7 +39,7 @@ class EtcdCommandLineTest {
     }
 
     @Test
-    void prefersAFlagToItsVariableAndTheLastFlagToTheFirst() throws UsageException {
+    void prefersFlagToVariableAndLastFlagToFirst() throws UsageException {
         EtcdCommandLine etcd = EtcdCommandLine.of(
                 List.of("etcd", "--name=first", "--name=last"),
                 Map.of("ETCD_NAME", "variable", "ETCD_DATA_DIR", "/from/env", "ETCD_WAL_DIR", ""));
@@ -50,7 +50,7 @@ class EtcdCommandLineTest {
     }
 
     @Test
-    void formsTheInitialClusterFromTheMemberWhereNoneIsGiven() throws UsageException {
+    void defaultsInitialClusterToThisMember() throws UsageException {
         EtcdCommandLine etcd = of("etcd", "--name=m1", "--initial-advertise-peer-urls=http://a:2380,http://b:2380");
 
         assertThat(etcd.initialCluster()).isEqualTo("m1=http://a:2380,m1=http://b:2380");
@@ -58,7 +58,7 @@ class EtcdCommandLineTest {
     }
 
     @Test
-    void hasEtcdsOwnDefaults() throws UsageException {
+    void usesEtcdDefaults() throws UsageException {
         assertThat(of("etcd"))
                 .isEqualTo(new EtcdCommandLine(
                         "default",
@@ -68,9 +68,9 @@ class EtcdCommandLineTest {
                         "http://localhost:2380"));
     }
 
-    /** etcd finds the address in the same way, and tells it to those who join later. */
+    /** etcd finds the address in the same way and gives it to members that join later. */
     @Test
-    void advertisesTheMachineWhereItListensEverywhere() throws UsageException {
+    void advertisesMachineAddressWhenListeningOnAllInterfaces() throws UsageException {
         List<String> everywhere = List.of("etcd", "--name", "m1", "--listen-peer-urls", "http://0.0.0.0:2380");
 
         EtcdCommandLine found = EtcdCommandLine.of(everywhere, Map.of(), () -> Optional.of("10.0.0.7"));
@@ -82,7 +82,7 @@ class EtcdCommandLineTest {
     }
 
     @Test
-    void doesNotTakeTheNextFlagForTheValueOfASwitch() throws UsageException {
+    void doesNotReadNextFlagAsValueOfBooleanFlag() throws UsageException {
         EtcdCommandLine etcd = of("etcd", "--enable-pprof", "--name", "m1", "--strict-reconfig-check=false");
 
         assertThat(etcd.name()).isEqualTo("m1");
@@ -90,14 +90,14 @@ class EtcdCommandLineTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"--config-file=/etc/etcd.yaml", "--discovery=https://d", "-discovery-srv=example.org"})
-    void refusesAnIdentityFromElsewhere(String flag) {
+    void rejectsConfigFileAndDiscovery(String flag) {
         assertThatExceptionOfType(UsageException.class)
                 .isThrownBy(() -> of("etcd", flag))
                 .withMessageContaining("would come from elsewhere");
     }
 
     @Test
-    void refusesAShell() {
+    void rejectsShell() {
         assertThatExceptionOfType(UsageException.class)
                 .isThrownBy(() -> of("/bin/sh", "-c", "exec etcd --name=$(hostname)"))
                 .withMessageContaining("starts sh");

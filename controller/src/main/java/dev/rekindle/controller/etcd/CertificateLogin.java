@@ -3,16 +3,14 @@ package dev.rekindle.controller.etcd;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Optional;
 
-/** Whether an etcd takes the common name of a client's certificate as a login, which it does with {@code --client-cert-auth}. */
+/** Whether etcd accepts the common name of a client certificate as a login ({@code --client-cert-auth}). */
 public enum CertificateLogin {
-    /** It does. */
     ON,
-    /** It does not. */
     OFF,
-    /** Its pod does not show all settings. */
+    /** The pod spec does not show all settings. */
     UNKNOWN;
 
-    /** As a pod's container says it. */
+    /** Reads the setting from a pod's container. */
     public static CertificateLogin of(Pod pod, String container) {
         Optional<EtcdContainer> etcd = EtcdContainer.named(pod, container);
         Optional<String> flag = etcd.flatMap(found -> found.setting("client-cert-auth"));
@@ -22,7 +20,10 @@ public enum CertificateLogin {
         return etcd.filter(CertificateLogin::showsSettings).isPresent() ? OFF : UNKNOWN;
     }
 
-    /** Neither a file nor a ConfigMap nor a script can set it where the flags that every served etcd needs stand in the container itself. */
+    /**
+     * Returns true if the flags are in the container spec itself, rather than in a file, a ConfigMap or a script. Every
+     * etcd that serves clients needs {@code --listen-client-urls}, so that flag shows where they are.
+     */
     private static boolean showsSettings(EtcdContainer etcd) {
         return etcd.setting("listen-client-urls").isPresent()
                 && etcd.setting("config-file").isEmpty()

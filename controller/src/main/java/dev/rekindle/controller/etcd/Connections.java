@@ -14,7 +14,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** How to speak to an etcd, from the Secrets that a spec names or that its pods mount. Certificates and keys become files for as long as they are used. */
+/**
+ * Builds connection options for etcd from the Secrets that a spec names or that etcd's pods mount. Certificates and
+ * keys are written to {@link PrivateFiles}, which must stay open while the connection is in use.
+ */
 public final class Connections {
     private static final String AUTHORITY = "ca.crt";
     private static final String CERTIFICATE = "tls.crt";
@@ -22,17 +25,11 @@ public final class Connections {
 
     private final Secrets secrets;
 
-    /** Reads by these. */
     public Connections(Secrets secrets) {
         this.secrets = secrets;
     }
 
-    /**
-     * TLS and login as a spec names them.
-     *
-     * @param namespace of the object whose spec it is
-     * @param files that the connection needs for as long as it is used
-     */
+    /** Returns the TLS settings and login that a spec names. */
     public ConnectionOptions named(@Nullable EtcdTls tls, @Nullable EtcdAuth auth, String namespace, PrivateFiles files)
             throws ProblemException {
         ConnectionOptions options = ConnectionOptions.DEFAULTS;
@@ -41,7 +38,7 @@ public final class Connections {
             Optional<Path> certificate = written(values, CERTIFICATE, files);
             Optional<Path> key = written(values, KEY, files);
             if (certificate.isPresent() != key.isPresent()) {
-                // Says which of the two is missing.
+                // Throws an error that names the missing one.
                 values.bytes(certificate.isPresent() ? KEY : CERTIFICATE);
             }
             values.bytes(AUTHORITY);
@@ -52,10 +49,9 @@ public final class Connections {
     }
 
     /**
-     * TLS as a pod of etcd shows it: its authority, and, where etcd asks for client certificates, its own certificate, which the upstream operator and
-     * many charts let act as a client. Nothing is found where the files do not come from Secrets.
-     *
-     * @param pod of the etcd, whose container is the one of this name, or, where that is empty, the likeliest
+     * Derives TLS settings from the Secrets that an etcd pod mounts. If etcd requires client certificates, its own
+     * certificate is used: etcd-operator and many charts issue it for client use too. Files from other kinds of volumes
+     * are not found.
      */
     public ConnectionOptions found(Pod pod, Optional<String> container, @Nullable EtcdAuth auth, PrivateFiles files)
             throws ProblemException {

@@ -25,16 +25,16 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the etcd that a source names. Pods are told by their controlling owner, whatever their labels. */
+/** Resolves a backup source to etcd endpoints. Pods are matched by their controller reference, not by labels. */
 public final class EtcdSources {
-    /** etcd streams a snapshot in messages of 32 KiB, and all other answers to a backup are smaller. */
+    /** etcd streams a snapshot in messages of 32 KiB, and all other responses during a backup are smaller. */
     private static final int MAX_MESSAGE_BYTES = 1 << 20;
 
     private final KubernetesClient client;
     private final AddressPolicy addresses;
     private final Connections connections;
 
-    /** Creates a finder whose URLs may not lead into the denied ranges. The caller keeps the client. */
+    /** Creates a resolver that rejects URLs in the denied ranges. The caller owns the client. */
     public EtcdSources(KubernetesClient client, List<Cidr> denied) {
         this.addresses =
                 new AddressPolicy(AddressPolicy.Loopback.ALLOWED, AddressPolicy.PrivateNetworks.ALLOWED, denied);
@@ -42,7 +42,7 @@ public final class EtcdSources {
         this.connections = new Connections(new Secrets(client));
     }
 
-    /** What the source is called, without asking anybody: backups lie under this name. */
+    /** Returns the name under which the source's backups are stored. */
     public static String name(BackupSource source) {
         if (source.etcdCluster() != null) {
             return source.etcdCluster().name();
@@ -54,12 +54,12 @@ public final class EtcdSources {
     }
 
     /**
-     * Looks.
+     * Finds the endpoints and connection options of a source.
      *
-     * @param namespace of the object that names the source
-     * @param survivor the only member that is wanted, by the name of its pod or by its URL; empty for all
-     * @param files that the connection needs for as long as it is used
-     * @throws ProblemException {@code SourceUnreachable} where the object or its pods are not there, {@code SecretNotFound}, {@code BadRequest}
+     * @param survivor pod name or URL of the only member to use; empty for all members
+     * @param files must stay open while the connection is in use
+     * @throws ProblemException {@code SourceUnreachable} if the object or its pods do not exist, {@code
+     *     SecretNotFound}, {@code BadRequest}
      */
     public FoundEtcd find(BackupSource source, String namespace, Optional<String> survivor, PrivateFiles files)
             throws ProblemException {
@@ -93,7 +93,7 @@ public final class EtcdSources {
                     ? absent(EtcdClusters.KIND, name, namespace)
                     : new ProblemException(
                             Reason.SOURCE_UNREACHABLE,
-                            "this Kubernetes does not know the kind EtcdCluster of " + EtcdClusters.API_VERSION
+                            "the API server does not serve the kind EtcdCluster of " + EtcdClusters.API_VERSION
                                     + "; install etcd-operator, or name the StatefulSet in source.statefulSet");
         }
         String uid = cluster.getMetadata().getUid();
@@ -115,7 +115,7 @@ public final class EtcdSources {
         if (survivor.isPresent() && wanted.isEmpty()) {
             throw new ProblemException(
                     Reason.SOURCE_UNREACHABLE,
-                    "this etcd has no pod " + survivor.get() + "; set survivor to one that runs: "
+                    "this etcd has no pod " + survivor.get() + "; set survivor to a running pod: "
                             + pods.stream()
                                     .map(pod -> pod.getMetadata().getName())
                                     .sorted()
@@ -130,7 +130,7 @@ public final class EtcdSources {
         if (survivor.isPresent() && !named.urls().contains(survivor.get())) {
             throw new ProblemException(
                     Reason.BAD_REQUEST,
-                    "survivor is " + survivor.get() + ", which is none of source.endpoints.urls; name one of them");
+                    "survivor is " + survivor.get() + ", which is not in source.endpoints.urls; use one of those URLs");
         }
         List<Endpoint> urls = named.urls().stream()
                 .filter(url -> survivor.isEmpty() || survivor.get().equals(url))
@@ -145,7 +145,7 @@ public final class EtcdSources {
         return new FoundEtcd(named.name(), Optional.empty(), urls, connection.withGuard(guard), discovery);
     }
 
-    /** All members are pods of the owner, so nobody else is asked, whatever they advertise. */
+    /** Uses only the owner's pods as members, whatever URLs they advertise. */
     private FoundEtcd pods(BackupSource source, String namespace, String uid, Members members, PrivateFiles files)
             throws ProblemException {
         List<EtcdContainer> containers = members.pods().stream()
@@ -160,7 +160,7 @@ public final class EtcdSources {
                     Reason.BAD_REQUEST,
                     "the pods of " + members.owner() + " have no container "
                             + members.container().orElse("")
-                            + "; name the one that etcd runs in (source.statefulSet.container)");
+                            + "; set source.statefulSet.container to the container that runs etcd");
         }
         List<Endpoint> endpoints = containers.stream()
                 .flatMap(etcd -> PodEndpoint.of(etcd, source.tls() != null).stream())
@@ -169,8 +169,8 @@ public final class EtcdSources {
             throw new ProblemException(
                     Reason.SOURCE_UNREACHABLE,
                     members.owner() + " in namespace " + namespace + " has "
-                            + (members.pods().isEmpty() ? "no pods" : "pods without an address")
-                            + "; look at why they do not come up");
+                            + (members.pods().isEmpty() ? "no pods" : "no pods with an IP address")
+                            + "; check why they do not start");
         }
         ConnectionOptions connection = source.tls() == null
                 ? connections.found(containers.getFirst().pod(), members.container(), source.auth(), files)
@@ -181,7 +181,10 @@ public final class EtcdSources {
                 name(source), Optional.of(uid), endpoints, connection.withGuard(guard), MemberDiscovery.NAMED_ONLY);
     }
 
-    /** One layout of the operator puts a StatefulSet of the same name between a cluster and its pods, another none. */
+    /**
+     * Returns the UIDs that can own the pods. Depending on its layout, etcd-operator owns them directly or through a
+     * StatefulSet of the same name.
+     */
     private Set<String> withSets(String namespace, String uid, String name) {
         var owners = new HashSet<>(Set.of(uid));
         StatefulSet set = client.apps()

@@ -7,12 +7,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An etcd that was found.
+ * A resolved backup source.
  *
- * @param cluster what it is called; its backups lie under this name
- * @param uid of the object that stands for it; empty for plain endpoints
- * @param endpoints of its members, as far as they are there
- * @param discovery whether members may be asked at the URLs that they advertise
+ * @param cluster the name under which its backups are stored
+ * @param uid of the EtcdCluster or StatefulSet; empty for plain endpoints
+ * @param discovery whether members may be contacted at their advertised URLs
  */
 public record FoundEtcd(
         String cluster,

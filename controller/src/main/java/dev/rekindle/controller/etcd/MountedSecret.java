@@ -8,10 +8,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Which value of which Secret lies at a path in a container. */
+/** The Secret and key that are mounted at a path in a container. */
 record MountedSecret(String name, String key) {
 
-    /** Finds it by mounts and volumes; empty where the path is of another kind of volume, or of none. */
+    /** Resolves a path; empty if it is not on a Secret volume. */
     static Optional<MountedSecret> at(EtcdContainer etcd, String path) {
         Optional<VolumeMount> mount = etcd.container().getVolumeMounts().stream()
                 .filter(one -> path.equals(one.getMountPath()) || path.startsWith(directory(one.getMountPath())))

@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Where clients reach the etcd of a pod, as its own settings tell: nothing about schemes and ports is assumed that is written there. */
+/** Derives the client endpoint of an etcd pod. Default schemes and ports apply only if its settings name none. */
 final class PodEndpoint {
     private static final int USUAL_PORT = 2379;
     private static final Pattern URL =
@@ -22,13 +22,13 @@ final class PodEndpoint {
 
     private PodEndpoint() {}
 
-    /** A client URL of a setting, whose host may hold a variable of a shell. */
+    /** A client URL from a flag. The host may contain a shell variable. */
     private record ClientUrl(Scheme scheme, String host, int port) {
         boolean isLoopback() {
             return host.startsWith("127.") || host.equals("localhost") || host.equals("[::1]");
         }
 
-        /** Whether it is a name that a certificate may carry, and no variable that only a shell knows. */
+        /** Returns true if the host is a DNS name that a certificate can contain. */
         boolean isNamed() {
             return NAME.matcher(host).matches() && !ADDRESS.matcher(host).matches() && !isLoopback();
         }
@@ -54,7 +54,7 @@ final class PodEndpoint {
         return address(etcd).map(host -> new Endpoint(scheme, host, port));
     }
 
-    /** Returns the advertised name of each member that has one for TLS. Its certificate carries that, and rarely the pod's address. */
+    /** Returns the advertised host name of each TLS member. Certificates contain that name, and rarely the pod's IP. */
     static Map<Endpoint, String> serverNames(List<EtcdContainer> members, boolean tls) {
         var names = new HashMap<Endpoint, String>();
         for (EtcdContainer etcd : members) {
@@ -69,7 +69,7 @@ final class PodEndpoint {
         return urls(etcd, "advertise-client-urls").stream().findFirst();
     }
 
-    /** A pod that has ended keeps its address in its status, while another pod may have it by now. */
+    /** Returns the pod's IP. A terminated pod keeps it in its status, although another pod may have it by now. */
     private static Optional<String> address(EtcdContainer etcd) {
         return Optional.ofNullable(etcd.pod().getStatus())
                 .filter(status -> !"Failed".equals(status.getPhase()) && !"Succeeded".equals(status.getPhase()))

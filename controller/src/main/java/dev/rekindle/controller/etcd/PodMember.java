@@ -15,29 +15,29 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way to the etcd of one very pod: at the pod's own address, so that no other answers under its name, while a certificate may carry the name that the
- * member advertises.
+ * Connects to the etcd of one specific pod. It uses the pod's IP, so no other pod can answer in its place, and accepts
+ * a certificate for the member's advertised name.
  */
 public final class PodMember {
-    /** Room for a page of keys. */
+    /** Large enough for one page of keys. */
     private static final int MAX_MESSAGE_BYTES = 4 << 20;
 
     private final Connections connections;
 
-    /** Reads Secrets by this client, which stays the caller's. */
+    /** Reads Secrets with this client, which the caller owns. */
     public PodMember(KubernetesClient client) {
         this.connections = new Connections(new Secrets(client));
     }
 
-    /** Where and how. */
+    /** The endpoint of a member and the options to connect to it. */
     public record Way(Endpoint endpoint, ConnectionOptions options) {}
 
     /**
-     * Finds it.
+     * Resolves the endpoint and connection options of a pod.
      *
-     * @param container that etcd runs in
-     * @param files that the connection needs for as long as it is used
-     * @throws ProblemException {@code WaitingForPods} while the pod has no address, {@code SecretNotFound}, {@code TargetUnknown}
+     * @param files must stay open while the connection is in use
+     * @throws ProblemException {@code WaitingForPods} while the pod has no IP, {@code SecretNotFound}, {@code
+     *     TargetUnknown}
      */
     public Way to(Pod pod, String container, @Nullable EtcdTls tls, @Nullable EtcdAuth auth, PrivateFiles files)
             throws ProblemException {
@@ -45,10 +45,10 @@ public final class PodMember {
         EtcdContainer etcd = EtcdContainer.named(pod, container)
                 .orElseThrow(() -> new ProblemException(
                         Reason.TARGET_UNKNOWN,
-                        "pod " + name + " has no container " + container + "; name the right one"));
+                        "pod " + name + " has no container " + container + "; name the container that runs etcd"));
         Endpoint endpoint = PodEndpoint.of(etcd, tls != null)
                 .orElseThrow(() -> new ProblemException(
-                        Reason.WAITING_FOR_PODS, "pod " + name + " has no address yet; look at its events"));
+                        Reason.WAITING_FOR_PODS, "pod " + name + " has no address yet; check its events"));
 
         ConnectionOptions options = tls == null
                 ? connections.found(pod, Optional.of(container), auth, files)

@@ -9,13 +9,13 @@ import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.status.Problems;
 import org.jspecify.annotations.Nullable;
 
-/** Says which field or which Secret of a source is to be mended when an etcd refuses its login or its certificates. */
+/** Names the field or Secret to fix when etcd rejects a source's login or certificates. */
 public final class SourceProblems {
     private static final String AGAIN = ", and create another EtcdBackup";
 
     private SourceProblems() {}
 
-    /** The problem that an answer of the etcd means. */
+    /** Translates an etcd error. */
     public static ProblemException of(BackupSource source, EtcdException failure) {
         ProblemException problem = Problems.of(failure, Reason.SOURCE_UNREACHABLE);
         return switch (problem.reason()) {
@@ -32,12 +32,12 @@ public final class SourceProblems {
     private static String login(@Nullable EtcdAuth auth) {
         return auth == null
                 ? "name a Secret with username and password in source.auth.secret"
-                : "the login is that of Secret " + auth.secret().name() + ": correct it";
+                : "correct the login in Secret " + auth.secret().name();
     }
 
     private static String certificates(@Nullable EtcdTls tls) {
         return tls == null
                 ? "name a Secret with ca.crt, tls.crt and tls.key in source.tls.secret"
-                : "the certificates are those of Secret " + tls.secret().name() + ": correct them";
+                : "correct the certificates in Secret " + tls.secret().name();
     }
 }

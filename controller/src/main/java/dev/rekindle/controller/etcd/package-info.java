@@ -1,4 +1,4 @@
-/** Where an etcd is and how to speak to it, as pods and Secrets tell. */
+/** Finds etcd endpoints and connection options from pods and Secrets. */
 @NullMarked
 package dev.rekindle.controller.etcd;
 

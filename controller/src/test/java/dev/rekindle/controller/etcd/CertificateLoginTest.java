@@ -8,12 +8,11 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a pod's settings say, and where they may not be all. */
 class CertificateLoginTest {
     private static final String LISTEN = "--listen-client-urls=https://0.0.0.0:2379";
 
     @Test
-    void aFlagOrAVariableDecides() {
+    void readsFlagOrVariable() {
         assertThat(of(LISTEN, "--client-cert-auth")).isEqualTo(CertificateLogin.ON);
         assertThat(of(LISTEN, "--client-cert-auth=false")).isEqualTo(CertificateLogin.OFF);
         Pod variable = new PodBuilder(pod())
@@ -27,7 +26,7 @@ class CertificateLoginTest {
     }
 
     @Test
-    void whatIsNotSetIsOffOnlyWhereAllSettingsAreSeen() {
+    void defaultsToOffOnlyIfAllSettingsAreVisible() {
         assertThat(of(LISTEN)).isEqualTo(CertificateLogin.OFF);
         assertThat(of(LISTEN, "--config-file=/etc/etcd.yaml")).isEqualTo(CertificateLogin.UNKNOWN);
         assertThat(of("/scripts/run.sh")).isEqualTo(CertificateLogin.UNKNOWN);

@@ -28,12 +28,11 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a person is told of a source that is not there, or refuses. */
+/** Tests the messages for a source that is missing or rejects the login. */
 @ApiServer
 class EtcdSourcesTest {
     @Test
-    void aKindThatIsNotInstalledIsToldFromAClusterThatIsNotThere(
-            KubernetesApi api, TestNamespace namespace, @TempDir Path work) {
+    void distinguishesMissingCrdFromMissingCluster(KubernetesApi api, TestNamespace namespace, @TempDir Path work) {
         KubernetesClient client = api.client();
         Definitions.install(client);
         assertThat(problem(client, namespace, work).sentence()).startsWith("there is no EtcdCluster prod in namespace");
@@ -65,7 +64,7 @@ class EtcdSourcesTest {
     }
 
     @Test
-    void aRefusedLoginNamesItsSecretOrTheFieldForOne() throws EtcdException {
+    void rejectedLoginNamesSecretOrField() throws EtcdException {
         try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start()) {
             etcd.api().auth().enable("secret");
             EtcdException refusal = refusal(etcd);
@@ -75,7 +74,7 @@ class EtcdSourcesTest {
                     .hasMessageContaining("name a Secret with username and password in source.auth.secret");
             assertThat(SourceProblems.of(
                             source("statefulSet: {name: etcd}\nauth: {secret: {name: etcd-root}}"), refusal))
-                    .hasMessageContaining("the login is that of Secret etcd-root: correct it");
+                    .hasMessageContaining("correct the login in Secret etcd-root");
         }
     }
 

@@ -23,19 +23,19 @@ class PodEndpointTest {
             --cert-file=/tls/tls.crt                                                       | https://10.0.0.7:2379
             --data-dir=/data                                                               | http://10.0.0.7:2379
             """)
-    void isWhereTheFlagsSay(String flag, String endpoint) {
+    void derivesEndpointFromFlags(String flag, String endpoint) {
         assertThat(endpoint(pod("", flag))).isEqualTo(endpoint);
     }
 
     @Test
-    void theWordsOfAScriptCount() {
+    void readsFlagsInScript() {
         Pod pod = pod("", "exec etcd --name x \\\\\\n  --listen-client-urls http://0.0.0.0:7379");
 
         assertThat(endpoint(pod)).isEqualTo("http://10.0.0.7:7379");
     }
 
     @Test
-    void aForeignAdvertisedNameLeadsToThePodsOwnAddressAndPort() {
+    void usesPodAddressAndPortDespiteForeignAdvertisedName() {
         String listens = ", {name: ETCD_LISTEN_CLIENT_URLS, value: 'https://0.0.0.0:8379'}";
 
         assertThat(endpoint(pod(listens, "--advertise-client-urls=https://etcd.team-b.svc:443")))
@@ -43,7 +43,7 @@ class PodEndpointTest {
     }
 
     @Test
-    void theAddressOfAPodThatHasEndedMayBeAnothers() {
+    void ignoresAddressOfTerminatedPod() {
         Pod pod = pod("", "--name=x");
         pod.getStatus().setPhase("Failed");
 
@@ -52,7 +52,7 @@ class PodEndpointTest {
     }
 
     @Test
-    void flagsBeatVariables() {
+    void flagsOverrideVariables() {
         String variable = ", {name: ETCD_LISTEN_CLIENT_URLS, value: 'http://0.0.0.0:8379'}";
 
         assertThat(endpoint(pod(variable, "--name=x"))).isEqualTo("http://10.0.0.7:8379");
@@ -61,14 +61,14 @@ class PodEndpointTest {
     }
 
     @Test
-    void whereNothingTellsTheSpecDoes() {
+    void fallsBackToTlsSettingOfSpec() {
         EtcdContainer etcd = EtcdContainer.named(pod("", "--name=x"), "etcd").orElseThrow();
 
         assertThat(PodEndpoint.of(etcd, true).orElseThrow()).hasToString("https://10.0.0.7:2379");
     }
 
     @Test
-    void aPodWithoutAnAddressHasNone() {
+    void returnsNoEndpointWithoutPodIp() {
         Pod pod = pod("", "--name=x");
         pod.getStatus().setPodIP(null);
 
@@ -77,7 +77,7 @@ class PodEndpointTest {
     }
 
     @Test
-    void findsTheSecretBehindAPath() {
+    void findsSecretMountedAtPath() {
         EtcdContainer etcd = EtcdContainer.named(pod("", "--name=x"), "etcd").orElseThrow();
 
         assertThat(MountedSecret.at(etcd, "/tls/tls.crt")).contains(new MountedSecret("server-tls", "tls.crt"));

@@ -12,7 +12,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
-/** Who may know whom: the small, auditable modules below, the ones that talk to the world above. */
+/** Enforces the dependencies between modules: small, auditable ones do not depend on those that use the network. */
 @AnalyzeClasses(packages = "dev.rekindle", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArrowsTest {
     private static final String BBOLT = "dev.rekindle.bbolt..";
@@ -68,7 +68,7 @@ class ArrowsTest {
                     "io.fabric8.kubernetes.api.model",
                     "io.fabric8.kubernetes.client"));
 
-    /** It asks an etcd and a store; what happens inside a member's data directory is the init container's. */
+    /** The controller talks to etcd and stores. Only the init container changes a data directory. */
     @ArchTest
     static final ArchRule THE_CONTROLLER_RESTORES_NOTHING_ITSELF = noClasses()
             .that()
@@ -85,7 +85,7 @@ class ArrowsTest {
             .dependOnClassesThat()
             .resideInAPackage(CONTROLLER);
 
-    /** What says whether our code is right must not be built on it. */
+    /** The code that checks the product must be independent of it. */
     @ArchTest
     static final ArchRule TEST_SUPPORT_KNOWS_NOTHING_OF_OUR_CODE = noClasses()
             .that()

@@ -18,7 +18,7 @@ class PrintedCommandsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"docs", "config", "api/src/main", "controller/src/main", "cli/src/main"})
-    void nameTheGroupOfEachResource(String directory) throws IOException {
+    void commandsNameTheApiGroup(String directory) throws IOException {
         try (Stream<Path> files = Files.walk(Path.of("..", "..", directory))) {
             assertThat(files.filter(file -> file.toString().matches(".*\\.(java|md|yaml|json)")))
                     .isNotEmpty()

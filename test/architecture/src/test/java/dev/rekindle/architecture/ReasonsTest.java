@@ -7,13 +7,13 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What the init container says in its termination message is a reason that the resources know: the two share no code, only these names. */
+/** The reasons in the init container's termination message must exist in the API. The two modules share no code. */
 class ReasonsTest {
-    /** Of an end without a failure ({@code dev.rekindle.localize.TerminationLine}). */
+    /** The reasons for success in {@code dev.rekindle.localize.TerminationLine}. */
     private static final List<String> GOOD_ENDS = List.of("Restored", "AlreadyDone", "StartsEmpty");
 
     @Test
-    void everyReasonOfTheInitContainerIsOneOfTheResources() {
+    void apiHasEveryInitContainerReason() {
         assertThat(Arrays.stream(dev.rekindle.api.Reason.values()).map(Object::toString))
                 .containsAll(
                         Arrays.stream(Reason.values()).map(Object::toString).toList())

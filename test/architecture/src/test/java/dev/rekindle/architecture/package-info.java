@@ -1,4 +1,4 @@
-/** Holds the arrows between modules, and a few rules that no compiler checks. */
+/** Enforces module dependencies and a few rules that the compiler cannot check. */
 @NullMarked
 package dev.rekindle.architecture;
 

@@ -23,7 +23,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tries what each role of {@code config/} reaches, holds the narrow ones to their limits, and keeps the tables of {@code docs/reference/access.md} true. */
+/**
+ * Probes the access of each role in {@code config/}, enforces the limits of the narrow roles, and checks the tables in
+ * {@code docs/reference/access.md}.
+ */
 @ApiServer
 class AccessPageTest {
     private static final Path ROOT = Path.of("..", "..");
@@ -78,10 +81,10 @@ class AccessPageTest {
     }
 
     @Test
-    void pageSaysWhatEachRoleReaches() throws IOException {
+    void pageMatchesAccessOfEachRole() throws IOException {
         var rows = new StringBuilder();
         for (String role : RightsTable.roleNames(ROOT.resolve("config/rbac/people.yaml"))) {
-            // These two kinds of roles only add to another.
+            // These two kinds of roles only extend another role.
             List<String> roles = role.contains("endpoint")
                     ? List.of(role, CREATOR)
                     : role.matches(".*(object-restorer|administrator)") ? List.of(role, RESTORER) : List.of(role);
@@ -143,12 +146,12 @@ class AccessPageTest {
     }
 
     @Test
-    void backupCreatorNamesNoUrlAndDeletesNothing() {
+    void backupCreatorCannotUseUrlsOrDelete() {
         assertThat(probes(person(CREATOR)).allowed()).containsExactly(Probe.BACK_UP);
     }
 
     @Test
-    void restorerNeedsTheRightToCreateAClusterAndToBackItUp() {
+    void restorerNeedsPermissionToCreateAndBackUpCluster() {
         ApiUser person = person(RESTORER);
         AccessProbes restorer = probes(person);
         assertThat(restorer.allowed()).containsExactly(Probe.RESTORE);
@@ -164,7 +167,7 @@ class AccessPageTest {
     }
 
     @Test
-    void destinationEditorSendsNoKeyToAnotherHost() {
+    void destinationEditorCannotSendKeysToAnotherHost() {
         AccessProbes editor = probes(person(EDITOR));
         String google = "gcs: {bucket: backups, credentials: {from: Secret, secret: {name: google}}, %s}";
         String s3 =
@@ -188,7 +191,7 @@ class AccessPageTest {
     }
 
     @Test
-    void controllerGetsNoTokenAndChoosesNothingThatAPodRuns() {
+    void controllerCannotGetTokensOrChooseWhatPodsRun() {
         letControllerIn();
         AccessProbes controller = probes(account);
         String localize = "initContainers: [{name: restore-localize, image: '" + Policies.IMAGE + "', %s}]";

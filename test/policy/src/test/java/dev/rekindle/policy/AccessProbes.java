@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Asks a real API server what somebody can reach. Each probe is a dry run, so RBAC and admission policies both have their say. */
+/** Probes a user's access on a real API server. Each probe is a dry run, so both RBAC and admission policies apply. */
 final class AccessProbes {
     private static final String API = "apiVersion: rekindle.dev/v1alpha1\n";
     private static final String SET = """
@@ -44,7 +44,7 @@ final class AccessProbes {
         DELETION
     }
 
-    /** One thing that somebody may be able to do. */
+    /** An action that a user may be allowed. */
     enum Probe {
         BACK_UP(Asset.SNAPSHOTS, "backs up the namespace's etcds"),
         BACK_UP_URL(Asset.SNAPSHOTS, "backs up **any etcd** by URL"),
@@ -97,7 +97,7 @@ final class AccessProbes {
                 .collect(Collectors.toCollection(() -> EnumSet.noneOf(Probe.class)));
     }
 
-    /** Only 403 is a refusal. A request that is invalid would otherwise look like a guard. */
+    /** Counts only 403 as denied. An invalid request would otherwise be mistaken for a working guard. */
     static boolean isAllowed(Runnable request) {
         try {
             request.run();

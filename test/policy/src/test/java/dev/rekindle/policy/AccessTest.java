@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Who may back up and restore: beside the right to create the object, a verb on the very things that it names. */
+/** Backups and restores require permission to create the object, and a verb on each resource that it names. */
 @ApiServer
 class AccessTest {
     private static final Map<String, Object> ENDPOINTS =
@@ -40,7 +40,7 @@ class AccessTest {
     }
 
     @Test
-    void aBackupNeedsTheVerbOnThatVeryCluster() {
+    void backupRequiresVerbOnNamedCluster() {
         Map<String, Object> wanted = Requests.backup(Requests.named("etcdCluster", "prod"));
 
         assertThat(refusal(wanted, ASKS))
@@ -58,7 +58,7 @@ class AccessTest {
     }
 
     @Test
-    void aBackupOfAStatefulSetNeedsTheVerbOnIt() {
+    void backupRequiresVerbOnStatefulSet() {
         Map<String, Object> wanted = Requests.backup(Requests.named("statefulSet", "etcd"));
 
         assertThat(refusal(wanted, ASKS)).contains("needs the verb backup on statefulsets.apps etcd");
@@ -67,7 +67,7 @@ class AccessTest {
     }
 
     @Test
-    void aBackupOfEndpointsNeedsTheVerbOnTheirName() {
+    void backupRequiresVerbOnEndpointsName() {
         Map<String, Object> wanted = Requests.backup(ENDPOINTS);
 
         assertThat(refusal(wanted, ASKS)).contains("needs the verb backup on etcdendpoints.rekindle.dev edge");
@@ -75,9 +75,9 @@ class AccessTest {
                 .isEmpty();
     }
 
-    /** Else the controller would read for somebody what they may not read themselves. */
+    /** Otherwise the controller would read Secrets for a user who may not read them. */
     @Test
-    void aBackupNeedsTheRightToReadTheSecretsThatItNames() {
+    void backupRequiresReadAccessToSecrets() {
         Map<String, Object> source = Requests.with(ENDPOINTS, "auth", Map.of("secret", Map.of("name", "root")));
         Map<String, Object> both = Requests.with(source, "tls", Map.of("secret", Map.of("name", "client")));
         PolicyRule backup = rule("rekindle.dev", "backup", "etcdendpoints", "edge");
@@ -93,7 +93,7 @@ class AccessTest {
     }
 
     @Test
-    void aRestoreNeedsTheVerbOnTheTargetAndOnTheBackup() {
+    void restoreRequiresVerbOnTargetAndBackup() {
         Map<String, Object> wanted = Requests.restore("etcd", Requests.fromBackup("before"));
         PolicyRule read = rule("rekindle.dev", "restore", "etcdbackups", "before");
 
@@ -115,7 +115,7 @@ class AccessTest {
     }
 
     @Test
-    void theLatestBackupMayBeAnyOfTheNamespace() {
+    void latestRequiresVerbOnAllBackups() {
         Map<String, Object> wanted = Requests.restore("etcd", Map.of("latest", Map.of("cluster", "prod")));
 
         assertThat(refusal(
@@ -126,7 +126,7 @@ class AccessTest {
     }
 
     @Test
-    void theLatestOfAnotherNamespaceNeedsTheVerbThere() {
+    void latestOfOtherNamespaceRequiresVerbThere() {
         Map<String, Object> wanted =
                 Requests.restore("etcd", Map.of("latest", Map.of("cluster", "prod", "namespace", "shop")));
         PolicyRule backups = rule("rekindle.dev", "restore", "etcdbackups", "");
@@ -139,9 +139,9 @@ class AccessTest {
         assertThat(refusal(user, wanted)).isEmpty();
     }
 
-    /** A key may lead to the snapshot of another tenant, so a right in a namespace is not enough. */
+    /** A key can refer to another tenant's snapshot, so a permission in one namespace is not enough. */
     @Test
-    void anObjectByItsKeyNeedsTheVerbOnTheDestination() {
+    void restoreByKeyRequiresVerbOnDestination() {
         Map<String, Object> wanted = Requests.restore(
                 "etcd",
                 Map.of(
@@ -157,7 +157,7 @@ class AccessTest {
     }
 
     @Test
-    void aRestoreIntoAnUnknownOwnerNeedsTheVerbOnThatOwner() {
+    void restoreRequiresVerbOnCustomOwner() {
         Map<String, Object> target = Map.of(
                 "owner", Map.of("apiVersion", "etcd.example.com/v1", "kind", "EtcdFactory", "name", "tenant-7"),
                 "roles", List.of(Map.of("pod", "tenant-7-0", "role", "Seed")));
@@ -175,7 +175,7 @@ class AccessTest {
     }
 
     @Test
-    void aRestoreNeedsTheRightToReadTheSecretsThatItNames() {
+    void restoreRequiresReadAccessToSecrets() {
         Map<String, Object> target =
                 Map.of("statefulSet", Map.of("name", "etcd"), "auth", Map.of("secret", Map.of("name", "root")));
         Map<String, Object> wanted = Requests.restore(target, Requests.fromBackup("before"));
@@ -188,7 +188,7 @@ class AccessTest {
                 .isEmpty();
     }
 
-    /** What somebody with just these rights in the namespace is told; empty where it is created. */
+    /** Returns the error for a user with only these permissions; empty if the object is created. */
     private String refusal(Map<String, Object> wanted, PolicyRule... rules) {
         return refusal(user(rules), wanted);
     }
@@ -221,7 +221,7 @@ class AccessTest {
         policies.awaitRight(user, "", rules[0]);
     }
 
-    /** A right on one object, or with an empty name on all of the resource. */
+    /** Returns a rule for one object, or for all objects if the name is empty. */
     private static PolicyRule rule(String group, String verb, String resource, String name) {
         return new PolicyRuleBuilder()
                 .withApiGroups(group)

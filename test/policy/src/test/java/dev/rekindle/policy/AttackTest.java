@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Somebody with rights in a tenant's namespace alone, against the policies. */
+/** Tests the policies against a user who has permissions only in a tenant's namespace. */
 @ApiServer
 class AttackTest {
     private static final Shape SHAPE = Shape.UPSTREAM_SET;
@@ -48,7 +48,7 @@ class AttackTest {
     }
 
     @Test
-    void cannotWriteAnOrder() {
+    void cannotWriteInjection() {
         Map<String, Object> order = Order.of(SHAPE).json();
 
         assertThat(Policies.refusal(() -> created(tenant, order)))
@@ -60,7 +60,7 @@ class AttackTest {
     }
 
     @Test
-    void cannotTakeAnOrderAway() {
+    void cannotDeleteInjection() {
         Order order = Order.of(SHAPE);
         policies.order(order, SHAPE);
 
@@ -70,9 +70,9 @@ class AttackTest {
         assertThat(Injected.is(policies.tried(SHAPE.pod()))).isTrue();
     }
 
-    /** As a storage version migration does. */
+    /** A storage version migration does this. */
     @Test
-    void anOrderMayBeWrittenBackUnchanged() {
+    void allowsUnchangedUpdateOfInjection() {
         Order order = Order.of(SHAPE);
         policies.order(order, SHAPE);
         var stored = owner.genericKubernetesResources("internal.rekindle.dev/v1alpha1", "RestoreInjection")
@@ -86,9 +86,9 @@ class AttackTest {
                 .contains("only Rekindle");
     }
 
-    /** Whoever empties a namespace that goes takes orders away with it, and writes none. */
+    /** The cleanup of a terminating namespace may delete injections, but not write them. */
     @Test
-    void anOrderGoesWithItsNamespace(KubernetesApi api) {
+    void allowsDeletingInjectionWithNamespace(KubernetesApi api) {
         Order order = Order.of(SHAPE);
         policies.order(order, SHAPE);
         KubernetesClient collector =
@@ -102,7 +102,7 @@ class AttackTest {
     }
 
     @Test
-    void cannotSayWhatARestoreOrABackupHasDone() {
+    void cannotWriteRestoreOrBackupStatus() {
         Map<String, Object> restore = Requests.restore("etcd", Requests.fromBackup("before"));
         created(policies.admin(), restore);
         var status = owner.genericKubernetesResources("rekindle.dev/v1alpha1", "EtcdRestore")
@@ -161,7 +161,10 @@ class AttackTest {
         assertThat(refusal).contains("rekindle-ticket").containsAnyOf("Duplicate value", "its ticket is not");
     }
 
-    /** What a forged owner gets is the ticket of that very restore, which whoever creates pods in the namespace could mount anyway. */
+    /**
+     * A forged owner only gets that restore's ticket, which anyone who can create pods in the namespace can mount
+     * anyway.
+     */
     @Test
     void gainsNothingByAForgedOwner() {
         policies.order(Order.of(SHAPE), SHAPE);
@@ -176,7 +179,7 @@ class AttackTest {
     }
 
     @Test
-    void cannotPutTheLockOnATargetOrTakeItOff() {
+    void cannotAddOrRemoveLock() {
         StatefulSet set = set();
         owner.resource(set).create();
         String lock = "annotation rekindle.dev/restore-lock on statefulsets etcd is set and taken away by Rekindle";
@@ -196,7 +199,7 @@ class AttackTest {
     }
 
     @Test
-    void cannotMakeATargetThatIsLocked() {
+    void cannotCreateLockedTarget() {
         StatefulSet locked = new StatefulSetBuilder(set())
                 .editMetadata()
                 .addToAnnotations(Policies.LOCK, "mine")

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A member of a cluster that has been bootstrapped never founds another one. */
+/** A member of a bootstrapped cluster never bootstraps a new one. */
 @ApiServer
 class BootstrapGuardTest {
     private static final String MEMBERS = "bare-0=https://bare-0.bare:2380,bare-1=https://bare-1.bare:2380";
@@ -34,7 +34,7 @@ class BootstrapGuardTest {
     }
 
     @Test
-    void startsAsAMemberOfTheClusterThatIsThere() {
+    void joinsExistingCluster() {
         Pod plain = policies.tried(Shape.UPSTREAM_BARE.pod());
         guard(Shape.UPSTREAM_BARE, MEMBERS);
 
@@ -48,7 +48,7 @@ class BootstrapGuardTest {
     }
 
     @Test
-    void leavesTheMembersAsTheOwnerHasThemWhereTheGuardNamesNone() {
+    void keepsInitialClusterIfGuardHasNoMembers() {
         guard(Shape.UPSTREAM_BARE, "");
 
         List<EnvVar> environment =
@@ -60,9 +60,9 @@ class BootstrapGuardTest {
                         variable(CLUSTER, "bare-0=https://bare-0.bare.team-a.svc.cluster.local:2380"));
     }
 
-    /** The owner adds it just now; an older list would keep it from starting, and nobody would make it anew. */
+    /** The owner is adding this member. An outdated list would keep it from starting, and nothing would recreate it. */
     @Test
-    void leavesTheMembersAsTheOwnerHasThemForAPodThatTheGuardDoesNotNameYet() {
+    void keepsInitialClusterForPodMissingFromGuard() {
         guard(Shape.UPSTREAM_BARE, "bare-1=https://bare-1.bare:2380,bare-00=https://bare-00.bare:2380");
 
         List<EnvVar> environment =
@@ -74,9 +74,9 @@ class BootstrapGuardTest {
                         variable(CLUSTER, "bare-0=https://bare-0.bare.team-a.svc.cluster.local:2380"));
     }
 
-    /** A variable of its own beats the ConfigMap's. */
+    /** A container's own variable overrides the ConfigMap's. */
     @Test
-    void addsTheVariablesWhereAConfigMapHasThem() {
+    void overridesVariablesFromConfigMap() {
         guard(Shape.UPSTREAM_SET, "prod-0=http://prod-0.prod:2380");
 
         Container etcd = Injected.etcd(policies.tried(Shape.UPSTREAM_SET.pod()));
@@ -86,7 +86,7 @@ class BootstrapGuardTest {
         assertThat(etcd.getEnvFrom()).hasSize(1);
     }
 
-    /** A flag beats a variable, so it is changed too, in each way that etcd reads it. */
+    /** A flag overrides a variable, so it is changed too, in every syntax that etcd accepts. */
     @Test
     void changesTheFlags() {
         guard(Shape.UPSTREAM_BARE, MEMBERS);
@@ -132,9 +132,9 @@ class BootstrapGuardTest {
                 .contains(variable(STATE, "new"));
     }
 
-    /** It is written before the order ends, so for a while a pod gets both. */
+    /** The guard is created before the injection is deleted, so both apply for a while. */
     @Test
-    void agreesWithARestoreThatIsNotOverYet() {
+    void worksDuringRestore() {
         guard(Shape.UPSTREAM_BARE, MEMBERS);
         policies.order(Order.of(Shape.UPSTREAM_BARE).withRole("bare-0", "Seed"), Shape.UPSTREAM_BARE);
 
@@ -145,7 +145,7 @@ class BootstrapGuardTest {
     }
 
     @Test
-    void agreesWithARestoreOfAnEtcdThatIsRunByFlags() {
+    void worksDuringRestoreOfEtcdConfiguredByFlags() {
         guard(Shape.PLAIN_FLAGS, "etcd-0=http://etcd-0.etcd:2380");
         policies.order(Order.of(Shape.PLAIN_FLAGS), Shape.PLAIN_FLAGS);
 
@@ -155,7 +155,7 @@ class BootstrapGuardTest {
         assertThat(Injected.etcd(pod).getCommand()).contains("--initial-cluster=etcd-0=http://etcd-0.etcd:2380");
     }
 
-    /** Writes a guard as the controller, and waits until the API server acts on it. */
+    /** Creates a guard as the controller and waits until it takes effect. */
     private void guard(Shape shape, String members) {
         OwnerReference owner = shape.owner();
         var spec = new TreeMap<String, Object>(Map.of(
@@ -188,7 +188,7 @@ class BootstrapGuardTest {
         return new EnvVar(name, value, null);
     }
 
-    /** The mount of the account's token is named anew for every pod. */
+    /** The mount of the service account token has a different name in every pod. */
     private static Container withoutToken(Container container) {
         var mounts = new ArrayList<>(container.getVolumeMounts());
         mounts.removeIf(mount -> mount.getName().startsWith("kube-api-access"));

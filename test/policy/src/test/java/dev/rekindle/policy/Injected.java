@@ -12,19 +12,19 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What a pod has to look like once it is injected. */
+/** Assertions on injected pods. */
 final class Injected {
     private static final String TICKET = "rekindle-ticket";
 
     private Injected() {}
 
-    /** Whether {@code restore-localize} is among the init containers. */
+    /** Returns true if the pod has the init container {@code restore-localize}. */
     static boolean is(Pod pod) {
         return pod.getSpec().getInitContainers().stream()
                 .anyMatch(one -> one.getName().equals(Policies.LOCALIZE));
     }
 
-    /** The container that was added. */
+    /** Returns the injected container. */
     static Container container(Pod pod) {
         return pod.getSpec().getInitContainers().stream()
                 .filter(one -> one.getName().equals(Policies.LOCALIZE))
@@ -33,7 +33,6 @@ final class Injected {
                         pod.getMetadata().getName() + " has no init container " + Policies.LOCALIZE));
     }
 
-    /** The container that etcd runs in. */
     static Container etcd(Pod pod) {
         return pod.getSpec().getContainers().stream()
                 .filter(one -> one.getName().equals("etcd"))
@@ -41,7 +40,7 @@ final class Injected {
                 .orElseThrow();
     }
 
-    /** The pod as it was before, with one init container and one volume at the end of their lists, and nothing else. */
+    /** Asserts that exactly one init container and one volume were appended. */
     static void assertAddedTo(Pod plain, Pod injected, Order order, String role, String image) {
         Container etcd = etcd(plain);
         Pod expected = new PodBuilder(plain)
@@ -95,7 +94,7 @@ final class Injected {
                 .build();
     }
 
-    /** Without what is another one for every request: the times, the pod's uid and the name that the token's volume is given. */
+    /** Serializes a pod without the fields that differ per request: timestamps, UID and the token volume's name. */
     private static String text(Pod pod) {
         Pod copy = new PodBuilder(pod)
                 .editMetadata()

@@ -9,13 +9,13 @@ import dev.rekindle.testing.kubernetes.TestNamespace;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** What {@code config/before-1.36} installs, an API server takes that knows no mutating policy, and the gate holds there as everywhere. */
+/** {@code config/before-1.36} installs on an API server without mutating policies, and the gate works there too. */
 @ApiServer(mutation = ApiServer.Mutation.UNKNOWN)
 class InstallBefore136Test {
     private static final Duration SOON = Duration.ofSeconds(60);
 
     @Test
-    void installsWhatIsKnownThere(KubernetesApi api, TestNamespace namespace) {
+    void installsWithoutMutatingPolicies(KubernetesApi api, TestNamespace namespace) {
         Policies policies = Policies.installBefore136(api, namespace);
 
         policies.order(Order.of(Shape.PLAIN_FLAGS));

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What one {@code kubectl apply -k config/default} makes, and what the controller and people may do by it. */
+/** Tests the objects and permissions that {@code kubectl apply -k config/default} installs. */
 @ApiServer
 class InstallTest {
     private static final String SYSTEM = "rekindle-system";
@@ -54,7 +54,7 @@ class InstallTest {
     }
 
     @Test
-    void aSecondTimeChangesNothing() {
+    void installIsIdempotent() {
         Deployment first = deployment();
 
         policies.applyDirectory("default", "");
@@ -64,7 +64,7 @@ class InstallTest {
     }
 
     @Test
-    void thePodIsOneThatTheLevelRestrictedAllows() {
+    void podMeetsRestrictedSecurityLevel() {
         Pod pod = new PodBuilder()
                 .withNewMetadata()
                 .withName("as-deployed")
@@ -86,9 +86,9 @@ class InstallTest {
                 .contains("violates PodSecurity \"restricted");
     }
 
-    /** Where no policy acts, the controller gives a template the very images that the gate asks for. */
+    /** Without mutating policies, the controller must put the images that the gate requires into the template. */
     @Test
-    void theControllerKnowsTheImagesThatThePoliciesName() {
+    void controllerAndPoliciesUseSameImages() {
         assertThat(deployment()
                         .getSpec()
                         .getTemplate()
@@ -103,9 +103,9 @@ class InstallTest {
                         tuple("REKINDLE_LOCALIZE_ROOT_IMAGE", Policies.ROOT_IMAGE));
     }
 
-    /** Those that serve volumes, and Jobs of backups. */
+    /** These are volume servers and backup Jobs. */
     @Test
-    void thePodsThatTheControllerMakesRunItsOwnImage() {
+    void createdPodsUseControllerImage() {
         var controller =
                 deployment().getSpec().getTemplate().getSpec().getContainers().getFirst();
         assertThat(controller.getEnv())
@@ -135,10 +135,10 @@ class InstallTest {
         }
     }
 
-    /** Whoever could list them would have every Secret of every namespace. */
+    /** Listing would expose every Secret of every namespace. */
     @ParameterizedTest
     @ValueSource(strings = {"list", "watch", "deletecollection"})
-    void nobodyEverListsSecrets(String verb) {
+    void noRoleCanListSecrets(String verb) {
         policies.applyDirectory("namespace", namespace.name());
         awaitRight("get", "", "secrets", namespace.name());
 
@@ -148,7 +148,7 @@ class InstallTest {
     }
 
     @Test
-    void aNamespaceLetsTheControllerInByItself() {
+    void namespaceGrantsControllerAccess() {
         assertThat(may("get", "", "secrets", namespace.name())).isFalse();
         assertThat(may("delete", "", "pods", namespace.name())).isFalse();
         assertThat(may("patch", "apps", "statefulsets", namespace.name())).isFalse();
@@ -163,7 +163,7 @@ class InstallTest {
     }
 
     @Test
-    void noRoleHoldsAWildcard() {
+    void noRoleHasWildcard() {
         List<PolicyRule> rules = Stream.concat(
                         admin.rbac().clusterRoles().list().getItems().stream()
                                 .filter(InstallTest::isOurs)
@@ -182,7 +182,7 @@ class InstallTest {
     }
 
     @Test
-    void aPersonWithTheRoleForBackupsMayTakeOneAndNotRestoreIt() {
+    void backupRoleAllowsBackupButNotRestore() {
         ApiUser person = bound("anna", "rekindle-backup");
         Map<String, Object> backup = Requests.backup(Requests.named("statefulSet", "etcd"));
 
@@ -215,7 +215,7 @@ class InstallTest {
         return user;
     }
 
-    /** The API server hears of roles and bindings a moment after it has taken them. */
+    /** Waits for a permission, because roles and bindings take effect with a short delay. */
     private void awaitRight(String verb, String group, String resource, String where) {
         Await.until(
                 "the controller to have the right to " + verb + " " + resource,

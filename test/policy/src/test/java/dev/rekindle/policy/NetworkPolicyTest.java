@@ -12,12 +12,12 @@ import java.util.Arrays;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whom the installed network policies let Rekindle reach. Clusters of tests do not enforce them. */
+/** Checks the rules of the shipped network policies. Test clusters do not enforce them. */
 class NetworkPolicyTest {
-    /** An etcd on the network of its node is no pod to a policy, and nor is one outside the cluster. */
+    /** A pod selector matches neither an etcd on the host network nor one outside the cluster. */
     @ParameterizedTest
     @ValueSource(strings = {"rekindle-controller", "rekindle-backup"})
-    void apiServersEtcdsAndIdentityServicesAreReachedOnAnyPort(String name) throws IOException {
+    void allowsEgressToApiServerEtcdAndIdentityServicesOnAnyPort(String name) throws IOException {
         assertThat(policy(name).getSpec().getEgress())
                 .filteredOn(rule -> rule.getTo().isEmpty())
                 .flatMap(rule -> rule.getPorts())
@@ -27,7 +27,7 @@ class NetworkPolicyTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"rekindle-controller", "rekindle-volume"})
-    void eachOpenPortNamesItsSenders(String name) throws IOException {
+    void everyIngressPortRestrictsSources(String name) throws IOException {
         assertThat(policy(name).getSpec().getIngress())
                 .isNotEmpty()
                 .allSatisfy(rule -> assertThat(rule.getFrom()).isNotEmpty());

@@ -10,10 +10,10 @@ import java.util.TreeMap;
 /**
  * A {@code RestoreInjection} as the controller writes it.
  *
- * @param uid of the owner; empty where it is not named
- * @param roles by name of the pod
- * @param liftedProbes that the etcd container comes without
- * @param held pods that may not come yet
+ * @param uid of the owner; empty to omit it
+ * @param roles by pod name
+ * @param liftedProbes the probes to remove from the etcd container
+ * @param held the pods that must not be created yet
  */
 record Order(
         String name,
@@ -27,7 +27,7 @@ record Order(
         List<String> liftedProbes,
         List<String> held) {
 
-    /** For the pods 0 to 2 of a shape's owner, and the probe of the handshake; all are members. */
+    /** Returns an injection with the role Member for pods 0 to 2 and the dry-run pod. */
     static Order of(Shape shape) {
         OwnerReference owner = shape.owner();
         String stem = owner.getName() + "-";
@@ -74,7 +74,7 @@ record Order(
         return name + "-ticket";
     }
 
-    /** As it is sent. */
+    /** Returns the request body. */
     Map<String, Object> json() {
         var owned = new TreeMap<String, Object>(Map.of("kind", kind, "name", owner));
         if (!uid.isEmpty()) {

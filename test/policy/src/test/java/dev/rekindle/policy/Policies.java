@@ -41,11 +41,11 @@ final class Policies {
     private Policies(KubernetesApi api, String namespace) {
         this.api = api;
         this.namespace = namespace;
-        // The name is what the policies look at; what its role allows is another matter.
+        // The policies check only the user name. RBAC is not under test here.
         this.controller = api.server().client(api.user(CONTROLLER, "system:masters"));
     }
 
-    /** Applies definitions and policies as their README says, and waits until they are in force. */
+    /** Applies CRDs and policies as their README describes, and waits until they take effect. */
     static Policies install(KubernetesApi api, TestNamespace namespace) {
         var policies = new Policies(api, namespace.name());
         policies.optIn(namespace.name());
@@ -59,7 +59,7 @@ final class Policies {
         return policies;
     }
 
-    /** Installs everything as {@code config/before-1.36} says, for one command after the definitions. */
+    /** Installs the CRDs and then {@code config/before-1.36}. */
     static Policies installBefore136(KubernetesApi api, TestNamespace namespace) {
         var policies = new Policies(api, namespace.name());
         policies.optIn(namespace.name());
@@ -70,14 +70,14 @@ final class Policies {
         return policies;
     }
 
-    /** Installs everything as {@code config/default} says, for one command. */
+    /** Installs {@code config/default} with one command. */
     static Policies installAll(KubernetesApi api, TestNamespace namespace) {
         Policies policies = install(api, namespace);
         policies.applyDirectory("default", "");
         return policies;
     }
 
-    /** Applies a directory of {@code config} as the administrator, into a namespace where it names none itself. */
+    /** Applies a directory of {@code config} as the administrator, with a default namespace. */
     void applyDirectory(String directory, String where) {
         kubectl(
                 "apply",
@@ -88,7 +88,7 @@ final class Policies {
                 CONFIG.resolve(directory).toString());
     }
 
-    /** Labels a namespace as its owner does who wants restores there. */
+    /** Labels a namespace to enable restores. */
     void optIn(String name) {
         api.client()
                 .namespaces()
@@ -101,8 +101,8 @@ final class Policies {
     }
 
     /**
-     * schedule-marks is the last one that kubectl applies, and the API server hears of them in that order. A pod is refused for as long as it has not found the
-     * kinds that others of them read.
+     * Checks schedule-marks, the last policy that kubectl applies and the API server loads. Pods are rejected until the
+     * server has also found the parameter kinds of the other policies.
      */
     private boolean areInForce() {
         Map<String, Object> marked = Requests.with(
@@ -115,9 +115,9 @@ final class Policies {
     }
 
     /**
-     * Waits until the API server lets somebody do what a rule says: it hears of roles and bindings a moment after it has taken them.
+     * Waits until a user has a permission, because roles and bindings take effect with a short delay.
      *
-     * @param where a namespace; empty for all of them, and for what is in none
+     * @param where a namespace; empty for cluster scope
      */
     void awaitRight(ApiUser user, String where, PolicyRule rule) {
         var review = new SubjectAccessReviewBuilder()
@@ -138,12 +138,12 @@ final class Policies {
                 () -> api.client().resource(review).create().getStatus().getAllowed());
     }
 
-    /** What kubectl makes of a directory with a kustomization. */
+    /** Renders a kustomization. */
     String rendered(Path directory) {
         return kubectl("kustomize", directory.toString());
     }
 
-    /** Applies a text of objects as the administrator. */
+    /** Applies YAML as the administrator. */
     void apply(String yaml) {
         try {
             Path file = Files.writeString(Files.createTempFile(Path.of("target"), "apply", ".yaml"), yaml);
@@ -153,7 +153,7 @@ final class Policies {
         }
     }
 
-    /** The warnings that kubectl prints when it applies a file in a dry run. */
+    /** Returns the warnings that kubectl prints when it applies a file in a dry run. */
     String warnings(Path file) {
         return run("apply", "--dry-run=server", "-n", namespace, "-f", file.toString())
                 .err();
@@ -190,7 +190,7 @@ final class Policies {
         return api.server().client(user);
     }
 
-    /** Writes an order as the controller, and waits until the API server acts on it. */
+    /** Creates an injection as the controller and waits until it takes effect. */
     void order(Order order, Shape shape) {
         order(order);
         Await.until(
@@ -199,12 +199,12 @@ final class Policies {
                 () -> isInjected(order, shape) && isGated(order, shape));
     }
 
-    /** Writes an order as the controller. */
+    /** Creates an injection as the controller. */
     void order(Order order) {
         create(controller, namespace, order.json());
     }
 
-    /** Takes an order away as the controller, and waits until the API server has heard of it. */
+    /** Deletes an injection as the controller and waits until it no longer applies. */
     void withdraw(Order order, Shape shape) {
         delete(controller, "internal.rekindle.dev/v1alpha1", "RestoreInjection", order.name());
         Await.until(
@@ -213,7 +213,7 @@ final class Policies {
                 () -> refusal(probe(order, shape)).isEmpty() && !isInjected(order, shape));
     }
 
-    /** The handshake: what becomes of a pod that is never made. */
+    /** Checks the injection with a dry run. */
     private boolean isInjected(Order order, Shape shape) {
         try {
             return tried(probe(order, shape)).getSpec().getInitContainers().stream()
@@ -224,7 +224,7 @@ final class Policies {
         }
     }
 
-    /** Policies that validate hear of an order by themselves, before those that mutate or after them. */
+    /** Checks the gate. Validating policies see a new injection independently of mutating ones. */
     private boolean isGated(Order order, Shape shape) {
         Pod forged = new PodBuilder(probe(order, shape))
                 .editSpec()
@@ -245,22 +245,22 @@ final class Policies {
                 .build();
     }
 
-    /** What the API server would make of a pod in the namespace of the test. */
+    /** Creates a pod in the test's namespace in a dry run. */
     Pod tried(Pod pod) {
         return tried(namespace, pod);
     }
 
-    /** What the API server would make of a pod. */
+    /** Creates a pod in a dry run. */
     Pod tried(String where, Pod pod) {
         return api.client().resource(pod).inNamespace(where).dryRun().create();
     }
 
-    /** What the API server says to a pod that it does not take; empty where it takes it. */
+    /** Returns the API server's error for a pod; empty if it is accepted. */
     String refusal(Pod pod) {
         return refusal(() -> tried(pod));
     }
 
-    /** What the API server says to a request that it does not fulfil; empty where it does. */
+    /** Returns the API server's error for a request; empty if it succeeds. */
     static String refusal(Callable<?> request) {
         try {
             request.call();
@@ -272,12 +272,12 @@ final class Policies {
         }
     }
 
-    /** Creates an object of ours. */
+    /** Creates a Rekindle resource. */
     static void create(KubernetesClient client, String where, Map<String, Object> object) {
         client.raw(collection(where, object), "POST", object);
     }
 
-    /** Takes an object of the namespace away, or one that has none. */
+    /** Deletes an object in the test's namespace, or a cluster-scoped one. */
     void delete(KubernetesClient client, String apiVersion, String kind, String name) {
         client.genericKubernetesResources(apiVersion, kind)
                 .inNamespace(namespace)
@@ -285,7 +285,7 @@ final class Policies {
                 .delete();
     }
 
-    /** Where objects of this kind are, as a path. */
+    /** Returns the API path for objects of this kind. */
     static String collection(String where, Map<String, Object> object) {
         String plural = object.getOrDefault("kind", "").toString().toLowerCase(Locale.ROOT) + "s";
         return "/apis/" + object.get("apiVersion") + "/namespaces/" + where + "/" + plural;

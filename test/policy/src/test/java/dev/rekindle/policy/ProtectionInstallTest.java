@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What {@code config/protection} adds to an install, and what the controller may do by it and no further. */
+/** Tests the objects and permissions that {@code config/protection} adds. */
 @ApiServer
 class ProtectionInstallTest {
     private static final Duration SOON = Duration.ofSeconds(60);
@@ -39,7 +39,7 @@ class ProtectionInstallTest {
         Await.until("the controller's rights", SOON, () -> mayLookEverywhere(controller));
     }
 
-    /** Other tests of this server look at an install without it. */
+    /** Other tests on this server expect an install without it. */
     @AfterEach
     void remove() {
         admin.rbac().clusterRoleBindings().withName("rekindle-protection").delete();
@@ -69,7 +69,7 @@ class ProtectionInstallTest {
     }
 
     @Test
-    void thePolicyAndItsDestinationAreThereForEveryNamespaceAndStayWhenAppliedAgain() {
+    void installsPolicyAndDestinationForAllNamespacesIdempotently() {
         GenericKubernetesResource policy = only("EtcdBackupPolicy");
 
         policies.applyDirectory("protection", "");
@@ -92,7 +92,7 @@ class ProtectionInstallTest {
     }
 
     @Test
-    void theControllerLetsItselfIntoANamespaceByItsOneRole() {
+    void controllerCanBindItsNamespaceRole() {
         assertThat(Policies.refusal(() -> controller
                         .secrets()
                         .inNamespace(namespace.name())
@@ -114,7 +114,7 @@ class ProtectionInstallTest {
     }
 
     @Test
-    void itGivesNobodyAnyOtherRole() {
+    void controllerCannotBindOtherRoles() {
         assertThat(Policies.refusal(
                         () -> controller.resource(binding("cluster-admin")).create()))
                 .contains("attempting to grant RBAC permissions not currently held");

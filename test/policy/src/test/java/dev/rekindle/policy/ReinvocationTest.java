@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Other mutating policies beside ours, before it and after it: all of them are called twice. */
+/** Tests other mutating policies that run before or after Rekindle's. All policies are invoked twice. */
 @ApiServer
 class ReinvocationTest {
     private static final Shape SHAPE = Shape.CHART;
@@ -27,7 +27,7 @@ class ReinvocationTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"aaa", "zzz"})
-    void anotherInitContainerIsAddedBesideOurs(String first) {
+    void coexistsWithAnotherInitContainer(String first) {
         try (Meddler _ = meddle(
                 first,
                 "JSONPatch{op: \"add\", path: \"/spec/initContainers/-\", value: Object.spec.initContainers{name: \"meddler\", image: \"x\"}}")) {
@@ -41,10 +41,10 @@ class ReinvocationTest {
         }
     }
 
-    /** Whichever came first, what is restored is what etcd will start from, or the pod does not start. */
+    /** In either order, the init container gets etcd's final arguments, or the pod is rejected. */
     @ParameterizedTest
     @ValueSource(strings = {"aaa", "zzz"})
-    void anotherArgumentOfEtcdIsRestoredTooOrRefused(String first) {
+    void copiesAddedEtcdArgumentOrRejectsPod(String first) {
         policies.order(Order.of(SHAPE), SHAPE);
         try (Meddler _ = meddle(
                 first,
@@ -61,7 +61,7 @@ class ReinvocationTest {
         }
     }
 
-    /** A policy of somebody else, for the namespace of the test alone, until it is closed. */
+    /** Installs a third-party policy for the test's namespace until the result is closed. */
     private Meddler meddle(String first, String patch) {
         var meddler = new Meddler(policies, first + "-" + policies.namespace());
         policies.apply("""

@@ -6,18 +6,18 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What people ask of Rekindle, as it is sent. */
+/** Request bodies for Rekindle's resources. */
 final class Requests {
     private static final String VERSION = "rekindle.dev/v1alpha1";
 
     private Requests() {}
 
-    /** An {@code EtcdBackup} called backup, from a source. */
+    /** Returns an {@code EtcdBackup} named backup. */
     static Map<String, Object> backup(Map<String, Object> source) {
         return object("EtcdBackup", "backup", Map.of("source", source, "destination", Map.of("name", "minio")));
     }
 
-    /** An {@code EtcdBackupSchedule} called schedule, of a source. */
+    /** Returns an {@code EtcdBackupSchedule} named schedule. */
     static Map<String, Object> schedule(Map<String, Object> source) {
         return object(
                 "EtcdBackupSchedule",
@@ -29,12 +29,12 @@ final class Requests {
                         Map.of("source", source, "destination", Map.of("name", "minio"))));
     }
 
-    /** An {@code EtcdRestore} called restore, into a StatefulSet. */
+    /** Returns an {@code EtcdRestore} named restore that targets a StatefulSet. */
     static Map<String, Object> restore(String statefulSet, Map<String, Object> source) {
         return restore(Map.of("statefulSet", Map.of("name", statefulSet)), source);
     }
 
-    /** An {@code EtcdRestore} called restore. */
+    /** Returns an {@code EtcdRestore} named restore. */
     static Map<String, Object> restore(Map<String, Object> target, Map<String, Object> source) {
         return object("EtcdRestore", "restore", Map.of("source", source, "target", target));
     }
@@ -47,13 +47,13 @@ final class Requests {
         return Map.of(kind, Map.of("name", name));
     }
 
-    /** Merges a change, written as JSON, into an object or its status. */
+    /** Applies a JSON merge patch to an object or its status. */
     static String patch(EditReplacePatchable<?> object, String change) {
         object.patch(PatchContext.of(PatchType.JSON_MERGE), change);
         return "";
     }
 
-    /** With a field more. */
+    /** Returns a copy with one more field. */
     static Map<String, Object> with(Map<String, Object> object, String field, Object value) {
         var more = new TreeMap<>(object);
         more.put(field, value);

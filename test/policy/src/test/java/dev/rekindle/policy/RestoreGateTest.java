@@ -32,7 +32,7 @@ class RestoreGateTest {
     }
 
     @Test
-    void refusesAnInitContainerOfThatNameThatIsNotOurs() {
+    void rejectsForeignInitContainerWithSameName() {
         String notOurs = "restore-localize is not the one of this restore";
 
         assertThat(refusal(localize -> localize.withImage("evil:1"))).contains(notOurs);
@@ -52,7 +52,7 @@ class RestoreGateTest {
     }
 
     @Test
-    void refusesAPodWhoseEtcdIsNotTheOneThatIsRestored() {
+    void rejectsPodWhoseEtcdDiffersFromInitContainer() {
         assertThat(refusal(localize -> argument(localize, 6, "--name=another")))
                 .contains("the command of container etcd was changed after restore-localize had been given it");
         assertThat(refusal(localize -> localize.addToArgs("--data-dir=/elsewhere")))
@@ -60,7 +60,7 @@ class RestoreGateTest {
     }
 
     @Test
-    void refusesAnotherTicket() {
+    void rejectsOtherTicket() {
         Pod pod = injected();
         pod.getSpec().getVolumes().stream()
                 .filter(volume -> volume.getName().equals("rekindle-ticket"))
@@ -73,7 +73,7 @@ class RestoreGateTest {
     }
 
     @Test
-    void saysWhichContainersThereAreWhereEtcdIsNone() {
+    void listsContainersIfEtcdContainerIsMissing() {
         Pod pod = SHAPE.pod();
         pod.getSpec().getContainers().getFirst().setName("database");
 
@@ -83,7 +83,7 @@ class RestoreGateTest {
     }
 
     @Test
-    void refusesAPodThatTwoRestoresWant() {
+    void rejectsPodMatchedByTwoRestores() {
         policies.order(Order.of(SHAPE).named("second", "0second0"));
         Order third = Order.of(Shape.PLAIN_FLAGS).named("third", "0third00");
         policies.order(third, Shape.PLAIN_FLAGS);
@@ -91,9 +91,9 @@ class RestoreGateTest {
         assertThat(policies.refusal(SHAPE.pod())).contains("restore-localize is not the one of this restore");
     }
 
-    /** Also while the next order stands already, by which it may come. */
+    /** This holds even if the next injection, which allows the pod, already exists. */
     @Test
-    void refusesAPodForAsLongAsAnOrderHoldsItBack() {
+    void rejectsPodWhileInjectionHoldsIt() {
         policies.withdraw(Order.of(SHAPE), SHAPE);
         Order joiners = Order.of(SHAPE).named("joining", "0joining").withRole("prod-0", "Joiner");
         policies.order(joiners.holding("prod-0"), SHAPE);
@@ -125,9 +125,9 @@ class RestoreGateTest {
                 .build();
     }
 
-    /** On an API server that has not heard of the order, which is the same as one that has none. */
+    /** Simulates an API server that has not seen the injection yet. */
     @Test
-    void aLabelOnThePodHoldsWithoutAnOrder() {
+    void gateLabelWorksWithoutInjection() {
         Pod gated = labelled(Shape.PLAIN_TLS.pod(), "7f3k2m9q");
 
         assertThat(policies.refusal(gated))
@@ -138,7 +138,7 @@ class RestoreGateTest {
         assertThat(policies.refusal(labelled(Shape.PLAIN_TLS.pod(), "another"))).contains("with token another");
     }
 
-    /** What the API server refuses of a pod that is injected, but for a change to its init container; empty for nothing. */
+    /** Returns the error for an injected pod whose init container was changed; empty if it is accepted. */
     private String refusal(UnaryOperator<ContainerBuilder> change) {
         Pod pod = injected();
         List<Container> containers = pod.getSpec().getInitContainers();

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What becomes of the pods of an etcd under restore, and of all others. */
+/** Tests how the pods of an etcd under restore are mutated, and that other pods are not. */
 @ApiServer
 class RestoreInjectionTest {
     private Policies policies;
@@ -56,7 +56,7 @@ class RestoreInjectionTest {
     }
 
     @Test
-    void comesAfterTheInitContainersThatMakeTheVolumeReady() {
+    void runsAfterExistingInitContainers() {
         policies.order(Order.of(Shape.CHART), Shape.CHART);
 
         Pod pod = policies.tried(Shape.CHART.pod());
@@ -81,10 +81,10 @@ class RestoreInjectionTest {
         assertThat(Injected.container(pod).getArgs()).contains("--role=" + role);
     }
 
-    /** docs/decisions/0013: only from the container that etcd runs in, and only those that the order names. */
+    /** docs/decisions/0013: only the listed probes, and only from the etcd container. */
     @ParameterizedTest
     @CsvSource({"'', true, true", "Readiness, false, true", "Startup, true, false", "Readiness Startup, false, false"})
-    void takesOffTheProbesThatTheOrderNamesAndNothingElse(String lifted, boolean readiness, boolean startup) {
+    void removesOnlyListedProbes(String lifted, boolean readiness, boolean startup) {
         Pod probed = probed(Shape.CHART.pod());
         Pod plain = policies.tried(probed);
         Order order = Order.of(Shape.CHART);
@@ -104,7 +104,7 @@ class RestoreInjectionTest {
     }
 
     @Test
-    void takesNoProbeOffWhereThereIsNone() {
+    void toleratesMissingProbes() {
         Pod plain = policies.tried(Shape.PLAIN_TLS.pod());
         Order order = Order.of(Shape.PLAIN_TLS).withoutProbes("Readiness", "Startup");
         policies.order(order, Shape.PLAIN_TLS);
@@ -115,7 +115,7 @@ class RestoreInjectionTest {
         Injected.assertAddedTo(plain, created, order, "Member", Policies.ROOT_IMAGE);
     }
 
-    /** Every container but the first init container has all the probes that there are. */
+    /** Adds all kinds of probes to every container except the first init container. */
     private static Pod probed(Pod pod) {
         pod.getSpec().getContainers().forEach(container -> {
             container.setReadinessProbe(probe("/health"));
@@ -134,7 +134,7 @@ class RestoreInjectionTest {
                 .build();
     }
 
-    /** docs/decisions/0008: root only where nothing keeps etcd from being root. */
+    /** docs/decisions/0008: the init container runs as root only if etcd may. */
     @ParameterizedTest
     @CsvSource({
         ",,,, rekindle/localize:0.1.0-SNAPSHOT-root",
@@ -148,7 +148,7 @@ class RestoreInjectionTest {
         ",false,,, rekindle/localize:0.1.0-SNAPSHOT-root",
         "1001,false,,, rekindle/localize:0.1.0-SNAPSHOT",
     })
-    void isRootOnlyWhereEtcdMayBe(
+    void runsAsRootOnlyIfEtcdMay(
             @Nullable Long user,
             @Nullable Boolean nonRoot,
             @Nullable Long podUser,
@@ -172,7 +172,7 @@ class RestoreInjectionTest {
     }
 
     @Test
-    void leavesEveryPodAloneWithoutAnOrder() {
+    void changesNoPodWithoutInjection() {
         Pod pod = policies.tried(Shape.UPSTREAM_SET.pod());
 
         assertThat(Injected.is(pod)).isFalse();
@@ -181,7 +181,7 @@ class RestoreInjectionTest {
     }
 
     @Test
-    void leavesPodsAloneOnceTheOrderIsGone() {
+    void changesNoPodAfterInjectionIsDeleted() {
         Order order = Order.of(Shape.UPSTREAM_SET);
         policies.order(order, Shape.UPSTREAM_SET);
         Pod before = policies.tried(Shape.UPSTREAM_SET.pod());
@@ -202,7 +202,7 @@ class RestoreInjectionTest {
                         .isFalse());
     }
 
-    /** Such as would be injected by their names; restore-gate says no to each. */
+    /** Their names match the injection, so restore-gate rejects them. */
     @Test
     void doesNotInjectPodsOfOtherOwners() {
         String uid = Shape.UPSTREAM_SET.owner().getUid();
@@ -226,7 +226,7 @@ class RestoreInjectionTest {
         makeNamespace(other);
         makeNamespace(closed);
         policies.optIn(other);
-        // Written first: the API server, which hears of orders one after the other, knows it once it knows the second.
+        // Created first: the API server sees injections in order, so this one is active once the second is.
         Policies.create(
                 policies.controller(), closed, Order.of(Shape.UPSTREAM_SET).json());
         policies.order(Order.of(Shape.UPSTREAM_SET), Shape.UPSTREAM_SET);
@@ -240,9 +240,9 @@ class RestoreInjectionTest {
         assertThat(Injected.is(policies.tried(Shape.UPSTREAM_SET.pod()))).isTrue();
     }
 
-    /** As an export that is applied again, or an owner that copies what it sees. */
+    /** This happens when an exported pod is applied again, or an owner copies an existing pod. */
     @Test
-    void leavesAPodAsItIsThatHasBeenInjected() {
+    void doesNotInjectTwice() {
         policies.order(Order.of(Shape.PLAIN_TLS), Shape.PLAIN_TLS);
         Pod first = policies.tried(Shape.PLAIN_TLS.pod());
         first.getMetadata().setUid(null);
@@ -264,7 +264,7 @@ class RestoreInjectionTest {
     }
 
     @Test
-    void takesOverWordForWordWhatEtcdIsGiven() {
+    void copiesEtcdSettingsVerbatim() {
         policies.order(Order.of(Shape.PLAIN_FLAGS), Shape.PLAIN_FLAGS);
         Pod pod = Shape.PLAIN_FLAGS.pod();
         List<String> hostile = List.of(

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What kubectl prints for a schedule that holds more backups than its {@code keepLast} says. */
+/** Tests kubectl's warning for a schedule that retains more backups than its {@code keepLast}. */
 @ApiServer
 class RetentionWarningTest {
     @TempDir
@@ -35,7 +35,7 @@ class RetentionWarningTest {
             0,30 8-17 * * mon-fri           | 17
             10/20 0-12/6 ? * *              | 6
             """)
-    void saysHowManyAreHeld(String schedule, int held) throws IOException {
+    void warnsWithNumberOfRetainedBackups(String schedule, int held) throws IOException {
         assertThat(warnings(schedule, "keepLast: 3"))
                 .contains("3 kept, " + held + " held until they are 24h old (minAge)");
     }

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A schedule takes backups as the controller: what its author may not have, it must not fetch for them. */
+/** A schedule creates backups as the controller, so it must not give its author more access than they have. */
 @ApiServer
 class ScheduleAccessTest {
     private static final Map<String, Object> ETCD = Requests.named("statefulSet", "etcd");
@@ -33,7 +33,7 @@ class ScheduleAccessTest {
     }
 
     @Test
-    void aScheduleNeedsTheVerbOnWhatItsTemplateNames() {
+    void scheduleRequiresVerbOnSource() {
         assertThat(created(user("asks"), ETCD))
                 .contains("a snapshot shows everything that this etcd holds")
                 .contains("needs the verb backup on statefulsets.apps etcd in namespace " + namespace.name());
@@ -44,7 +44,7 @@ class ScheduleAccessTest {
     }
 
     @Test
-    void andTheRightToReadTheSecretsThatItNames() {
+    void scheduleRequiresReadAccessToSecrets() {
         Map<String, Object> source = Requests.with(ETCD, "tls", Map.of("secret", Map.of("name", "client")));
         var backup = rule("apps", "backup", "statefulsets", "etcd");
 
@@ -54,7 +54,7 @@ class ScheduleAccessTest {
     }
 
     @Test
-    void whoeverChangesItNeedsWhatItsNewTemplateNames() {
+    void updateRequiresAccessToNewSource() {
         Policies.create(api.client(), namespace.name(), Requests.schedule(ETCD));
         ApiUser may = user("may", rule("apps", "backup", "statefulsets", "etcd"));
         ApiUser none = user("none");
@@ -69,7 +69,7 @@ class ScheduleAccessTest {
     }
 
     @Test
-    void onlyTheControllerSaysWhichScheduleHasMadeABackup() {
+    void onlyControllerSetsScheduleLabels() {
         ApiUser may = user("may", rule("apps", "backup", "statefulsets", "etcd"));
         Map<String, Object> plain = Requests.backup(ETCD);
         Map<String, Object> marked = Requests.with(
@@ -106,7 +106,7 @@ class ScheduleAccessTest {
     }
 
     @Test
-    void onlyTheControllerTakesTheMarksOfDiscoveryAway() {
+    void onlyControllerRemovesDiscoveryLabels() {
         ApiUser may = user("may", rule("apps", "backup", "statefulsets", "etcd"));
         Policies.create(
                 policies.controller(),
@@ -169,7 +169,7 @@ class ScheduleAccessTest {
                 patch));
     }
 
-    /** Somebody who may make and change schedules and backups, and what else they may. */
+    /** Creates a user who may create and update schedules and backups, with additional rules. */
     private ApiUser user(String name, PolicyRule... more) {
         PolicyRule[] rules = Stream.concat(
                         Stream.of("create", "get", "patch")
@@ -180,7 +180,7 @@ class ScheduleAccessTest {
         return api.user(name + "-" + namespace.name(), namespace, rules);
     }
 
-    /** A right on one object, or with an empty name on all of the resource. */
+    /** Returns a rule for one object, or for all objects if the name is empty. */
     private static PolicyRule rule(String group, String verb, String resource, String name) {
         return new PolicyRuleBuilder()
                 .withApiGroups(group)

@@ -12,7 +12,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Pods of etcd as their owners make them, each the one with ordinal 0. */
+/** Sample etcd pods with ordinal 0, as different owners create them. */
 enum Shape {
     UPSTREAM_SET("pods/upstream-set.yaml"),
     UPSTREAM_BARE("pods/upstream-bare.yaml"),
@@ -32,14 +32,13 @@ enum Shape {
         this.file = file;
     }
 
-    /** A new one, not created yet. */
+    /** Returns a new pod object without creating it. */
     Pod pod() {
         return file.startsWith("pods/")
                 ? Serialization.unmarshal(text(PODS), Pod.class)
                 : ofSet(Serialization.unmarshal(text(SETS), StatefulSet.class));
     }
 
-    /** Whose it says it is. */
     OwnerReference owner() {
         return pod().getMetadata().getOwnerReferences().getFirst();
     }
@@ -52,7 +51,7 @@ enum Shape {
         }
     }
 
-    /** What the StatefulSet controller makes of a template. */
+    /** Builds the pod as the StatefulSet controller does. */
     private static Pod ofSet(StatefulSet set) {
         String name = set.getMetadata().getName() + "-0";
         return new PodBuilder()

@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The one kind of pod that the controller creates for real, and what whoever has taken over its account could try to make of it. */
+/**
+ * The trial pod is the only pod that the controller really creates. A compromised controller account must not be able
+ * to abuse it.
+ */
 @ApiServer
 class TrialPodTest {
     private static final Path TRIAL = Path.of("src", "test", "resources", "pods", "trial.yaml");
@@ -35,7 +38,7 @@ class TrialPodTest {
     }
 
     @Test
-    void isCreatedWithEitherImage() throws IOException {
+    void allowsEitherImage() throws IOException {
         Pod root = new PodBuilder(trial())
                 .editMetadata()
                 .withName("root")
@@ -52,14 +55,14 @@ class TrialPodTest {
     }
 
     @Test
-    void isCreatedWithAClaimThatItCannotChange() throws IOException {
+    void allowsReadOnlyClaim() throws IOException {
         assertThat(refusal(lookingAt("{claimName: data-etcd-0, readOnly: true}", "/rekindle/data")))
                 .isEmpty();
     }
 
-    /** A claim holds what a tenant has put there. */
+    /** The tenant controls the content of a claim. */
     @Test
-    void hasNoClaimThatItCouldChangeOrThatCouldChangeTheProgram() throws IOException {
+    void rejectsClaimThatIsWritableOrShadowsProgram() throws IOException {
         assertThat(refusal(lookingAt("{claimName: data-etcd-0}", "/rekindle/data")))
                 .contains("another volume");
         assertThat(refusal(lookingAt("{claimName: data-etcd-0, readOnly: true}", "/app")))
@@ -75,7 +78,7 @@ class TrialPodTest {
         return pod;
     }
 
-    /** Each is the right pod with these fields put into one place. */
+    /** Each case adds these fields to one part of a valid pod. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -109,14 +112,14 @@ class TrialPodTest {
                 "owner     | controller: false | belongs to no EtcdRestore",
                 "owner     | name: forth | runs something else",
             })
-    void isNothingElse(String place, String fields, String why) throws IOException {
+    void rejectsAnyOtherField(String place, String fields, String why) throws IOException {
         assertThat(refusal(with(place, fields)))
                 .contains("Rekindle's controller creates pods in a dry run only, and trials of a restore; ")
                 .contains(why);
     }
 
     @Test
-    void hasNoSecondContainer() throws IOException {
+    void rejectsSecondContainer() throws IOException {
         Pod pod = new PodBuilder(trial())
                 .editSpec()
                 .addNewContainer()
@@ -130,7 +133,7 @@ class TrialPodTest {
     }
 
     @Test
-    void hasAnOwnerAndANamespaceThatWantsRestores() throws IOException {
+    void requiresOwnerAndEnabledNamespace() throws IOException {
         Pod orphan = new PodBuilder(trial())
                 .editMetadata()
                 .withOwnerReferences(List.of())

@@ -21,7 +21,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What {@code config/upgrade-backup} lets through: a new version of an EtcdCluster that was backed up within the last hour, and whatever else changes. */
+/**
+ * {@code config/upgrade-backup} allows a version change only if the EtcdCluster was backed up within the last hour.
+ * Other changes are always allowed.
+ */
 @ApiServer
 class UpgradeBackupTest {
     private static final Duration SOON = Duration.ofMinutes(2);
@@ -61,7 +64,7 @@ class UpgradeBackupTest {
     }
 
     @Test
-    void theCommandInTheRefusalTakesTheBackupThatOpensTheWay() {
+    void commandInErrorCreatesBackupThatAllowsUpgrade() {
         asking("prod");
         String refusal = refusal("prod");
         assertThat(refusal)
@@ -86,28 +89,28 @@ class UpgradeBackupTest {
     }
 
     @Test
-    void anAnnotationThatIsNoNameStaysOutOfTheCommand() {
+    void omitsInvalidAnnotationFromCommand() {
         admin.resource(yaml("prod").replace("offsite", "\"it's; date\"")).create();
 
         assertThat(refusal("prod")).contains(REFUSAL, "DESTINATION").doesNotContain("it's");
     }
 
     @Test
-    void whatIsOldOrFailedOrOfAnotherDoesNotCount() {
+    void ignoresOldFailedAndForeignBackups() {
         asking("prod");
         asking("other");
         backup("late", "prod", "Completed", Instant.now().minus(61, ChronoUnit.MINUTES));
         backup("failed", "prod", "Failed", Instant.now());
         backup("of-another", "other", "Completed", Instant.now());
 
-        awaitAllowed("other"); // so it has heard of the others, which came before
+        awaitAllowed("other"); // so the API server has seen the earlier backups too
 
         assertThat(refusal("prod")).contains(REFUSAL);
     }
 
-    /** The note of the last time lets nothing through once its backup is gone. */
+    /** The annotation from the last upgrade allows nothing once its backup is deleted. */
     @Test
-    void eachChangeLooksAnew() {
+    void checksEveryChangeAgain() {
         asking("prod");
         backup("first", "prod", "Completed", Instant.now());
         awaitAllowed("prod");
@@ -124,7 +127,7 @@ class UpgradeBackupTest {
     }
 
     @Test
-    void aClusterThatWasMadeAnewNeedsABackupOfItsOwn() {
+    void recreatedClusterNeedsNewBackup() {
         asking("prod");
         backup("before", "prod", "Completed", Instant.now());
         awaitAllowed("prod");
@@ -143,7 +146,7 @@ class UpgradeBackupTest {
     }
 
     @Test
-    void whateverElseChangesIsNobodysBusiness() {
+    void allowsOtherChanges() {
         asking("prod");
 
         assertThat(Policies.refusal(() -> Requests.patch(cluster("prod"), "{\"spec\": {\"size\": 5}}")))
@@ -158,9 +161,9 @@ class UpgradeBackupTest {
                 .isEmpty();
     }
 
-    /** People write it by kubectl edit, by kubectl apply, and by tools that replace the object. */
+    /** Users change it with kubectl edit, kubectl apply, or tools that replace the object. */
     @Test
-    void itDoesNotMatterHowTheVersionIsWritten() {
+    void appliesToEveryUpdateMethod() {
         asking("prod");
         String applied = yaml("prod").replace("v3.6.16", "v3.6.17");
         GenericKubernetesResource replaced = cluster("prod").get();
@@ -193,7 +196,7 @@ class UpgradeBackupTest {
                 """.formatted(name, policies.namespace());
     }
 
-    /** One that the controller says has ended so. */
+    /** Creates a backup with this final status. */
     private void backup(String name, String cluster, String phase, Instant completed) {
         Policies.create(
                 admin,
@@ -221,7 +224,7 @@ class UpgradeBackupTest {
                 () -> refusal(name).isEmpty());
     }
 
-    /** What is said to a change of version that is only tried. */
+    /** Returns the error for a version change in a dry run. */
     private String refusal(String name) {
         return Policies.refusal(() -> Requests.patch(cluster(name).dryRun(), NEW_VERSION));
     }

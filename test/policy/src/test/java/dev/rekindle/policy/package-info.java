@@ -1,4 +1,4 @@
-/** The admission policies of {@code config/policy} on a real API server: what they add, what they leave alone, and whom they refuse. */
+/** Tests the admission policies of {@code config/policy} on a real API server. */
 @NullMarked
 package dev.rekindle.policy;
 

@@ -15,9 +15,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What {@code -o json} prints, and users' programs read. */
+/** The output of {@code -o json} stays compatible, because users' programs read it. */
 class AnswersTest {
-    /** The command behind each answer, as {@code make} has run it. Words in capitals stand for places. */
+    /**
+     * The command for each recorded output, as {@code make} ran it. Words in capitals are placeholders for locations.
+     */
     private static final Map<String, String> COMMANDS = Map.ofEntries(
             Map.entry("backup", "backup --endpoints ETCD --to file://WORK/ --name plain"),
             Map.entry("list", "list STORE"),
@@ -28,7 +30,7 @@ class AnswersTest {
             Map.entry("ls", "snapshot ls SNAPSHOT"),
             Map.entry("get", "snapshot get SNAPSHOT key1"),
             Map.entry("history", "snapshot history SNAPSHOT key7"),
-            // The longest age that it takes: by now the backups are older than the usual one.
+            // The maximum allowed age, because the backups are older than the default by now.
             Map.entry(
                     "prune", "prune STORE --keep-last 1 --min-age 87600h --dry-run --candidates WORK/candidates.json"),
             Map.entry(
@@ -36,11 +38,11 @@ class AnswersTest {
                     "restore --from file://SNAPSHOT --data-dir WORK/data --name m --initial-cluster m=http://127.0.0.1:2380"
                             + " --initial-advertise-peer-urls http://127.0.0.1:2380 --restore-id first"));
 
-    /** Places, times, and sentences for people. */
+    /** Locations, times and messages. */
     private static final Set<String> VARIABLE =
             Set.of("store", "dataDir", "plannedAt", "timingsMillis", "explanation", "detail", "what", "why", "notes");
 
-    /** Beside these, a backup of another etcd than the release's has other ids, hashes and sizes. */
+    /** A new backup comes from another etcd, so its IDs, hashes and sizes differ too. */
     private static final Set<String> VARIABLE_OF_A_NEW_BACKUP = Set.of(
             "object",
             "key",
@@ -62,7 +64,7 @@ class AnswersTest {
 
     @ParameterizedTest
     @MethodSource("dev.rekindle.released.Release#all")
-    void haveEveryFieldThatTheReleaseGave(Release release) throws Exception {
+    void keepsEveryReleasedField(Release release) throws Exception {
         ReleasedStore store = ReleasedStore.copy(release, work.resolve("store"));
         var losses = new ArrayList<String>();
         try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start()) {

@@ -17,11 +17,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Backups that lie in users' stores. */
+/** Backups from earlier releases stay restorable. */
 class BackupsTest {
     @ParameterizedTest
     @MethodSource("dev.rekindle.released.ReleasedBackup#all")
-    void areRestoredToTheKeysThatTheyHold(ReleasedBackup backup, @TempDir Path directory) {
+    void restoresAllKeys(ReleasedBackup backup, @TempDir Path directory) {
         JsonNode expected = backup.release().json("keys.json");
         try (MemberPlan plan = MemberPlan.loopback("m1")) {
             var restore = new ArrayList<>(List.of("restore"));
@@ -45,10 +45,10 @@ class BackupsTest {
         }
     }
 
-    /** What is read and written again is what today's build has understood. */
+    /** A round trip shows which fields the current build understands. */
     @ParameterizedTest
     @MethodSource("dev.rekindle.released.ReleasedBackup#all")
-    void haveManifestsThatAreReadWhole(ReleasedBackup backup) throws Exception {
+    void readsEveryManifestField(ReleasedBackup backup) throws Exception {
         byte[] understood = ManifestJson.write(ManifestJson.read(backup.manifest()));
 
         assertThat(JsonComparison.losses(backup.json(), Release.parse(new String(understood, StandardCharsets.UTF_8))))

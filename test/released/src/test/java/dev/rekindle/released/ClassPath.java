@@ -3,11 +3,11 @@ package dev.rekindle.released;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
 
-/** Where the classes of today's modules are. */
+/** Locates the classes of the current build. */
 final class ClassPath {
     private ClassPath() {}
 
-    /** The directory or jar that a type comes from. */
+    /** Returns the directory or jar of a type. */
     static Path of(Class<?> type) {
         try {
             return Path.of(

@@ -13,16 +13,16 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Commands and flags that stand in users' scripts and CronJobs. */
+/** Released commands and flags stay, because users' scripts and CronJobs use them. */
 class CommandsTest {
-    /** A flag as help lists it: alone or behind its letter, at the beginning of a line. */
+    /** Matches a flag at the start of a help line, with or without its short form. */
     private static final Pattern FLAG = Pattern.compile("(?m)^ +(?:-[a-zA-Z], )?(--[a-z0-9-]+)");
 
     private final Map<String, Set<String>> known = new HashMap<>();
 
     @ParameterizedTest
     @MethodSource("dev.rekindle.released.Release#all")
-    void areAllThere(Release release) {
+    void keepsEveryReleasedCommandAndFlag(Release release) {
         var missing = new ArrayList<String>();
         for (String line : Release.text(release.file("flags.tsv")).lines().toList()) {
             String[] released = line.split("\t", 2);
@@ -36,7 +36,7 @@ class CommandsTest {
                 .isEmpty();
     }
 
-    /** Empty for a command that is not there. */
+    /** Returns a command's flags; empty if the command does not exist. */
     private static Set<String> flags(String command) {
         var words = new ArrayList<>(List.of(command.split(" ")));
         words.add("--help");

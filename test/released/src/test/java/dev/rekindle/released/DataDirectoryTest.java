@@ -18,7 +18,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The data directory of a member that a release has restored twice: first as {@code first}, then, with that moved aside, as {@code second}. */
+/**
+ * Uses a data directory that a release restored twice: as {@code first}, and then as {@code second}, which archived the
+ * first.
+ */
 class DataDirectoryTest {
     private static final String SECOND = "second";
 
@@ -27,7 +30,7 @@ class DataDirectoryTest {
 
     @ParameterizedTest
     @MethodSource("dev.rekindle.released.Release#all")
-    void isLeftAloneByTheRestoreThatMadeIt(Release release) throws Exception {
+    void repeatedRestoreChangesNothing(Release release) throws Exception {
         unpack(release);
 
         CommandResult again = restore(release, "--restore-id", SECOND);
@@ -43,10 +46,10 @@ class DataDirectoryTest {
         assertThat(token("member")).isEqualTo(SECOND);
     }
 
-    /** What is read and written again is what today's build has understood. */
+    /** A round trip shows which fields the current build understands. */
     @ParameterizedTest
     @MethodSource("dev.rekindle.released.Release#all")
-    void hasAReceiptThatIsReadWhole(Release release) throws Exception {
+    void readsEveryReceiptField(Release release) throws Exception {
         unpack(release);
         byte[] receipt = Files.readAllBytes(data().resolve("member").resolve(Receipt.FILE_NAME));
 
@@ -78,7 +81,7 @@ class DataDirectoryTest {
 
     @ParameterizedTest
     @MethodSource("dev.rekindle.released.Release#all")
-    void isRolledBackToWhatWasThereBefore(Release release) throws Exception {
+    void rollsBackToArchivedData(Release release) throws Exception {
         unpack(release);
 
         CommandResult back = Command.java()
@@ -114,7 +117,7 @@ class DataDirectoryTest {
         return RekindleCommand.run(words);
     }
 
-    /** Which restore has made a member, as its receipt says. */
+    /** Returns the restore token from a member's receipt. */
     private String token(String member) throws Exception {
         Path receipt = data().resolve(member).resolve(Receipt.FILE_NAME);
         return Receipt.parse(Files.readAllBytes(receipt)).token();

@@ -12,11 +12,11 @@ import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Definitions only widen: what a release took is taken, and means the same. */
+/** CRDs may only widen: every object that a release accepted stays valid and keeps its meaning. */
 class DefinitionsTest {
     private static final Path TODAY = Path.of("..", "..", "config", "crd");
 
-    /** Rules in CEL that came after a release, each with the reason why it refuses no object that the release took. */
+    /** CEL rules added after a release, each with the reason why it rejects no object that the release accepted. */
     private static final Map<String, String> ALLOWED_RULES = Map.of(
             "!has(self.heldPods) || self.heldPods.all(one, one in self.podNames)",
             "heldPods is new: no released object has it",
@@ -37,7 +37,7 @@ class DefinitionsTest {
 
     @ParameterizedTest
     @MethodSource("dev.rekindle.released.Release#all")
-    void takeWhatTheReleaseTook(Release release) {
+    void acceptsEverythingTheReleaseAccepted(Release release) {
         var problems = new ArrayList<String>();
         for (Path file : release.filesOf("crd")) {
             JsonNode released = Release.yaml(file).getFirst();
@@ -63,7 +63,7 @@ class DefinitionsTest {
         for (JsonNode version : released.at("/spec/versions")) {
             String name = version.path("name").asText();
             JsonNode now = version(today, name);
-            // Served, stored, with which subresources and columns.
+            // Compares served, storage, subresources and printer columns.
             JsonComparison.losses(withoutSchema(version), withoutSchema(now))
                     .forEach(loss -> problems.add(kind + " " + name + ": " + loss));
             problems.addAll(SchemaComparison.problems(

@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** Finds what a released JSON document says and a later one does not. What the later one says beyond that does not matter. */
+/** Finds the content of a released JSON document that a later one lacks. Additions are ignored. */
 final class JsonComparison {
     private final Set<String> variable;
 
@@ -15,15 +15,15 @@ final class JsonComparison {
         this.variable = variable;
     }
 
-    /** What is gone, or has another value or type. */
+    /** Returns the fields that are missing or have another value or type. */
     static List<String> losses(JsonNode released, JsonNode today) {
         return losses(released, today, Set.of());
     }
 
     /**
-     * The same.
+     * Returns the fields that are missing or changed.
      *
-     * @param variable names of fields whose value may differ, with all that is in them; their types may not
+     * @param variable fields whose values, including nested ones, may differ; their types may not
      */
     static List<String> losses(JsonNode released, JsonNode today, Set<String> variable) {
         return new JsonComparison(variable).compare("", released, today, false);
@@ -57,7 +57,7 @@ final class JsonComparison {
         return typeOnly || released.equals(today) ? List.of() : List.of(name + " was " + released + " and is " + today);
     }
 
-    /** Each released item has to be there; others may stand between them. */
+    /** Requires every released item; new items may appear between them. */
     private List<String> compareItems(String path, JsonNode released, JsonNode today, boolean typeOnly) {
         if (typeOnly && today.isEmpty()) {
             return List.of();

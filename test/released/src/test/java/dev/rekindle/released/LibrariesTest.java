@@ -20,11 +20,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Programs of others that stand on {@code bbolt-reader} and {@code api}. */
+/** Programs that use {@code bbolt-reader} and {@code api} keep working. */
 class LibrariesTest {
     @ParameterizedTest
     @MethodSource("dev.rekindle.released.Release#all")
-    void compileAndRunAProgramOfTheRelease(Release release, @TempDir Path work) throws Exception {
+    void compilesAndRunsProgramWrittenForRelease(Release release, @TempDir Path work) throws Exception {
         Path snapshot = ReleasedStore.copy(release, work).plainSnapshot();
 
         var program = Command.java()
@@ -39,7 +39,7 @@ class LibrariesTest {
 
     @ParameterizedTest
     @MethodSource("dev.rekindle.released.Release#all")
-    void haveEveryPublicMemberOfTheRelease(Release release) {
+    void keepsEveryReleasedPublicMember(Release release) {
         Map<String, Set<String>> released = members(Release.text(release.file("java/types.txt")));
 
         Map<String, Set<String>> today = members(javap(released.keySet()));
@@ -61,7 +61,7 @@ class LibrariesTest {
                 .isEmpty();
     }
 
-    /** What {@code javap -public} prints of types, which may be missing. */
+    /** Returns the output of {@code javap -public} for types that may be missing. */
     private static String javap(Set<String> types) {
         var words = new ArrayList<>(List.of(
                 "-public",
@@ -75,7 +75,7 @@ class LibrariesTest {
         return printed.toString();
     }
 
-    /** The public members of each type that {@code javap} has printed. */
+    /** Parses the output of {@code javap} into the public members of each type. */
     private static Map<String, Set<String>> members(String printed) {
         var types = new LinkedHashMap<String, Set<String>>();
         Set<String> members = Set.of();

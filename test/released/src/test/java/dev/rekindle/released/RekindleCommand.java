@@ -10,16 +10,15 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Today's command line, run in this JVM. */
+/** Runs the current CLI in this JVM. */
 final class RekindleCommand {
     private RekindleCommand() {}
 
-    /** Runs it to its end, well or not. */
+    /** Runs a command and returns its result, whatever the exit code. */
     static CommandResult run(Object... arguments) {
         return run(Arrays.stream(arguments).map(String::valueOf).toList());
     }
 
-    /** The same. */
     static CommandResult run(List<String> arguments) {
         var out = new ByteArrayOutputStream();
         var err = new ByteArrayOutputStream();

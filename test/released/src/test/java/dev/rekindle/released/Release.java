@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * One release, by the folder with what it has left with its users.
+ * The recorded artifacts of one release.
  *
  * @param folder named after its commit
  */
@@ -24,7 +24,7 @@ record Release(Path folder) {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
 
-    /** Every release that today's build is held to. */
+    /** Returns every release that the current build must stay compatible with. */
     static List<Release> all() {
         List<Release> all = files(FOLDERS).map(Release::new).toList();
         if (all.isEmpty()) {
@@ -33,17 +33,15 @@ record Release(Path folder) {
         return all;
     }
 
-    /** A file or directory of it. */
     Path file(String name) {
         return folder.resolve(name);
     }
 
-    /** The files of one of its directories, by name. */
+    /** Returns the files of a directory, sorted by name. */
     List<Path> filesOf(String directory) {
         return files(file(directory)).toList();
     }
 
-    /** A file with JSON. */
     JsonNode json(String name) {
         return parse(text(file(name)));
     }
@@ -56,7 +54,7 @@ record Release(Path folder) {
         }
     }
 
-    /** The documents of a file with YAML. */
+    /** Reads all documents of a YAML file. */
     static List<JsonNode> yaml(Path file) {
         try (MappingIterator<JsonNode> documents =
                 YAML.readerFor(JsonNode.class).readValues(file.toFile())) {
@@ -82,7 +80,7 @@ record Release(Path folder) {
         }
     }
 
-    /** How a command ended that was given what this release has left; fails where it did not take it. */
+    /** Asserts that a command accepted an artifact of this release, and returns its result. */
     CommandResult taken(String what, CommandResult command) {
         assertThat(command.exit())
                 .as("today's build does not take %s of users of release %s: %s", what, this, command)
@@ -90,7 +88,7 @@ record Release(Path folder) {
         return command;
     }
 
-    /** As tests show it, such as {@code a26fbee}. */
+    /** Returns the display name, such as {@code a26fbee}. */
     @Override
     public String toString() {
         return folder.getFileName().toString();

@@ -7,14 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * A backup that a release has taken, as it lies in its user's store.
- *
- * @param manifest its manifest's file
- */
+/** A stored backup that a release created. */
 record ReleasedBackup(Release release, Path manifest) {
 
-    /** Those of every release. */
+    /** Returns the backups of all releases. */
     static Stream<ReleasedBackup> all() {
         return Release.all().stream()
                 .flatMap(release -> release.filesOf("store").stream()
@@ -26,7 +22,10 @@ record ReleasedBackup(Release release, Path manifest) {
         return Release.parse(Release.text(manifest));
     }
 
-    /** The options that read it: its URL, and the keys that it needs. Of its two recipients either can decrypt it; AnswersTest uses the other one's key. */
+    /**
+     * Returns the CLI options with the backup's URL and keys. It has two recipients; {@link AnswersTest} uses the other
+     * one's key.
+     */
     List<String> options() {
         var options = new ArrayList<>(List.of(
                 "--from",
@@ -44,7 +43,7 @@ record ReleasedBackup(Release release, Path manifest) {
         return options;
     }
 
-    /** As tests show it, such as {@code a26fbee: plain-20261222T232558Z.db}. */
+    /** Returns the display name, such as {@code a26fbee: plain-20261222T232558Z.db}. */
     @Override
     public String toString() {
         return release + ": " + json().at("/object/key").asText();

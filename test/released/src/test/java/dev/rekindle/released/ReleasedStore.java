@@ -12,17 +12,12 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 
-/**
- * A copy of the store of a release, in which today's commands may do what they like.
- *
- * @param directory with objects and manifests
- */
+/** A copy of a release's store that tests may change. */
 record ReleasedStore(Path directory) {
     private static final String MANIFEST = ".manifest.json";
 
     /**
-     * Copies it. A version of an object in a directory is that of its file, which a copy changes: so the manifests name the versions of the copies, as they
-     * named those of the originals.
+     * Copies the store. Copying a file changes its object version, so the manifests are updated to the new versions.
      */
     static ReleasedStore copy(Release release, Path to) throws IOException, ObjectStoreException {
         var store = new ReleasedStore(Files.createDirectories(to));
@@ -43,25 +38,25 @@ record ReleasedStore(Path directory) {
         return store;
     }
 
-    /** Retention leaves alone what is too young. */
+    /** Backdates the file, because retention skips recent objects. */
     private void write(Path original, byte[] bytes) throws IOException {
         Path copy = Files.write(directory.resolve(original.getFileName()), bytes);
         Files.setLastModifiedTime(copy, FileTime.from(Instant.now().minus(Duration.ofHours(1))));
     }
 
-    /** As the command line names it. */
+    /** Returns the store's URL for the CLI. */
     String url() {
         return directory.toUri().toString();
     }
 
-    /** The plain backup, which every command for snapshots reads. */
+    /** Returns the plain backup, which all snapshot commands can read. */
     Path plainSnapshot() throws IOException {
         try (var files = Files.newDirectoryStream(directory, "plain*.db")) {
             return files.iterator().next();
         }
     }
 
-    /** What today's store calls the version of an object. */
+    /** Returns an object's version as the current build reports it. */
     String version(String key) throws ObjectStoreException {
         try (var store = FileStore.open(directory)) {
             return store.head(new ObjectKey(key)).orElseThrow().version().value();

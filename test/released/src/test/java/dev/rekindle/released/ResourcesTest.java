@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Resources that users keep in their repositories, on an API server with today's definitions and policies. */
+/** Applies resources written for a release to an API server with the current CRDs and policies. */
 @ApiServer
 class ResourcesTest {
     private static final Path CONFIG = Path.of("..", "..", "config");
@@ -59,7 +59,7 @@ class ResourcesTest {
         String backup =
                 CONFIG.resolve("samples").resolve("backup-etcdcluster-s3.yaml").toString();
         kubectl("apply", "-f", backup).orFail();
-        // Of the policies this is the last one that the API server hears of.
+        // The API server loads this policy last.
         Await.patiently(
                 "the policies to be in force",
                 SOON,
@@ -77,7 +77,7 @@ class ResourcesTest {
 
     @ParameterizedTest
     @MethodSource("dev.rekindle.released.Release#all")
-    void areAcceptedAndMeanTheSame(Release release) {
+    void acceptsReleasedResourcesWithSameMeaning(Release release) {
         var losses = new ArrayList<String>();
 
         JsonNode accepted = release.taken(

@@ -12,11 +12,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What {@code prune --candidates} remembers from one pass to the next. */
+/** The state that {@code prune --candidates} keeps between passes stays readable. */
 class RetentionTest {
     @ParameterizedTest
     @MethodSource("dev.rekindle.released.Release#all")
-    void removesWhatTheReleaseHasAnnounced(Release release, @TempDir Path directory) throws Exception {
+    void deletesCandidatesMarkedByRelease(Release release, @TempDir Path directory) throws Exception {
         ReleasedStore store = ReleasedStore.copy(release, directory.resolve("store"));
         String candidates = Release.text(release.file("candidates.json"));
         var announced = new ArrayList<String>();

@@ -8,14 +8,15 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Compares the OpenAPI schema of a released definition with today's. Whatever a released schema accepts has to be accepted today, and to mean the same.
- * New fields are fine. New values of a released enum are not: a controller of the release cannot read an object that has one.
+ * Compares the OpenAPI schema of a released CRD with the current one. Every object that was valid must stay valid and
+ * keep its meaning. New fields are allowed. New values of a released enum are not, because the released controller
+ * cannot read them.
  */
 final class SchemaComparison {
     private static final Set<String> LOWER_LIMITS = Set.of("minimum", "minLength", "minItems", "minProperties");
     private static final Set<String> UPPER_LIMITS = Set.of("maximum", "maxLength", "maxItems", "maxProperties");
 
-    /** Compared by code of their own, or of no meaning for objects. */
+    /** Keywords that are compared separately or do not affect objects. */
     private static final Set<String> NOT_PLAIN = Set.of(
             "properties",
             "items",
@@ -33,10 +34,10 @@ final class SchemaComparison {
     }
 
     /**
-     * What of today's schema breaks objects of the release.
+     * Returns the schema changes that break objects of the release.
      *
-     * @param path of the schema, for the messages
-     * @param allowedRules CEL rules that were added since, with the reason why they refuse no released object
+     * @param path of the schema, for messages
+     * @param allowedRules CEL rules added since, each with the reason why it rejects no released object
      */
     static List<String> problems(String path, JsonNode released, JsonNode today, Map<String, String> allowedRules) {
         var comparison = new SchemaComparison(allowedRules);

@@ -34,7 +34,7 @@ class SchemaComparisonTest {
             {"type": "string"}}    | {"type": "integer"}}          | Kind.labels{} has type "integer"
             has(self.mode)         | self.mode == 'A'              | Kind has a new or changed rule
             """)
-    void namesWhatBreaksObjectsOfTheRelease(String part, String instead, String problem) {
+    void reportsBreakingChanges(String part, String instead, String problem) {
         assertThat(RELEASED).contains(part);
 
         assertThat(problems(RELEASED.replace(part, instead == null ? "" : instead), Map.of()))
@@ -52,7 +52,7 @@ class SchemaComparisonTest {
             "maxItems": 4,  | "maxItems": 5, "description": "words",
             {"rule": "has(self.mode)"} |
             """)
-    void takesWhatWidens(String part, String instead) {
+    void acceptsWideningChanges(String part, String instead) {
         String today = RELEASED.replaceFirst(Pattern.quote(part), instead == null ? "" : instead);
 
         assertThat(today).isNotEqualTo(RELEASED);
@@ -60,7 +60,7 @@ class SchemaComparisonTest {
     }
 
     @Test
-    void takesARuleThatIsAllowed() {
+    void acceptsAllowedRule() {
         String today = RELEASED.replace("has(self.mode)", "true");
 
         assertThat(problems(today, Map.of("true", "refuses nothing"))).isEmpty();

@@ -1,4 +1,4 @@
-/** What earlier releases have left with their users, and that today's build still takes all of it. */
+/** Tests that the current build stays compatible with the artifacts of earlier releases. */
 @NullMarked
 package dev.rekindle.released;
 

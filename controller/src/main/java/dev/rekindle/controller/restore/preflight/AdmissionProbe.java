@@ -22,15 +22,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What can be proved of the policies without an order: the namespace has opted in, the kind of orders is served, the mutating policy and its binding are
- * there, a pod of trial is changed, and one that the gate must refuse is refused, in dry runs. That pods really are injected is proved by the handshake, once there is an order.
+ * Checks that the pods of a namespace can be injected: the namespace has opted in, the RestoreInjection CRD and the
+ * mutating policies exist, and in dry runs one probe pod is mutated and another is rejected by the gate.
+ *
+ * <p>The injection itself is tested later, once the RestoreInjection exists.
  */
 final class AdmissionProbe implements InjectionReady {
     private static final String LABEL = "rekindle.dev/restore";
     private static final String GATE = "rekindle.dev/restore-gate";
     private static final String INJECTION = "restore-injection.rekindle.dev";
 
-    /** Marks each pod that has this label. */
+    /** The policy that annotates probe pods. */
     private static final String TRIAL = "restore-injection-trial.rekindle.dev";
 
     private static final String TRIED = "rekindle.dev/restore-trial";
@@ -57,7 +59,7 @@ final class AdmissionProbe implements InjectionReady {
             notAdmitted = missing.isPresent() ? Optional.empty() : notEnforced(namespace);
         } else {
             notAdmitted =
-                    Optional.of("the API server knows no MutatingAdmissionPolicy, which Kubernetes has from 1.36 on");
+                    Optional.of("the API server does not serve MutatingAdmissionPolicy (Kubernetes 1.36 or newer)");
         }
         gate(namespace).ifPresent(found::add);
         return new Answer(found, notAdmitted);
@@ -75,13 +77,13 @@ final class AdmissionProbe implements InjectionReady {
                 : Optional.of(at(
                         "Namespace/" + name,
                         Reason.NAMESPACE_NOT_ENABLED,
-                        "pods of namespace " + name + " are not injected; run: kubectl label namespace " + name + " "
+                        "restores are not enabled in namespace " + name + "; run: kubectl label namespace " + name + " "
                                 + LABEL + "=enabled",
                         LABEL + "=enabled",
                         value.isEmpty() ? "no such label" : LABEL + "=" + value));
     }
 
-    /** A policy whose parameters are of a kind that is not served would refuse every pod of the namespace. */
+    /** Checks the CRD. A policy whose parameter kind is not served would reject every pod of the namespace. */
     private Optional<Found> orders(String namespace) {
         try {
             client.resources(RestoreInjection.class)
@@ -92,15 +94,14 @@ final class AdmissionProbe implements InjectionReady {
             if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
                 throw e;
             }
-            return Optional.of(
-                    at(
-                            "CustomResourceDefinition/restoreinjections.internal.rekindle.dev",
-                            Reason.POLICY_MISSING,
-                            "the API server does not know the kind RestoreInjection; install config/crd, before config/policy"));
+            return Optional.of(at(
+                    "CustomResourceDefinition/restoreinjections.internal.rekindle.dev",
+                    Reason.POLICY_MISSING,
+                    "the RestoreInjection CRD is not installed; install config/crd, then config/policy"));
         }
     }
 
-    /** By what it says that it serves, which is not the same as its version. */
+    /** Uses API discovery, because the server's version does not show whether the resource is enabled. */
     private boolean serves() {
         return Optional.ofNullable(client.getApiResources(GROUP_VERSION))
                 .map(APIResourceList::getResources)
@@ -116,13 +117,14 @@ final class AdmissionProbe implements InjectionReady {
                                 client.raw(BINDINGS + name) == null ? "MutatingAdmissionPolicyBinding/" + name : "")
                         .filter(missing -> !missing.isEmpty()))
                 .findFirst()
-                .map(missing -> at(
-                        missing,
-                        Reason.POLICY_MISSING,
-                        "the policies that add restore-localize to pods are not all there; install config/policy"));
+                .map(
+                        missing -> at(
+                                missing,
+                                Reason.POLICY_MISSING,
+                                "an admission policy or binding that adds restore-localize to pods is missing; install config/policy"));
     }
 
-    /** With its plugin switched off the API server takes policies and acts on none. */
+    /** Detects a disabled admission plugin: the API server then accepts policies but does not apply them. */
     private Optional<String> notEnforced(String namespace) {
         Map<String, String> annotations;
         try {
@@ -135,15 +137,15 @@ final class AdmissionProbe implements InjectionReady {
             if (NoAnswer.is(e) || e.getCode() >= HttpURLConnection.HTTP_INTERNAL_ERROR) {
                 throw e;
             }
-            // Whatever refuses the pod, the handshake will tell.
+            // The injection dry run reports later why pods are rejected.
             return Optional.empty();
         }
         return annotations.containsKey(TRIED)
                 ? Optional.empty()
-                : Optional.of("the API server takes mutating policies and acts on none: their admission plugin is off");
+                : Optional.of("the API server ignores mutating policies because their admission plugin is disabled");
     }
 
-    /** Looks for a refusal: where the pod is taken, or refused by somebody else first, the gate does not stand. */
+    /** Expects the gate to reject a probe pod. Acceptance, or a rejection by something else, is an obstacle. */
     private Optional<Found> gate(String namespace) {
         try {
             client.resource(trial(namespace, GATE, "preflight")).dryRun().create();
@@ -164,19 +166,19 @@ final class AdmissionProbe implements InjectionReady {
                     at(
                             "ValidatingAdmissionPolicy/restore-gate-label.rekindle.dev",
                             Reason.POLICY_MISSING,
-                            "whether policies are enforced cannot be seen: a pod of trial was refused for another reason (answer "
+                            "cannot check that the admission policies are enforced: a probe pod was rejected for another reason (HTTP "
                                     + e.getCode()
-                                    + "); look at webhooks and policies that refuse pods in this namespace, and at the controller's right to create pods"));
+                                    + "); check the webhooks and policies for pods in this namespace, and the controller's permission to create pods"));
         }
         return Optional.of(at(
                 "ValidatingAdmissionPolicy/restore-gate-label.rekindle.dev",
                 Reason.POLICY_MISSING,
-                "a pod that the policies must refuse was taken in a dry run: they are not installed, or not enforced; install config/policy, and do not switch the admission plugins off",
-                "a refusal by restore-gate-label.rekindle.dev",
+                "the admission policies are not installed or not enforced: a dry run accepted a pod that they must reject; install config/policy and enable the admission plugins",
+                "a rejection by restore-gate-label.rekindle.dev",
                 "none"));
     }
 
-    /** A pod that every Pod Security level takes. It names no user, which OpenShift would refuse. */
+    /** Builds a pod that passes every Pod Security level. It sets no user, because OpenShift would reject that. */
     private static Pod trial(String namespace, String label, String value) {
         return new PodBuilder()
                 .withNewMetadata()

@@ -14,14 +14,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** What of the data that is there already stands in the way. A pure function of spec and what was observed. */
+/** Checks whether existing data blocks the restore. Does no I/O. */
 final class DataChecks {
     private DataChecks() {}
 
     /**
-     * Looks.
+     * Runs the checks.
      *
-     * @param keys what the pods that are there say of theirs, by the pod's name; not looked at where data is moved aside
+     * @param keys what each existing pod reports, by pod name; ignored if existing data is archived
      */
     static void look(EtcdRestoreSpec spec, TargetFacts target, Map<String, Keys> keys, Findings findings) {
         if (isCreated(spec) && target.exists()) {
@@ -30,14 +30,13 @@ final class DataChecks {
                             target.reference().text(),
                             Reason.BAD_REQUEST,
                             target.reference().text()
-                                    + " exists already, and mode: Created makes a new one; use mode: Existing, or another name"));
+                                    + " already exists, but mode: Created creates a new one; use mode: Existing, or another name"));
         }
         leftovers(target, findings);
         if (spec.existingData() == ExistingData.REFUSE) {
             existing(target, keys, findings);
         } else if (target.layout() == OwnerLayout.OTHER && target.pods().isEmpty()) {
-            findings.warn(
-                    List.of("no pod of target.roles is there, so nobody can say yet which data would be moved aside"));
+            findings.warn(List.of("no pod of target.roles exists yet, so it is unknown which data will be archived"));
         }
     }
 
@@ -46,7 +45,7 @@ final class DataChecks {
                 && spec.target().etcdCluster().mode() == TargetMode.CREATED;
     }
 
-    /** Of an earlier cluster of the name: the new one would be given its volumes, just before they are taken away. */
+    /** Waits for the remains of an earlier cluster. The new one would get its volumes just before they are deleted. */
     private static void leftovers(TargetFacts target, Findings findings) {
         target.volumes().stream()
                 .filter(DataVolume::leaving)
@@ -58,7 +57,7 @@ final class DataChecks {
             findings.add(at(
                     target.reference().text(),
                     Reason.WAITING_FOR_TARGET,
-                    "pods of an earlier cluster of this name are still there: "
+                    "pods of an earlier cluster of this name still exist: "
                             + target.pods().stream()
                                     .map(pod -> pod.getMetadata().getName())
                                     .toList()));
@@ -76,14 +75,14 @@ final class DataChecks {
                         claim(volume),
                         Reason.VOLUME_SURVIVES,
                         claim(volume)
-                                + " of an earlier cluster of this name is there; set existingData: Archive to move its data aside",
+                                + " is left over from an earlier cluster of this name; set existingData: Archive to move its data aside",
                         "no volume",
                         "a volume")));
             case IN_PLACE -> inPlace(target, kept, keys, findings);
         }
     }
 
-    /** Members that say themselves that no key was ever written to them hold nothing that could be lost. */
+    /** Accepts a running etcd only if all members report that no key was ever written. */
     private static void inPlace(TargetFacts target, List<DataVolume> kept, Map<String, Keys> keys, Findings findings) {
         if (!target.exists()) {
             return;
@@ -94,7 +93,7 @@ final class DataChecks {
                 case Keys.None() -> {}
                 case Keys.Written(long revision) ->
                     full.add(pod + " is at revision " + revision + ", so keys were written to it");
-                case Keys.Unseen(String why) -> full.add(pod + " could not be asked whether it holds data: " + why);
+                case Keys.Unseen(String why) -> full.add(pod + " could not be checked for data: " + why);
             }
         });
         List<String> unseen = kept.stream()
@@ -103,19 +102,20 @@ final class DataChecks {
                 .toList();
         if (!unseen.isEmpty()) {
             full.add(String.join(", ", unseen)
-                    + " cannot be looked into while no pod runs that could be asked; start it, or set"
-                    + " existingData: Archive to move aside what they hold");
+                    + " cannot be checked without a running pod; start it, or set"
+                    + " existingData: Archive to move the data aside");
         }
         if (full.isEmpty()) {
-            findings.warn(List.of("etcd runs there, and says that no key was ever written to it; its pods are replaced,"
-                    + " and if one is written until then, the restore ends without touching it"));
+            findings.warn(
+                    List.of("the target etcd is running and no key was ever written to it; its pods will be replaced,"
+                            + " but if a key is written first, the restore stops without changing the data"));
             return;
         }
         findings.add(at(
                 target.reference().text(),
                 Reason.TARGET_NOT_EMPTY,
                 target.reference().text()
-                        + " holds data, or may hold some; set existingData: Archive to move it aside: "
+                        + " may hold data; set existingData: Archive to move it aside: "
                         + String.join("; ", full),
                 "neither pods nor volumes, or a running etcd to which no key was ever written",
                 keys.size() + " pods and " + kept.size() + " volumes"));

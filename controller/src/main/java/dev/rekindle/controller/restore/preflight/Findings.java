@@ -16,9 +16,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** What one look has found so far: obstacles, each once and in the order of the checks, and warnings. For one thread. */
+/** Collects the obstacles and warnings of one preflight, in order and without duplicates. Not thread-safe. */
 final class Findings {
-    /** As many as a report takes (api, {@code PreflightReport}). */
+    /** The limit of the lists in {@link PreflightReport}. */
     private static final int MOST = 64;
 
     private static final int LONGEST_WARNING = 1024;
@@ -26,15 +26,12 @@ final class Findings {
     private final List<Found> found = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
 
-    /** An obstacle and its reason. */
     record Found(Reason reason, Obstacle obstacle) {}
 
-    /** Something that stands in the way, here. */
     static Found at(String where, Reason reason, String message) {
         return new Found(reason, new Obstacle(reason.toString(), where, Sentences.fitted(message), null, null));
     }
 
-    /** The same where an expectation was not met. */
     static Found at(String where, Reason reason, String message, String expected, String found) {
         return new Found(
                 reason,
@@ -50,7 +47,7 @@ final class Findings {
         add(at(where, problem.reason(), problem.sentence()));
     }
 
-    /** Several checks may fail for one cause, such as a missing right. */
+    /** Skips duplicates, because several checks can fail for one cause, such as a missing permission. */
     void add(Found one) {
         if (found.size() < MOST && found.stream().noneMatch(known -> isSame(known, one))) {
             found.add(one);
@@ -80,12 +77,12 @@ final class Findings {
         return found.isEmpty();
     }
 
-    /** Whether a person has to do something; all else goes by itself. */
+    /** Returns true if an obstacle does not clear without the user. */
     boolean needPerson() {
         return found.stream().anyMatch(one -> !passes(one.reason()));
     }
 
-    /** A volume does not grow by itself, though pods that lack room try again. */
+    /** Returns true if waiting can help. Pods retry when they lack space, but a volume does not grow by itself. */
     private static boolean passes(Reason reason) {
         return switch (reason.meaning()) {
             case PROGRESS -> true;
@@ -94,12 +91,11 @@ final class Findings {
         };
     }
 
-    /** Whether a Secret is missing, or one of its values. */
+    /** Returns true if a Secret or one of its keys is missing. */
     boolean lackSecret() {
         return found.stream().anyMatch(one -> one.reason() == Reason.SECRET_NOT_FOUND);
     }
 
-    /** The first reason to wait for. */
     Optional<Reason> first() {
         return found.stream().map(Found::reason).findFirst();
     }

@@ -3,13 +3,16 @@ package dev.rekindle.controller.restore.preflight;
 import java.time.Instant;
 import java.util.Optional;
 
-/** The login for the restored etcd, as the Secrets have it that a restore names. etcd takes the password where both are given. */
+/**
+ * The credentials for the restored etcd, from the Secrets that a restore names. If both are given, etcd uses the
+ * password.
+ */
 record GivenLogin(Optional<Password> password, Optional<Certificate> certificate) {
 
     /**
-     * A user and a password. Its text does not contain the password.
+     * A user name and password. {@code toString} shows neither.
      *
-     * @param place of the Secret, such as {@code Secret/etcd-root}
+     * @param place the Secret, such as {@code Secret/etcd-root}
      */
     record Password(String place, String user, String password) {
         @Override
@@ -18,12 +21,6 @@ record GivenLogin(Optional<Password> password, Optional<Certificate> certificate
         }
     }
 
-    /**
-     * A client certificate.
-     *
-     * @param place of the Secret
-     * @param commonName which etcd takes for the user
-     * @param notAfter when it ends
-     */
+    /** A client certificate. etcd uses its common name as the user name. */
     record Certificate(String place, String commonName, Instant notAfter) {}
 }

@@ -19,8 +19,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Counts by how many keys the etcd that is replaced differs from the snapshot. The revisions of its keys tell, so the snapshot is not read. A restore does not wait for
- * these numbers: an etcd that has too many keys, or answers too slowly, is not counted.
+ * Counts the keys in which the running etcd differs from the snapshot. It uses the keys' revisions and does not read
+ * the snapshot. The count is skipped if etcd has too many keys or is too slow, so it never blocks a restore.
  */
 final class KeyComparison {
     private static final long MOST_KEYS = 100_000;
@@ -35,16 +35,25 @@ final class KeyComparison {
         this.living = living;
     }
 
-    /** Empty if no etcd is there that says how far it is. */
+    /** Returns the difference; empty if no running etcd reported its revision. */
     Optional<KeyDifference> compare(EtcdRestore restore, TargetFacts target, ChosenSnapshot chosen) {
         return chosen.replaced()
-                .map(replaced -> hasGoneOnFrom(chosen, replaced, restore)
-                        ? living.first(
-                                restore, target, PATIENCE, member -> count(member, chosen), KeyComparison::notCounted)
-                        : notCounted("this etcd has not gone on from the backup, as after another restore"));
+                .map(
+                        replaced -> hasGoneOnFrom(chosen, replaced, restore)
+                                ? living.first(
+                                        restore,
+                                        target,
+                                        PATIENCE,
+                                        member -> count(member, chosen),
+                                        KeyComparison::notCounted)
+                                : notCounted(
+                                        "this etcd does not descend from the backup (for example, it was restored from another one)"));
     }
 
-    /** Only then do the revisions of its keys say what the snapshot has: it was taken of this very cluster, or this was restored from it. */
+    /**
+     * Returns true if the snapshot was taken from this cluster, or the cluster was restored from it. Only then are
+     * their revisions comparable.
+     */
     private boolean hasGoneOnFrom(ChosenSnapshot chosen, EtcdState replaced, EtcdRestore restore) {
         return chosen.lostRevisions().isPresent()
                 && replaced.revision() >= EtcdState.revisionOf(chosen.snapshot())
@@ -66,12 +75,12 @@ final class KeyComparison {
 
     private static KeyDifference count(EtcdConnection member, ChosenSnapshot chosen) throws EtcdException {
         if (member.maintenance().status().leader() == 0) {
-            return notCounted("it has no quorum");
+            return notCounted("etcd has no quorum");
         }
         RangeQuery all = RangeQuery.prefix(ByteString.EMPTY);
         RangeResult now = member.kv().range(all.countOnly());
         if (now.count() > MOST_KEYS) {
-            return notCounted("it has " + now.count() + " keys, more than " + MOST_KEYS);
+            return notCounted("etcd has " + now.count() + " keys, more than " + MOST_KEYS);
         }
         var keys = new Keys(EtcdState.revisionOf(chosen.snapshot()));
         long begun = System.nanoTime();
@@ -79,7 +88,7 @@ final class KeyComparison {
                 Optional.of(all.keysOnly().at(now.revision()).limit(PAGE));
         while (next.isPresent()) {
             if (System.nanoTime() - begun > PATIENCE.toNanos()) {
-                return notCounted("it took longer than " + PATIENCE.toSeconds() + " s");
+                return notCounted("counting took longer than " + PATIENCE.toSeconds() + " s");
             }
             next = keys.add(next.get(), member.kv().range(next.get()));
         }
@@ -88,10 +97,10 @@ final class KeyComparison {
 
     private static KeyDifference notCounted(String why) {
         return new KeyDifference(
-                null, null, null, Sentences.fitted("keys that are lost or come back were not counted: " + why));
+                null, null, null, Sentences.fitted("the keys that the restore changes were not counted: " + why));
     }
 
-    /** Sorts the keys of the living etcd by whether they were created or changed after the backup. */
+    /** Counts the running etcd's keys by whether they were created or changed after the backup. */
     private static final class Keys {
         private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
 
@@ -104,7 +113,7 @@ final class KeyComparison {
             this.backup = backup;
         }
 
-        /** Returns what to ask for next; empty after the last page. */
+        /** Counts a page and returns the query for the next; empty after the last page. */
         Optional<RangeQuery> add(RangeQuery query, RangeResult page) {
             for (KvEntry key : page.entries()) {
                 if (key.createRevision() > backup) {
@@ -130,9 +139,9 @@ final class KeyComparison {
                     changed,
                     "revisions written after the backup: "
                             + chosen.lostRevisions().orElse(0)
-                            + "; keys that are lost: " + created
-                            + (deleted == null ? "" : ", that come back: " + deleted)
-                            + ", that get their old value back: " + changed);
+                            + "; keys lost: " + created
+                            + (deleted == null ? "" : ", recovered: " + deleted)
+                            + ", reverted: " + changed);
         }
     }
 }

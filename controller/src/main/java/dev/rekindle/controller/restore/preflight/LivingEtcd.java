@@ -25,32 +25,31 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Function;
 
-/** Asks the members of a target that live what they are. Writes nothing. Safe for use by several threads. */
+/** Queries the running members of a target. Read-only and thread-safe. */
 public final class LivingEtcd {
     private final MemberEtcd etcd;
 
-    /** What a member says of its keys. */
+    /** Whether a member holds data. */
     sealed interface Keys {
         /** No key was ever written to it. */
         record None() implements Keys {}
 
-        /** It holds some, or did. */
+        /** The member has keys, or had some. */
         record Written(long revision) implements Keys {}
 
         /**
-         * It said nothing.
+         * The member did not respond.
          *
-         * @param why as a clause for people
+         * @param why a clause for the user
          */
         record Unseen(String why) implements Keys {}
     }
 
-    /** Asks members this way. */
     public LivingEtcd(MemberEtcd etcd) {
         this.etcd = etcd;
     }
 
-    /** What each pod of a target says of its keys, by the pod's name. */
+    /** Returns whether each pod of the target holds data, by pod name. */
     Map<String, Keys> keys(EtcdRestore restore, TargetFacts target) {
         var said = new TreeMap<String, Keys>();
         target.pods().forEach(pod -> said.put(pod.getMetadata().getName(), keys(restore, target, pod)));
@@ -59,7 +58,7 @@ public final class LivingEtcd {
 
     private Keys keys(EtcdRestore restore, TargetFacts target, Pod pod) {
         if (!isRunning(pod)) {
-            return new Keys.Unseen("it does not run");
+            return new Keys.Unseen("it is not running");
         }
         try {
             return etcd.ask(restore, target, pod, LivingEtcd::keys);
@@ -71,7 +70,8 @@ public final class LivingEtcd {
     }
 
     /**
-     * etcd begins at revision 1, and every write raises it; the count is read through the quorum, so that a member that lags cannot be taken for an empty one.
+     * Checks one member. etcd starts at revision 1 and every write raises it. The count is a linearizable read, so a
+     * lagging member is not mistaken for an empty one.
      */
     private static Keys keys(EtcdConnection member) throws EtcdException {
         MemberStatus status = member.maintenance().status();
@@ -87,14 +87,14 @@ public final class LivingEtcd {
     }
 
     /**
-     * How far the etcd of a target is.
+     * The current revision of the target.
      *
-     * @param state of its most advanced member; empty where none answers, or no key was ever written
-     * @param silent whether members run of which none answers
+     * @param state of the most advanced member; empty if none responds or no key was ever written
+     * @param silent true if members are running but none responds
      */
     record Progress(Optional<EtcdState> state, boolean silent) {}
 
-    /** Asks all members at once, since one that hangs may take half a minute. */
+    /** Queries all members in parallel, because one that hangs can take half a minute. */
     Progress progress(EtcdRestore restore, TargetFacts target) {
         List<Future<MemberStatus>> answers;
         try (ExecutorService asking = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -121,9 +121,9 @@ public final class LivingEtcd {
     }
 
     /**
-     * Asks one member after the other, until one answers or the time is up.
+     * Queries the members in turn until one responds or the timeout expires.
      *
-     * @param unanswered makes the result of why the last member did not answer
+     * @param unanswered builds the result from the last member's error
      */
     <T> T first(
             EtcdRestore restore,
@@ -132,7 +132,7 @@ public final class LivingEtcd {
             MemberEtcd.Question<T> question,
             Function<String, T> unanswered) {
         long begun = System.nanoTime();
-        String why = "no member runs";
+        String why = "no member is running";
         for (Pod pod : target.pods()) {
             if (isRunning(pod) && System.nanoTime() - begun < patience.toNanos()) {
                 try {
@@ -148,7 +148,8 @@ public final class LivingEtcd {
     }
 
     /**
-     * Which etcd will start: by the tag of its image, else by what a member says that runs the very same image. Empty where neither tells; nothing is guessed.
+     * Returns the etcd version that will start, from the image tag or else from a member that runs the same image.
+     * Empty if neither shows it.
      */
     public Optional<EtcdMinor> version(EtcdRestore restore, TargetFacts target) {
         Optional<EtcdMinor> tagged = target.image().flatMap(EtcdMinor::ofImage);
@@ -164,7 +165,7 @@ public final class LivingEtcd {
         try {
             return EtcdMinor.parse(status(restore, target, pod).version());
         } catch (EtcdException | ProblemException silent) {
-            // The next one may say it; if none does, it stays unknown, and the report says so.
+            // Another member may respond. If none does, the report warns that the version is unknown.
             return Optional.empty();
         }
     }

@@ -15,18 +15,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Whether a login will do for the restored etcd, whose users and passwords are those of the snapshot. Names a user only if the snapshot has it: what stands in
- * the Secret is nobody else's business. Reads and writes nothing.
+ * Checks the restore's login against the snapshot's users, which the restored etcd will have. Messages name a
+ * password's user only if the snapshot has it, so they do not disclose the Secret.
  */
 final class LoginChecks {
     private final Findings findings;
     private final SnapshotUser user;
 
-    /**
-     * Checks one login.
-     *
-     * @param user what the snapshot says of the login's user
-     */
     LoginChecks(SnapshotUser user, Findings findings) {
         this.user = user;
         this.findings = findings;
@@ -35,7 +30,7 @@ final class LoginChecks {
     /**
      * Checks a password.
      *
-     * @param takenAt when the backup was taken; empty where nobody has recorded it
+     * @param takenAt when the backup was taken; empty if it was not recorded
      */
     void password(Password given, Optional<Instant> takenAt) {
         String place = given.place();
@@ -51,8 +46,8 @@ final class LoginChecks {
                     place,
                     "user " + name + " had no password " + then
                             + " and logged in by certificate; name that certificate in"
-                            + " target.tls and leave target.auth out, or set target.auth.reset: true: " + name
-                            + " then gets the password in the Secret");
+                            + " target.tls and remove target.auth, or set target.auth.reset: true to give " + name
+                            + " the password in the Secret");
             return;
         }
         switch (EtcdPassword.compare(given.password(), root.get())) {
@@ -61,41 +56,43 @@ final class LoginChecks {
                 refuse(
                         place,
                         "the password in " + place + " is not the one that user " + name + " had " + then
-                                + ", which the restored etcd will ask for; put that one into the Secret, or set"
-                                + " target.auth.reset: true if it is forgotten: " + name
-                                + " then gets the password in the Secret");
-            case UNKNOWN -> unchecked(place, "the snapshot has its hash in a form that takes too long to compare");
+                                + "; put that password into the Secret, or, if it is lost, set"
+                                + " target.auth.reset: true to give " + name
+                                + " the password in the Secret");
+            case UNKNOWN ->
+                unchecked(
+                        place,
+                        "the password hash in the snapshot has an unknown format or is too expensive to compare");
         }
     }
 
-    /** Checks a password that the user is given in the restored data. */
+    /** Checks a password that will be set in the restored data. */
     void reset(Password given) {
         if (given.password().getBytes(StandardCharsets.UTF_8).length > EtcdPassword.LONGEST) {
             refuse(
                     given.place(),
                     "the password in " + given.place() + " is longer than " + EtcdPassword.LONGEST
-                            + " bytes, which etcd does not take; use a shorter one");
+                            + " bytes, which etcd rejects; use a shorter one");
         }
         root(given.place(), "the user in " + given.place())
                 .ifPresent(root -> findings.warn(List.of("user " + root.name() + " gets the password in "
-                        + given.place() + "; leave that Secret as it is until the restore is over")));
+                        + given.place() + "; do not change that Secret until the restore has finished")));
     }
 
-    /** Checks a client certificate. */
     void certificate(Certificate given, CertificateLogin target, Instant now) {
         String name = given.commonName();
         root(given.place(), "user " + name + ", the common name of the certificate in " + given.place() + ",");
         if (given.notAfter().isBefore(now)) {
             refuse(
                     given.place(),
-                    "the certificate in " + given.place() + " ended on " + given.notAfter() + "; issue another");
+                    "the certificate in " + given.place() + " expired on " + given.notAfter() + "; issue a new one");
         }
         switch (target) {
             case ON -> {}
             case OFF ->
                 refuse(
                         given.place(),
-                        "the etcd of the target runs without --client-cert-auth, so it does not take the certificate in "
+                        "the target etcd runs without --client-cert-auth, so it does not accept the certificate in "
                                 + given.place()
                                 + " as a login; set that flag, or name a Secret with username and password in"
                                 + " target.auth");
@@ -103,14 +100,14 @@ final class LoginChecks {
                 findings.warn(
                         List.of(
                                 "the certificate in " + given.place()
-                                        + " is the login, and the pods do not show whether their etcd takes it; it needs --client-cert-auth"));
+                                        + " is used as the login, which requires --client-cert-auth; the pod spec does not show whether that flag is set"));
         }
     }
 
     /**
-     * The user, if it has the role root.
+     * Returns the user if it has the role root; otherwise records a finding.
      *
-     * @param who the user, in words that give nothing away
+     * @param who describes the user without disclosing the Secret
      */
     private Optional<AuthUser> root(String place, String who) {
         return switch (user) {
@@ -119,12 +116,12 @@ final class LoginChecks {
                 refuse(
                         place,
                         who
-                                + " does not have the role root in the snapshot, without which nobody can check the restored"
-                                + " etcd; use one that has it, such as root");
+                                + " does not have the role root in the snapshot, which is required to verify the restored"
+                                + " etcd; use a user with that role, such as root");
                 yield Optional.empty();
             }
             case SnapshotUser.Missing() -> {
-                refuse(place, who + " is not in the snapshot; use one that has the role root there, such as root");
+                refuse(place, who + " is not in the snapshot; use a user that has the role root there, such as root");
                 yield Optional.empty();
             }
             case SnapshotUser.Unread(String why) -> {
@@ -139,7 +136,7 @@ final class LoginChecks {
     }
 
     private void unchecked(String place, String why) {
-        findings.warn(List.of("whether the login in " + place + " fits the snapshot was not checked: " + why
-                + "; it has to be that of a user with the role root, as it was when the backup was taken"));
+        findings.warn(List.of("the login in " + place + " was not checked: " + why
+                + "; it must be the login of a user with the role root at the time of the backup"));
     }
 }

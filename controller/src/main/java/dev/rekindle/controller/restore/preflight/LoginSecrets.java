@@ -18,7 +18,7 @@ import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
 
-/** Reads the Secrets of {@code target.auth} and {@code target.tls}, and says how to make one that is missing. */
+/** Reads the Secrets of {@code target.auth} and {@code target.tls}. Errors include the command that creates them. */
 final class LoginSecrets {
     private static final String LOGIN = "--from-literal=username=root --from-literal=password=PASSWORD";
     private static final String TLS = "--from-file=ca.crt --from-file=tls.crt --from-file=tls.key";
@@ -29,12 +29,11 @@ final class LoginSecrets {
         this.secrets = new Secrets(client);
     }
 
-    /** What is read of a Secret that is there. */
     private interface Reading<T> {
         T read(String place, SecretValues values) throws ProblemException;
     }
 
-    /** Reads both. What is missing is an obstacle, and then nothing is returned. */
+    /** Reads both Secrets. If anything is missing, records an obstacle and returns empty. */
     Optional<GivenLogin> read(EtcdRestore restore, Findings findings) {
         String namespace = restore.getMetadata().getNamespace();
         Optional<String> auth = Optional.ofNullable(restore.getSpec().target().auth())
@@ -67,7 +66,7 @@ final class LoginSecrets {
         return new Password(place, values.text("username"), values.password("password"));
     }
 
-    /** Empty where there is none, or where it cannot be read, which matters only if it is the login. */
+    /** Returns empty if the certificate is absent or unparsable, which matters only if it is the login. */
     private static Optional<Certificate> certificate(String place, SecretValues values) throws ProblemException {
         values.bytes("ca.crt");
         if (values.optional("tls.crt").isEmpty() && values.optional("tls.key").isEmpty()) {
@@ -86,7 +85,7 @@ final class LoginSecrets {
         }
     }
 
-    /** Of several the last, as Go takes it; the names are listed from the end. */
+    /** Returns the last common name, as Go does. {@link LdapName} lists names from right to left. */
     private static Optional<String> commonName(X509Certificate certificate) throws InvalidNameException {
         return new LdapName(certificate.getSubjectX500Principal().getName())
                 .getRdns().stream()

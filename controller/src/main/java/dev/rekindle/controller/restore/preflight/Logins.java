@@ -25,9 +25,9 @@ final class Logins {
     }
 
     /**
-     * Looks.
+     * Runs the checks for whichever login the restore has.
      *
-     * @param chosen empty where no snapshot could be chosen; the Secrets are looked at all the same
+     * @param chosen empty if no snapshot was chosen; the Secrets are still checked
      */
     void look(
             EtcdRestore restore,
@@ -51,7 +51,7 @@ final class Logins {
             }
             return;
         }
-        findings.warn(List.of("authentication is on in the snapshot: its users and passwords come back with it"));
+        findings.warn(List.of("authentication is on in the snapshot: its users and passwords are restored too"));
         if (given.password().isPresent()) {
             GivenLogin.Password password = given.password().get();
             var checks = new LoginChecks(sources.user(restore, chosen.get(), password.user()), findings);
@@ -73,7 +73,7 @@ final class Logins {
                     at(
                             chosen.get().object().key(),
                             Reason.LOGIN_NEEDED,
-                            "authentication is on in the snapshot, and the restored etcd has to be asked whether it is whole; name a Secret with username and password of its user root in target.auth, or one with a client certificate of root in target.tls"));
+                            "authentication is on in the snapshot, so verifying the restored etcd requires a login; name a Secret with root's username and password in target.auth, or one with root's client certificate in target.tls"));
         }
     }
 }

@@ -31,11 +31,11 @@ import java.util.OptionalInt;
 import java.util.stream.Collectors;
 
 /**
- * Looks at everything that may stand in the way of a restore, and names all of it at once. Reads and asks in dry runs; writes nothing, so that a dry run
- * and a real one come to the same. Safe for use by several threads.
+ * Runs all checks before a restore and reports every obstacle at once. It sends only reads and dry runs, so a dry run
+ * and a real restore get the same result. Thread-safe.
  */
 public final class Preflight {
-    /** A Secret that is applied together with a dry run may come after it. */
+    /** How long a dry run waits for a Secret, which may be applied just after it. */
     private static final Duration SECRETS_COME = Duration.ofSeconds(30);
 
     private final KubernetesClient client;
@@ -49,10 +49,9 @@ public final class Preflight {
     private final InstantSource clock;
 
     /**
-     * A preflight that sees what this client sees, which stays the caller's.
+     * Creates a preflight. The caller owns the client.
      *
-     * @param images of the init container, for templates of StatefulSets; empty where the install names none
-     * @param living asks members that run already
+     * @param images of the init container, for StatefulSet templates; empty if none are configured
      */
     public Preflight(
             KubernetesClient client,
@@ -72,7 +71,7 @@ public final class Preflight {
         this.clock = clock;
     }
 
-    /** Looks once. Fails for nothing that concerns the restore: what cannot be found out is an obstacle, too. */
+    /** Runs the checks once. A check that cannot be completed is reported as an obstacle, not thrown. */
     public Verdict look(EtcdRestore restore) {
         var findings = new Findings();
         Optional<TargetFacts> target = asked("target", findings, () -> targets.observe(restore));
@@ -108,15 +107,16 @@ public final class Preflight {
         if (replaced.isEmpty() && findings.isEmpty() && target.isPresent()) {
             LivingEtcd.Progress now = living.progress(restore, target.get());
             if (now.state().isPresent()) {
-                // Its login came in between. What it says now decides by how much the revision is raised.
+                // The login Secret appeared in the meantime. The revision bump depends on etcd's current revision.
                 return new Verdict.Waiting(
-                        Reason.PENDING, "etcd has just begun to answer; it is asked once more", OptionalInt.empty());
+                        Reason.PENDING,
+                        "etcd has just started to respond; repeating the preflight",
+                        OptionalInt.empty());
             }
             if (now.silent()) {
-                findings.warn(
-                        List.of("the etcd that is replaced does not say its revision; the restored one begins beyond"
-                                + " what the EtcdBackups and EtcdRestores of this namespace tell: if they are gone, restart"
-                                + " every client that watches"));
+                findings.warn(List.of("the running etcd does not report its revision, so the revision bump is based on"
+                        + " the EtcdBackups and EtcdRestores of this namespace; if they were deleted, restart"
+                        + " every client that watches"));
             }
         }
         return verdict(
@@ -127,7 +127,7 @@ public final class Preflight {
                 notAdmitted.isPresent() ? InjectionWay.TEMPLATE : InjectionWay.ADMISSION);
     }
 
-    /** Why the API server adds nothing to pods; empty where it does, or something else is in the way. */
+    /** Checks admission. Returns why the API server cannot mutate pods; empty if it can, or if the check failed. */
     private Optional<String> admission(EtcdRestore restore, Findings findings) {
         Optional<InjectionReady.Answer> answer = asked(
                 "admission",
@@ -149,7 +149,7 @@ public final class Preflight {
         return true;
     }
 
-    /** Members are asked only where it matters what they hold. */
+    /** Queries the members only if existing data would block the restore. */
     private Map<String, Keys> keys(EtcdRestore restore, TargetFacts target) {
         return switch (restore.getSpec().existingData()) {
             case REFUSE -> living.keys(restore, target);
@@ -175,7 +175,9 @@ public final class Preflight {
         return new Verdict.Waiting(findings.first().orElse(Reason.PENDING), findings.sentences(), OptionalInt.empty());
     }
 
-    /** A restore waits for a Secret that is missing, and goes on once it is there. A dry run is there to tell, and ends. */
+    /**
+     * Returns true if a dry run should stop waiting for a missing Secret and report it. A real restore keeps waiting.
+     */
     private boolean isLateDryRun(EtcdRestore restore) {
         return Boolean.TRUE.equals(restore.getSpec().dryRun())
                 && Instant.parse(restore.getMetadata().getCreationTimestamp())
@@ -183,7 +185,7 @@ public final class Preflight {
                         .isBefore(clock.instant());
     }
 
-    /** Something that may fail; a failure is an obstacle like any other. */
+    /** A check whose failure becomes an obstacle. */
     private interface Question<T> {
         T ask() throws ProblemException;
     }
@@ -210,14 +212,14 @@ public final class Preflight {
         }
         return Optional.of(new Verdict.Waiting(
                 Reason.TARGET_BUSY,
-                Targets.reference(restore).text() + " is wanted by EtcdRestore/"
-                        + before.getFirst().getMetadata().getName() + " first"
-                        + (before.size() == 1 ? "" : ", and by " + (before.size() - 1) + " more")
+                Targets.reference(restore).text() + " is busy: EtcdRestore/"
+                        + before.getFirst().getMetadata().getName() + " is ahead in the queue"
+                        + (before.size() == 1 ? "" : ", with " + (before.size() - 1) + " more")
                         + "; wait for it, or cancel it",
                 OptionalInt.of(before.size())));
     }
 
-    /** Pods that come one by one, of which the first waits for the others: no obstacle, but they come twice. */
+    /** Warns if the pods start in order and a probe needs a quorum, because they are then created twice. */
     private static List<String> deadlock(TargetFacts target) {
         long members = target.roles().stream()
                 .filter(role -> role.role() == Role.MEMBER)
@@ -226,9 +228,9 @@ public final class Preflight {
         return probes.isEmpty()
                 ? List.of()
                 : List.of("the pods of " + target.reference().text()
-                        + " come one by one, and the first is never ready without the others ("
+                        + " start one at a time, and the first is never ready without the others ("
                         + probes.stream().map(QuorumProbe::text).collect(Collectors.joining(", "))
-                        + "): they come without that, and once the restored members are proved they are made anew with it, one"
-                        + " after the other");
+                        + "); they start without that probe and, once the restored members are verified, are recreated with it, one"
+                        + " at a time");
     }
 }

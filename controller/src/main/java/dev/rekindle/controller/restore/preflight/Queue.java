@@ -11,7 +11,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Whose turn it is: the restore that holds the lock of a target, then the oldest that is not over. Dry runs wait, and nobody waits for them. */
+/**
+ * Orders the restores of a target: first the lock holder, then the unfinished ones by age. Dry runs wait in the queue
+ * but block no other restore.
+ */
 final class Queue {
     private static final Comparator<EtcdRestore> OLDEST_FIRST = Comparator.comparing(
                     (EtcdRestore restore) -> restore.getMetadata().getCreationTimestamp())
@@ -20,20 +23,20 @@ final class Queue {
     private final List<EtcdRestore> restores;
 
     /**
-     * The restores of a namespace.
+     * Creates the queue of a namespace.
      *
-     * @param restores all of them, or those that {@link #mayHoldUp}
+     * @param restores all of them, or only those that pass {@link #mayHoldUp}
      */
     Queue(List<EtcdRestore> restores) {
         this.restores = List.copyOf(restores);
     }
 
-    /** Whether another restore may have to wait for this one. */
+    /** Returns true if another restore may have to wait for this one. */
     static boolean mayHoldUp(EtcdRestore restore) {
         return !isOver(restore) && !isDryRun(restore) && !waitsForAPerson(restore);
     }
 
-    /** Nothing is taken yet, and it may take half an hour until somebody makes the Secret. */
+    /** Returns true if the restore waits for a Secret. It holds no lock yet, and the wait can last half an hour. */
     private static boolean waitsForAPerson(EtcdRestore restore) {
         EtcdRestoreStatus status = restore.getStatus();
         return status != null
@@ -44,9 +47,9 @@ final class Queue {
     }
 
     /**
-     * Those that come before a restore, the next one first.
+     * Returns the restores ahead of this one, in order.
      *
-     * @param lock of the target, as it stands; one of a restore that is over, or was never heard of, holds nobody up
+     * @param lock the target's lock annotation; ignored if its restore has finished or does not exist
      */
     List<EtcdRestore> before(EtcdRestore restore, Optional<String> lock) {
         TargetReference target = Targets.reference(restore);

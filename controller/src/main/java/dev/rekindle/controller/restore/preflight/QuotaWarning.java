@@ -8,7 +8,7 @@ import java.util.OptionalLong;
  * lease (server/storage/quota.go), and the proof of a restore is such a write.
  */
 final class QuotaWarning {
-    /** What a restore adds to the pages of the snapshot, and etcd as it starts, is a few pages. */
+    /** An upper bound for the few pages that the restore and etcd's startup add to the database. */
     private static final long ADDED = 1L << 20;
 
     private static final long GIBIBYTE = 1L << 30;
@@ -16,21 +16,20 @@ final class QuotaWarning {
     private QuotaWarning() {}
 
     /**
-     * Empty where the snapshot fits, or nobody knows the quota.
-     *
-     * @param size of the snapshot in bytes
+     * Warns if the snapshot fills the target's quota. etcd checks the database size, including free pages, before it
+     * writes a key or lease (server/storage/quota.go), and verifying a restore needs such a write.
      */
     static Optional<String> of(long size, OptionalLong quota) {
         return quota.isEmpty() || size + ADDED < quota.getAsLong()
                 ? Optional.empty()
                 : Optional.of("the snapshot has " + size + " bytes, and the quota of this etcd is "
                         + quota.getAsLong()
-                        + " bytes: the restored etcd raises the alarm NOSPACE at its first write and refuses it, so the restore"
-                        + " cannot be proved and fails; set --quota-backend-bytes to at least " + enough(size)
+                        + " bytes: the restored etcd will raise the alarm NOSPACE and reject its first write, so the restore"
+                        + " will fail verification; set --quota-backend-bytes to at least " + enough(size)
                         + " first, or restore a backup that was taken after a defragmentation");
     }
 
-    /** With a quarter of room to grow, in whole GiB. */
+    /** Adds 25% for growth and rounds up to whole GiB. */
     private static long enough(long size) {
         return Math.ceilDiv(size + size / 4, GIBIBYTE) * GIBIBYTE;
     }

@@ -10,15 +10,18 @@ import java.util.Optional;
 final class RevisionWarning {
     private RevisionWarning() {}
 
-    /** Empty where the revision goes on, or nobody knows that of the snapshot. */
+    /**
+     * Warns if a fixed bump is too small, so that clients would see the revision decrease. This happens when the amount
+     * of an earlier restore is reused.
+     */
     static Optional<String> of(RevisionBump wanted, ChosenSnapshot chosen) {
         long begins = EtcdState.revisionOf(chosen.snapshot()) + chosen.bump();
         return wanted.mode() != Mode.FIXED
                         || chosen.snapshot().revision() == 0
                         || begins > chosen.lastSeenRevision().orElse(0)
                 ? Optional.empty()
-                : Optional.of("raised by " + chosen.bump() + ", the revision begins at " + begins
-                        + ", and clients may have seen "
+                : Optional.of("with a bump of " + chosen.bump() + ", the revision starts at " + begins
+                        + ", but clients may have seen "
                         + chosen.lastSeenRevision().getAsLong()
                         + "; set revisionBump.mode: Auto, or restart every client that watches");
     }

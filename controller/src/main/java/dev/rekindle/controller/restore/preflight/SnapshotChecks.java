@@ -20,9 +20,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Whether this snapshot may go into this target. A pure function of spec, snapshot and target. */
+/** Checks that the snapshot fits the target. Does no I/O. */
 final class SnapshotChecks {
-    /** What a restore writes for a snapshot: the database, and room for it to grow and be defragmented once; write-ahead logs beside it. */
+    /**
+     * Required space as a multiple of the snapshot size: the database, growth and one defragmentation. The margin is
+     * for the write-ahead log.
+     */
     private static final double SPACE = 2.2;
 
     private static final long MARGIN = 32L << 20;
@@ -47,9 +50,9 @@ final class SnapshotChecks {
     }
 
     /**
-     * Looks.
+     * Runs the checks.
      *
-     * @param etcd that will start; empty where nobody knows
+     * @param etcd the version that will start; empty if unknown
      */
     static void look(
             EtcdRestoreSpec spec,
@@ -68,7 +71,7 @@ final class SnapshotChecks {
                 .toList());
     }
 
-    /** By where it was backed up and under which name: an etcd's own id is another one after every restore. */
+    /** Compares namespace and name, because the cluster ID changes with every restore. */
     private void foreign() {
         Optional<SnapshotOrigin> origin = chosen.origin();
         String here = target.reference().namespace() + "/" + target.reference().name();
@@ -79,22 +82,22 @@ final class SnapshotChecks {
         if (of.equals(here)) {
             origin.flatMap(SnapshotOrigin::clusterUid)
                     .filter(uid -> target.uid().filter(now -> !now.equals(uid)).isPresent())
-                    .ifPresent(uid -> findings.warn(List.of("the snapshot is of an earlier "
-                            + target.reference().text() + ", which had the uid " + uid)));
+                    .ifPresent(uid -> findings.warn(List.of("the snapshot is from an earlier "
+                            + target.reference().text() + " with the UID " + uid)));
             return;
         }
-        String found = of.isEmpty() ? "nobody has recorded which etcd it is of" : "etcd " + of;
+        String found = of.isEmpty() ? "an unknown etcd" : "etcd " + of;
         if (spec.foreignCluster() == ForeignCluster.ALLOW) {
-            findings.warn(List.of("the snapshot is of another etcd than " + here + ": " + found));
+            findings.warn(List.of("the snapshot's origin is not " + here + " but " + found));
             return;
         }
         findings.add(at(
                 chosen.object().key(),
                 Reason.FOREIGN_CLUSTER,
                 (of.isEmpty()
-                                ? "nobody has recorded which etcd the snapshot is of"
-                                : "the snapshot is of etcd " + of + ", and the target is " + here)
-                        + "; name another, or set foreignCluster: Allow",
+                                ? "the origin of the snapshot is not recorded"
+                                : "the snapshot is from etcd " + of + ", but the target is " + here)
+                        + "; use another backup, or set foreignCluster: Allow",
                 "etcd " + here,
                 found));
     }
@@ -108,20 +111,20 @@ final class SnapshotChecks {
             return;
         }
         if (etcd.isEmpty()) {
-            findings.warn(List.of("which etcd will start cannot be told from its image "
-                    + target.image().orElse("(not known yet)") + "; it has to be " + needed.get() + " or newer"));
+            findings.warn(List.of("cannot determine the etcd version from the image "
+                    + target.image().orElse("(not known yet)") + "; it must be " + needed.get() + " or newer"));
             return;
         }
         switch (versions.in(etcd.get())) {
             case FITS -> {}
             case GOES_BACK ->
-                findings.warn(List.of("the snapshot is of etcd " + needed.get() + ", and the target runs " + etcd.get()
-                        + ", which starts from it, though etcd's makers do not promise that"));
+                findings.warn(List.of("the snapshot is from etcd " + needed.get() + ", and the target runs "
+                        + etcd.get() + "; this downgrade works, but etcd does not officially support it"));
             case REFUSED ->
                 findings.add(at(
                         target.reference().text(),
                         Reason.VERSION_TOO_NEW,
-                        "the target's etcd is older than the snapshot and refuses to start from it; use etcd "
+                        "the target's etcd is older than the snapshot and cannot start from it; use etcd "
                                 + needed.get() + " or newer",
                         "etcd " + needed.get() + " or newer",
                         "etcd " + etcd.get() + " (" + target.image().orElse("") + ")"));
@@ -143,7 +146,8 @@ final class SnapshotChecks {
                         where,
                         Reason.NO_SPACE,
                         where + " is too small for a snapshot of "
-                                + chosen.snapshot().size() + " bytes and its growth; enlarge it to at least " + needed
+                                + chosen.snapshot().size() + " bytes plus room to grow; enlarge it to at least "
+                                + needed
                                 + " bytes",
                         needed + " bytes",
                         volume.capacity().getAsLong() + " bytes"));

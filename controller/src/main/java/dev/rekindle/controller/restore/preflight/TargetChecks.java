@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** What of the pods themselves would keep a restore from working. A pure function of what was observed. */
+/** Checks that the target's pod spec allows a restore. Does no I/O. */
 final class TargetChecks {
     private final TargetFacts target;
     private final boolean usersAreAssigned;
@@ -29,20 +29,19 @@ final class TargetChecks {
         this.target = target;
     }
 
-    /** Looks at the pods of a target, living or by their template. */
+    /** Checks the target's pod template, or an existing pod. */
     static void look(TargetFacts target, boolean usersAreAssigned, Findings findings) {
         var checks = new TargetChecks(target, usersAreAssigned);
         if (checks.hasPodsToLookAt()) {
             checks.container();
         } else {
             checks.warnings.add("no pod of " + target.reference().text()
-                    + " is there yet: its container, user and volumes can be looked at only when it comes");
+                    + " exists yet, so its container, user and volumes cannot be checked");
         }
         findings.addAll(checks.found);
         findings.warn(checks.warnings);
     }
 
-    /** A shape that was made up has neither command nor mounts. */
     private boolean hasPodsToLookAt() {
         return target.layout() == OwnerLayout.PLAIN_STATEFUL_SET
                 || (target.image().isPresent() && !isMadeUp());
@@ -67,7 +66,7 @@ final class TargetChecks {
             found.add(at(
                     where,
                     Reason.TARGET_UNKNOWN,
-                    "its pods have no container " + target.container() + "; name the one that etcd runs in",
+                    "the pods have no container " + target.container() + "; name the container that runs etcd",
                     "container " + target.container(),
                     names));
             return;
@@ -75,13 +74,15 @@ final class TargetChecks {
         target.etcd()
                 .unreadable()
                 .ifPresent(why -> found.add(at(
-                        where, Reason.TARGET_UNKNOWN, "container " + target.container() + " cannot be read: " + why)));
+                        where,
+                        Reason.TARGET_UNKNOWN,
+                        "container " + target.container() + " is not supported: " + why)));
         user(where, pod, etcd.get());
         dataDirectory(where, pod);
         initialCluster(where);
     }
 
-    /** Decision 0008: without a user of its own, the init container runs as one that etcd's image need not have. */
+    /** Checks file ownership. Without runAsUser, the init container's user may differ from etcd's (decision 0008). */
     private void user(String where, Pod pod, Container etcd) {
         Optional<SecurityContext> own = Optional.ofNullable(etcd.getSecurityContext());
         Optional<PodSecurityContext> common = Optional.ofNullable(pod.getSpec().getSecurityContext());
@@ -95,13 +96,13 @@ final class TargetChecks {
         }
         if (common.map(PodSecurityContext::getFsGroup).isPresent()) {
             warnings.add(
-                    "the pods demand runAsNonRoot and name no user: etcd will reach the restored data through fsGroup");
+                    "the pods set runAsNonRoot without runAsUser: etcd will access the restored data through fsGroup");
             return;
         }
         found.add(at(
                 where,
                 Reason.NO_USER,
-                "its pods demand runAsNonRoot and name no user, so what is restored could not be given to etcd's; set runAsUser to the user of the image, or fsGroup",
+                "the pods set runAsNonRoot without runAsUser, so etcd may be unable to access the restored data; set runAsUser to the user of the image, or set fsGroup",
                 "runAsUser or fsGroup",
                 "runAsNonRoot alone"));
     }
@@ -109,7 +110,8 @@ final class TargetChecks {
     private void dataDirectory(String where, Pod pod) {
         Optional<String> directory = target.etcd().dataDir();
         if (directory.isEmpty()) {
-            warnings.add("where etcd keeps its data cannot be told from outside its pods; restore-localize will tell");
+            warnings.add(
+                    "cannot determine etcd's data directory from the pod spec; restore-localize determines it inside the pod");
             return;
         }
         Optional<DataMount> mount = DataMount.of(pod, target.container(), directory.get());
@@ -117,7 +119,7 @@ final class TargetChecks {
             found.add(at(
                     where,
                     Reason.TARGET_UNKNOWN,
-                    "etcd's data directory lies on no volume, so nothing that is restored would reach it; mount one there",
+                    "etcd's data directory is not on a volume, so etcd would not see the restored data; mount a volume there",
                     "a volume mounted at or above " + directory.get(),
                     "none"));
         } else if (mount.get().readOnly()) {
@@ -127,12 +129,12 @@ final class TargetChecks {
                     "the volume " + mount.get().mount().getName() + " with etcd's data directory " + directory.get()
                             + " is mounted read-only; mount it writable"));
         } else if (mount.get().claim().isEmpty()) {
-            warnings.add("etcd's data lies on the volume " + mount.get().mount().getName()
-                    + ", which is no PersistentVolumeClaim: it goes with the pod, the restored data too");
+            warnings.add("etcd's data is on the volume " + mount.get().mount().getName()
+                    + ", which is not a PersistentVolumeClaim: the restored data is lost when the pod is deleted");
         }
     }
 
-    /** Members of one cluster that do not name each other would be several clusters. */
+    /** Checks that the members list each other. Otherwise they would form separate clusters. */
     private void initialCluster(String where) {
         long members = target.roles().stream()
                 .filter(role -> role.role() == Role.MEMBER)
@@ -142,13 +144,13 @@ final class TargetChecks {
         }
         List<String> initial = target.etcd().initialMembers();
         if (initial.isEmpty()) {
-            warnings.add("the initial cluster cannot be told from outside the pods; it has to name all " + members
-                    + " members");
+            warnings.add(
+                    "cannot determine the initial cluster from the pod spec; it must list all " + members + " members");
         } else if (members <= initial.size() / 2 || members > initial.size()) {
             found.add(at(
                     where,
                     Reason.TARGET_UNKNOWN,
-                    "its pods and its initial cluster do not fit: together they would have no quorum; correct replicas or --initial-cluster",
+                    "the number of pods does not match the initial cluster, so they would have no quorum; correct replicas or --initial-cluster",
                     initial.size() + " members: " + String.join(", ", initial),
                     members + " pods"));
         }

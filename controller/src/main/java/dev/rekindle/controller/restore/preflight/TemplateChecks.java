@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** What keeps the init container from reaching every pod of a StatefulSet by its template, where the API server adds it to none. */
+/**
+ * Checks that the init container can be added through a StatefulSet's pod template. This is the fallback when the API
+ * server cannot mutate pods.
+ */
 final class TemplateChecks {
     private static final String LOCALIZE = "restore-localize";
 
@@ -28,9 +31,9 @@ final class TemplateChecks {
     }
 
     /**
-     * Looks at one target.
+     * Runs the checks.
      *
-     * @param notAdmitted why the API server adds it to no pod, as a clause
+     * @param notAdmitted a clause that says why the API server cannot mutate pods
      */
     void look(EtcdRestore restore, TargetFacts target, String notAdmitted, Findings findings) {
         String where = target.reference().text();
@@ -40,8 +43,8 @@ final class TemplateChecks {
                             where,
                             Reason.POLICY_MISSING,
                             notAdmitted
-                                    + ", and without that only a StatefulSet that belongs to nobody can be restored: restore into one,"
-                                    + " with etcd of the same version, or where Kubernetes is 1.36 or newer and acts on mutating policies"));
+                                    + ", so only a StatefulSet without an owner can be restored; restore into one"
+                                    + " that runs the same etcd version, or use Kubernetes 1.36 or newer with mutating policies enabled"));
             return;
         }
         StatefulSet set = target.set().get();
@@ -50,33 +53,31 @@ final class TemplateChecks {
                     where,
                     Reason.TEMPLATE_UNFIT,
                     notAdmitted
-                            + ", and the install does not say which image its template is to be given; set REKINDLE_LOCALIZE_IMAGE and"
-                            + " REKINDLE_LOCALIZE_ROOT_IMAGE of the controller as in config/manager"));
+                            + ", and no init container image is configured for the pod template; set REKINDLE_LOCALIZE_IMAGE and"
+                            + " REKINDLE_LOCALIZE_ROOT_IMAGE on the controller as in config/manager"));
         }
         partition(where, set, findings);
         probes(where, target, findings);
         roles(where, target, findings);
         boolean taken = initContainers(set).stream().anyMatch(one -> LOCALIZE.equals(one.getName()));
         if (taken) {
-            findings.add(
-                    at(
-                            where,
-                            Reason.TEMPLATE_UNFIT,
-                            "its template has an init container " + LOCALIZE
-                                    + " already; if it was left over by a restore, take it and the volume rekindle-ticket out"));
+            findings.add(at(
+                    where,
+                    Reason.TEMPLATE_UNFIT,
+                    "the pod template already has an init container " + LOCALIZE
+                            + "; if an earlier restore left it behind, remove it and the volume rekindle-ticket"));
         } else if (findings.isEmpty()) {
             trial.refusal(restore, target)
                     .ifPresent(why -> findings.add(at(
                             where,
                             Reason.TEMPLATE_UNFIT,
-                            "the API server does not take " + LOCALIZE + " in its template: " + why)));
+                            "the API server rejects " + LOCALIZE + " in the pod template: " + why)));
         }
-        findings.warn(List.of(notAdmitted + ": " + LOCALIZE + " stands in the template of " + where
-                + " while the restore runs, and its owner makes the pods anew once more when it is taken out again; what writes that"
-                + " object is to leave it alone meanwhile"));
+        findings.warn(List.of(notAdmitted + ": " + LOCALIZE + " is added to the template of " + where
+                + " while the restore runs, and the pods are recreated once more when it is removed; pause GitOps or Helm for this"
+                + " StatefulSet during the restore"));
     }
 
-    /** Pods below it are made from the template as it was. */
     private static void partition(String where, StatefulSet set, Findings findings) {
         int partition = Optional.ofNullable(set.getSpec().getUpdateStrategy())
                 .map(StatefulSetUpdateStrategy::getRollingUpdate)
@@ -86,24 +87,24 @@ final class TemplateChecks {
             findings.add(at(
                     where,
                     Reason.TEMPLATE_UNFIT,
-                    "pods below its partition are made from the template as it was, and would come without " + LOCALIZE
+                    "pods below the partition keep the old template and would start without " + LOCALIZE
                             + "; set updateStrategy.rollingUpdate.partition: 0",
                     "partition: 0",
                     "partition: " + partition));
         }
     }
 
-    /** No server-side apply takes away what somebody else has written. */
+    /** Rejects probes that need a quorum. Server-side apply cannot remove a field that another manager owns. */
     private static void probes(String where, TargetFacts target, Findings findings) {
         List<QuorumProbe> probes = target.deadlockedBy(target.roles().size());
         if (!probes.isEmpty()) {
             findings.add(at(
                     where,
                     Reason.TEMPLATE_UNFIT,
-                    "its pods come one by one, the first is never ready without the others, and a template cannot be given without"
-                            + " that probe; set podManagementPolicy: Parallel, or a probe that needs no quorum, such as"
+                    "the pods start one at a time, the first is never ready without the others, and a restore by template cannot remove"
+                            + " that probe; set podManagementPolicy: Parallel, or use a probe that needs no quorum, such as"
                             + " /health?serializable=true or /livez",
-                    "a probe that one member alone passes",
+                    "a probe that needs no quorum",
                     probes.stream().map(QuorumProbe::text).collect(Collectors.joining(", "))));
         }
     }
@@ -113,7 +114,7 @@ final class TemplateChecks {
             findings.add(at(
                     where,
                     Reason.TEMPLATE_UNFIT,
-                    "all pods of a template get the same role; leave target.roles out, or give each the role Member"));
+                    "all pods of a template get the same role; remove target.roles, or give each pod the role Member"));
         }
     }
 

@@ -6,20 +6,19 @@ import dev.rekindle.controller.restore.source.ChosenSnapshot;
 import dev.rekindle.controller.restore.target.TargetFacts;
 import java.util.OptionalInt;
 
-/** What a look at everything comes to. */
+/** The result of a preflight. */
 public sealed interface Verdict {
 
-    /** Nothing stands in the way. */
+    /** The restore can start. */
     record Clear(PreflightReport report, ChosenSnapshot snapshot, TargetFacts target) implements Verdict {}
 
     /**
-     * Only what time removes stands in the way; look again.
+     * All obstacles are temporary; run the preflight again later.
      *
-     * @param message for people
-     * @param queuePosition how many restores of this target come before this one; empty where it waits for something else
+     * @param queuePosition the number of restores ahead of this one; empty if it waits for something else
      */
     record Waiting(Reason reason, String message, OptionalInt queuePosition) implements Verdict {}
 
-    /** A person has to do something about at least one of the obstacles. */
+    /** At least one obstacle needs action from the user. */
     record Refused(PreflightReport report) implements Verdict {}
 }

@@ -1,4 +1,4 @@
-/** Everything that stands in the way of a restore, named at once and before anything is touched. Nothing here writes. */
+/** Read-only checks that report all obstacles to a restore before anything is changed. */
 @NullMarked
 package dev.rekindle.controller.restore.preflight;
 

@@ -14,7 +14,7 @@ import dev.rekindle.objectstore.StoredObject;
 import java.io.IOException;
 import java.util.Optional;
 
-/** The manifest that was believed when a snapshot was chosen, and no other. */
+/** Rereads the manifest of a chosen snapshot and fails if it has changed. */
 final class ChosenManifest {
     private final OpenDestination destination;
     private final StoredObjectReport object;
@@ -26,7 +26,7 @@ final class ChosenManifest {
         this.snapshot = snapshot;
     }
 
-    /** Reads it again; empty where the object has none. */
+    /** Returns the manifest; empty if the object has none. */
     Optional<Manifest> read() throws ProblemException, IOException {
         String key = object.manifestKey();
         if (key == null) {
@@ -36,7 +36,7 @@ final class ChosenManifest {
                 .store()
                 .head(new ObjectKey(key))
                 .filter(one -> one.version().value().equals(object.manifestVersion()))
-                .orElseThrow(() -> changed("is gone, or was written anew"));
+                .orElseThrow(() -> changed("was deleted or overwritten"));
         Optional<StoredObject> signature = destination.store().head(BackupKeys.signatureOf(found.key()));
         Manifest manifest =
                 switch (new ManifestReader(destination.store(), destination.verifier()).read(found, signature)) {
@@ -45,7 +45,7 @@ final class ChosenManifest {
                 };
         if (!manifest.object().sha256().equals(object.sha256())
                 || !manifest.plain().sha256().equals(snapshot.sha256())) {
-            throw changed("has other digests than before");
+            throw changed("has different digests");
         }
         return Optional.of(manifest);
     }
@@ -61,7 +61,7 @@ final class ChosenManifest {
         return new ProblemException(
                 Reason.OBJECT_CHANGED,
                 "the manifest " + object.manifestKey() + " of destination " + destination.name()
-                        + ", which was believed when the restore began, " + what
+                        + " has changed since the restore started: it " + what
                         + "; find out who writes to the store, and create another EtcdRestore");
     }
 }

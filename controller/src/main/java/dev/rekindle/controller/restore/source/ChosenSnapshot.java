@@ -8,17 +8,15 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * One version of one object, and why it is believed.
+ * The object version that a restore uses, and what is known about it.
  *
- * @param object with the version that is read and no other
- * @param snapshot as its manifest or its EtcdBackup says; of an object without manifest only size and digest are known, and all counts are 0
- * @param origin which etcd it is of; empty where nobody says
- * @param takenAt since when writes are lost; empty where nobody says
- * @param bump by how much the revision is raised; 0 for not at all
- * @param lastSeenRevision the highest that was ever seen of this cluster; empty where nobody looked
- * @param replaced how far the etcd is that the restore replaces; empty where it does not answer
- * @param lostRevisions how many revisions are lost at least; empty where nobody knows
- * @param warnings what to know beforehand, in sentences
+ * @param snapshot from the manifest; without a manifest, counts are 0 and hashes are absent
+ * @param origin the etcd that it was taken from; empty if not recorded
+ * @param takenAt the time after which writes are lost; empty if not recorded
+ * @param bump the amount added to the revision; 0 for none
+ * @param lastSeenRevision the highest known revision of this cluster
+ * @param replaced the state of the running etcd; empty if it does not respond
+ * @param lostRevisions a lower bound; empty if unknown
  */
 public record ChosenSnapshot(
         StoredObjectReport object,

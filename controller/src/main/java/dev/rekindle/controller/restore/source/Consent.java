@@ -1,12 +1,11 @@
 package dev.rekindle.controller.restore.source;
 
 /**
- * What a person has agreed to of a snapshot that another tool has stored.
+ * What the user allows for a snapshot from another tool.
  *
- * @param withoutHash that it needs no SHA-256 at its end
- * @param withoutIncrements that events are missing which etcd-druid has stored after it
+ * @param withoutHash the trailing SHA-256 may be missing
+ * @param withoutIncrements later incremental snapshots of etcd-druid may be skipped
  */
 record Consent(boolean withoutHash, boolean withoutIncrements) {
-    /** To nothing. */
     static final Consent NONE = new Consent(false, false);
 }

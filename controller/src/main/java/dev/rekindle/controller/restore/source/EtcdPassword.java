@@ -9,14 +9,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.springframework.security.crypto.bcrypt.BCrypt;
 
-/** Passwords as etcd stores them: hashed by bcrypt. Neither a password nor a hash is in any message from here. */
+/** Hashes and compares passwords with bcrypt, as etcd does. No message contains a password or hash. */
 public final class EtcdPassword {
-    /** Longer ones are refused by etcd, since bcrypt would ignore the rest. */
+    /** etcd rejects longer passwords, because bcrypt would ignore the rest. */
     public static final int LONGEST = 72;
 
     private static final Pattern HASH = Pattern.compile("\\$2[aby]\\$(\\d\\d)\\$[./A-Za-z0-9]{53}");
 
-    /** Each more doubles the time; this one takes some seconds. etcd's own is 10 unless it is told otherwise, and a forged one may take days. */
+    /**
+     * This cost takes a few seconds, and each step doubles the time. etcd's default is 10; a forged hash could take
+     * days.
+     */
     private static final int HIGHEST_COST = 15;
 
     /** Version and cost as etcd writes them. */
@@ -24,19 +27,17 @@ public final class EtcdPassword {
 
     private static final int SALT_BYTES = 16;
 
-    /** How a password compares with what a snapshot has. */
+    /** The result of comparing a password with a hash. */
     public enum Comparison {
-        /** It is the user's. */
         EQUAL,
-        /** It is not. */
         DIFFERENT,
-        /** Nobody can tell: the hash is of another kind, or too expensive. */
+        /** The hash has an unknown format or is too expensive. */
         UNKNOWN
     }
 
     private EtcdPassword() {}
 
-    /** Compares a password with a user's. */
+    /** Compares a password with a user's hash. */
     public static Comparison compare(String password, AuthUser user) {
         String hash = user.passwordHash().orElse("");
         Matcher known = HASH.matcher(hash);
@@ -49,16 +50,14 @@ public final class EtcdPassword {
     }
 
     /**
-     * The hash of a new password. The salt is made of the first 16 bytes of the token's SHA-256: a restore has one token, which no other restore has, so
-     * all its members get the same hash, whoever computes it and when.
-     *
-     * @param token of the restore
+     * Hashes a new password. The salt is the first 16 bytes of the SHA-256 of the restore's unique token, so all
+     * members of one restore get the same hash, whenever it is computed.
      */
     static String hash(String password, String token) {
         return BCrypt.hashpw(password.getBytes(StandardCharsets.UTF_8), SETTINGS + salt(token));
     }
 
-    /** 22 characters of bcrypt's own Base64, which has the same order of bits and another alphabet. */
+    /** Returns 22 characters in bcrypt's Base64, which differs from the standard only in its alphabet. */
     private static String salt(String token) {
         try {
             byte[] digest = MessageDigest.getInstance("SHA-256").digest(token.getBytes(StandardCharsets.UTF_8));
@@ -72,11 +71,11 @@ public final class EtcdPassword {
                     .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
                     .toString();
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 
-    /** {@code A-Za-z0-9+/} to {@code ./A-Za-z0-9}. */
+    /** Maps {@code A-Za-z0-9+/} to {@code ./A-Za-z0-9}. */
     private static int bcryptCharacter(int base64) {
         String usual = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
         String bcrypt = "./ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789";

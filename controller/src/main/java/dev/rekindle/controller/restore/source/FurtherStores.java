@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 /** Where a backup that is complete lies beside the store that it was written to. */
 record FurtherStores(EtcdBackup backup) {
 
-    /** The copy in this destination. */
+    /** Returns the copy of a completed backup in a destination. */
     Wanted copy(String destination) throws ProblemException {
         Optional<CopyReport> found = backup.getStatus().copies().stream()
                 .filter(copy -> copy.destination().equals(destination))
@@ -22,16 +22,15 @@ record FurtherStores(EtcdBackup backup) {
         }
         if (found.filter(copy -> copy.phase() != BackupPhase.FAILED).isPresent()) {
             throw new ProblemException(
-                    Reason.RUNNING,
-                    name() + " is not copied to " + destination + " yet; the restore goes on when it is");
+                    Reason.RUNNING, name() + " has not been copied to " + destination + " yet; waiting for the copy");
         }
         throw new ProblemException(
                 Reason.BACKUP_NOT_FOUND,
                 name() + " has no copy in " + destination
-                        + hint().map(hint -> "; " + hint).orElse(" or anywhere else; leave out source.backup.from"));
+                        + hint().map(hint -> "; " + hint).orElse(" or anywhere else; remove source.backup.from"));
     }
 
-    /** What to do where its own store cannot be read; empty where it was copied nowhere. */
+    /** Returns advice on restoring from a copy; empty if the backup has none. */
     Optional<String> hint() {
         List<String> whole = backup.getStatus().copies().stream()
                 .filter(copy -> copy.object() != null)
@@ -39,9 +38,9 @@ record FurtherStores(EtcdBackup backup) {
                 .toList();
         return whole.isEmpty()
                 ? Optional.empty()
-                : Optional.of("a proved copy of " + name() + " is in "
+                : Optional.of("a verified copy of " + name() + " is in "
                         + whole.stream().collect(Collectors.joining(" and in "))
-                        + ": cancel this EtcdRestore, where it waits, and create another with source: {backup: {name: "
+                        + ": cancel this EtcdRestore if it is waiting, and create another with source: {backup: {name: "
                         + backup.getMetadata().getName() + ", from: " + whole.getFirst() + "}}");
     }
 

@@ -26,8 +26,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Looks at one object and what belongs to it: that it is there, whole, the one that everybody says it is, signed by whom it must be, and can be
- * decrypted. Its bytes are proved where they are restored.
+ * Checks that a stored object exists, is complete, matches its manifest and EtcdBackup, has the required signature and
+ * can be decrypted. The init container verifies the content.
  */
 final class Inspection {
     /** A snapshot has at least two meta pages and a digest. */
@@ -37,18 +37,17 @@ final class Inspection {
     private final Wanted wanted;
 
     /**
-     * An object that may be restored.
+     * An object that passed the checks.
      *
-     * @param version the one that is restored, as the store spells it
-     * @param entry what the store has at the key
-     * @param manifest what it says of the object; empty where none is needed
+     * @param version the version to restore, in the store's notation
+     * @param manifest empty if the object has none and none is required
      */
     record Sound(ObjectVersion version, CatalogueEntry entry, Optional<Manifest> manifest) {
         StoredObject object() {
             return entry.object().orElseThrow();
         }
 
-        /** It in the words of the resources, as what was wanted. */
+        /** Describes the object for the status. */
         StoredObjectReport report(Wanted wanted) {
             return new StoredObjectReport(
                     wanted.destination(),
@@ -78,9 +77,9 @@ final class Inspection {
                 .readOne(key)
                 .orElseThrow(() -> problem(
                         Reason.OBJECT_NOT_FOUND,
-                        "there is no such object; check the key, which begins below the destination's prefix"));
+                        "there is no such object; check the key, which is relative to the destination's prefix"));
         if (entry.signatureCheck() instanceof SignatureCheck.BadSignature(String reason)) {
-            throw problem(Reason.SIGNATURE_INVALID, reason + "; do not restore it before you know why");
+            throw problem(Reason.SIGNATURE_INVALID, reason + "; find the cause before you restore it");
         }
         Optional<Manifest> manifest = manifest(entry);
         if (manifest.isPresent()) {
@@ -92,7 +91,7 @@ final class Inspection {
         }
         ObjectVersion version = version(entry.object().orElseThrow(), manifest);
         refuseUnlessReadable(key, version, entry.size());
-        // Without a manifest it may be packed, and is looked into.
+        // An object without a manifest may be compressed; its content is checked separately.
         if (manifest.isPresent()) {
             refuseShort(manifest.get().plain().size());
         }
@@ -112,14 +111,14 @@ final class Inspection {
             case BackupState.Complete(Manifest manifest) -> Optional.of(manifest);
             case BackupState.ObjectWithoutManifest _, BackupState.Foreign _ -> withoutManifest();
             case BackupState.OfADrill _ ->
-                throw problem(Reason.BAD_REQUEST, "it is a drill's, which removes it when it ends");
+                throw problem(Reason.BAD_REQUEST, "it belongs to a drill and is deleted when the drill ends");
             case BackupState.Suspect _,
                     BackupState.ManifestWithoutObject _,
                     BackupState.ManifestUnreadable _,
                     BackupState.ManifestOfAnother _,
                     BackupState.SignatureWithoutManifest _ ->
                 throw problem(
-                        Reason.OBJECT_CHANGED, entry.state().explanation() + "; do not restore it before you know why");
+                        Reason.OBJECT_CHANGED, entry.state().explanation() + "; find the cause before you restore it");
         };
     }
 
@@ -128,28 +127,28 @@ final class Inspection {
             throw problem(
                     Reason.MANIFEST_NOT_FOUND,
                     wanted.recorded().isPresent()
-                            ? "its manifest is gone; name the object with manifest: Optional if you trust it all the same"
-                            : "it has no manifest; set manifest: Optional if another tool has taken it");
+                            ? "its manifest is missing; if you still trust the object, use source.object with manifest: Optional"
+                            : "it has no manifest; set manifest: Optional if another tool created it");
         }
         if (destination.demandsSignatures()) {
             throw problem(
                     Reason.SIGNATURE_INVALID,
-                    "it has no manifest and so no signature, which this destination demands of everything that is restored");
+                    "it has no manifest and therefore no signature, but this destination requires one");
         }
         return Optional.empty();
     }
 
-    /** Of an object without manifest, nobody could say how to decode it. */
     private void refuseEncrypted(ObjectKey key) throws ProblemException {
         String encoding = BackupKeys.encoding(key);
         if (encoding.endsWith(".enc")) {
             throw problem(
                     Reason.MANIFEST_NOT_FOUND,
-                    "by its name (" + encoding + ") it is encrypted, and only its manifest could say how to read it");
+                    "its extension (" + encoding
+                            + ") shows that it is encrypted, and it cannot be decrypted without its manifest");
         }
     }
 
-    /** Only a full snapshot of etcd-druid has something beside it that matters; a directory may hold millions of objects. */
+    /** Lists the directory only for a full snapshot of etcd-druid, because it may hold millions of objects. */
     private void refuseMissingIncrements(ObjectKey key) throws ProblemException, IOException {
         if (wanted.consent().withoutIncrements() || !key.name().startsWith("Full-")) {
             return;
@@ -160,18 +159,18 @@ final class Inspection {
             throw problem(
                     Reason.BAD_REQUEST,
                     increments.get().missing()
-                            + "; etcdbrctl restore applies them; to go on without them, set missingIncrements: Allow");
+                            + "; etcdbrctl restore applies them; to continue without them, set missingIncrements: Allow");
         }
     }
 
-    /** What an EtcdBackup or a person says of the object against what its manifest says. */
+    /** Compares the manifest with the values from the EtcdBackup or the user. */
     private void refuseDifferences(Manifest manifest) throws ProblemException {
         if (wanted.sha256().isPresent()
                 && !wanted.sha256().get().equalsIgnoreCase(manifest.object().sha256())) {
             throw problem(
                     Reason.DIGEST_MISMATCH,
-                    "its SHA-256 is expected to be " + wanted.sha256().get() + ", and its manifest says "
-                            + manifest.object().sha256() + "; do not restore it before you know why");
+                    "expected SHA-256 " + wanted.sha256().get() + ", but its manifest has "
+                            + manifest.object().sha256() + "; find the cause before you restore it");
         }
         List<String> differences = new ArrayList<>();
         wanted.recorded()
@@ -182,21 +181,22 @@ final class Inspection {
                 .hashKv()
                 .filter(hash -> hash.revision() != manifest.snapshot().hashedRevision())
                 .ifPresent(hash ->
-                        differences.add("revision " + manifest.snapshot().revision() + " of the snapshot, "
-                                + hash.revision() + " of the hash of its keys"));
+                        differences.add("revision " + manifest.snapshot().revision() + " for the snapshot, "
+                                + hash.revision() + " for its key hash"));
         if (!differences.isEmpty()) {
             throw problem(
                     Reason.OBJECT_CHANGED,
-                    "what is said of it does not agree: " + String.join("; ", differences)
-                            + "; do not restore it before you know why");
+                    "its metadata is inconsistent: " + String.join("; ", differences)
+                            + "; find the cause before you restore it");
         }
         if (manifest.snapshot().revision() == 0) {
             throw problem(
-                    Reason.EMPTY_KEYSPACE, "no key was ever written to the etcd that it is of; restore another backup");
+                    Reason.EMPTY_KEYSPACE,
+                    "no key was ever written to the etcd that it was taken from; restore another backup");
         }
     }
 
-    /** The one that is named, else the one that was stored with the manifest, else the one that is there. */
+    /** Returns the requested version, else the one in the manifest, else the current one. */
     private ObjectVersion version(StoredObject found, Optional<Manifest> manifest) throws ProblemException {
         Optional<String> meant =
                 wanted.version().or(() -> manifest.map(known -> known.object().version()));
@@ -208,12 +208,12 @@ final class Inspection {
         }
         throw problem(
                 Reason.OBJECT_CHANGED,
-                "its manifest is of version " + meant.get() + ", and version " + found.version()
-                        + " stands there; if it was copied and you trust the copy, name it with version: "
-                        + found.version() + ", and its digest is checked all the same");
+                "its manifest refers to version " + meant.get() + ", but version " + found.version()
+                        + " is stored; if it is a copy that you trust, set version: "
+                        + found.version() + " (its digest is still checked)");
     }
 
-    /** The last byte of just this version proves that it is there, that it may be read, and that it is as long as it should be. */
+    /** Reads the last byte, which shows that the version exists, is readable and is not truncated. */
     private void refuseUnlessReadable(ObjectKey key, ObjectVersion version, long size)
             throws ProblemException, IOException {
         try (InputStream in =
@@ -226,7 +226,7 @@ final class Inspection {
                 throw problem(
                         Reason.OBJECT_CHANGED,
                         "version " + version + " with " + size
-                                + " bytes is not there any more; name another backup, or find out who writes to the store");
+                                + " bytes no longer exists; use another backup, or find out who writes to the store");
             }
             throw e;
         }
@@ -234,7 +234,8 @@ final class Inspection {
 
     private void refuseShort(long snapshotSize) throws ProblemException {
         if (snapshotSize < SHORTEST) {
-            throw problem(Reason.SNAPSHOT_CORRUPT, "with " + snapshotSize + " bytes it is no snapshot of an etcd");
+            throw problem(
+                    Reason.SNAPSHOT_CORRUPT, "at " + snapshotSize + " bytes it is too small to be an etcd snapshot");
         }
     }
 

@@ -8,8 +8,8 @@ import java.util.TreeMap;
 /**
  * A ticket for the pods of a restore.
  *
- * @param files names and contents; they hold secrets
- * @param life how long the store accepts it from now on, which may be less than was asked for
+ * @param files contents by file name; they contain secrets
+ * @param life how long the store accepts it from now, which may be less than requested
  */
 public record IssuedTicket(SortedMap<String, String> files, Duration life) {
     /** The same with further files. */

@@ -14,23 +14,25 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * How many revisions a restore loses at least. Only revisions of one cluster id can be subtracted; so where the etcd was restored since the snapshot was taken, what
- * was written after each restore is added up, and by how much a restore raised the revision does not count.
+ * Computes a lower bound for the revisions that a restore discards. Revisions can be subtracted only within one cluster
+ * ID. If etcd was restored since the snapshot, the writes after each restore are summed and the bumps are left out.
  */
 record LostRevisions(RevisionHistory history) {
 
     private record Sighting(Instant time, String clusterId) {}
 
-    /** Empty where no loss is known, unless the living etcd shows that there is none. */
+    /**
+     * Returns the revisions lost since a snapshot, or empty if unknown. Returns 0 only if the running etcd confirms it.
+     */
     OptionalLong since(EtcdState snapshot) {
         var written = new ArrayList<Long>();
         Optional<EtcdState> replaced = replaced().flatMap(id -> latest(id, snapshot));
         Optional<EtcdState> end = back(replaced, snapshot.clusterId(), written);
-        // Where nobody knows what came in between, what was written to the snapshot's own cluster is lost all the same.
+        // Even if the chain of restores is unknown, later writes to the snapshot's own cluster are lost.
         end.or(() -> latest(snapshot.clusterId(), snapshot))
                 .ifPresent(last -> written.add(last.revision() - snapshot.revision()));
         if (written.stream().anyMatch(revisions -> revisions >= RevisionHistory.MARGIN)) {
-            // So many are no writes: somebody has raised the revision by hand, and kept the cluster's id.
+            // Too many to be writes: the revision was bumped manually and the cluster ID was kept.
             return OptionalLong.empty();
         }
         long lost =
@@ -40,9 +42,10 @@ record LostRevisions(RevisionHistory history) {
     }
 
     /**
-     * Follows restores back to a cluster, and adds how many revisions were written after each.
+     * Follows restores back to a cluster and collects the revisions written after each.
      *
-     * @return how far that cluster was when a restore took its snapshot, or as given where there was no restore; empty where nobody knows the way
+     * @return that cluster's state in the snapshot that was restored, or {@code from} if there was no restore; empty if
+     *     the chain is broken
      */
     private Optional<EtcdState> back(Optional<EtcdState> from, String clusterId, List<Long> written) {
         Optional<EtcdState> state = from;
@@ -60,7 +63,7 @@ record LostRevisions(RevisionHistory history) {
         return Optional.empty();
     }
 
-    /** The cluster id of the etcd that is replaced: that of the living one, else of the newest that is known under the target's name. */
+    /** Returns the cluster ID of the running etcd, else the newest one known under the target's name. */
     private Optional<String> replaced() {
         Stream<Sighting> backedUp = proved().filter(backup -> backup.name().equals(Optional.of(history.target())))
                 .flatMap(backup -> backup.clusterId().stream().map(id -> new Sighting(backup.time(), id)));
@@ -80,7 +83,7 @@ record LostRevisions(RevisionHistory history) {
                         .map(Sighting::clusterId));
     }
 
-    /** The highest revision that was seen of a cluster. */
+    /** Returns the highest known revision of a cluster. */
     private Optional<EtcdState> latest(String clusterId, EtcdState snapshot) {
         Stream<EtcdState> states = Stream.concat(
                 proved().flatMap(backup -> backup.state().stream()),
@@ -95,7 +98,7 @@ record LostRevisions(RevisionHistory history) {
                 .map(revision -> new EtcdState(clusterId, revision));
     }
 
-    /** The restore that has made a cluster. */
+    /** Returns the restore that created a cluster. */
     private Optional<EtcdRestoreStatus> made(String clusterId) {
         return history.restores().stream()
                 .flatMap(restore -> Optional.ofNullable(restore.getStatus()).stream())
@@ -103,7 +106,7 @@ record LostRevisions(RevisionHistory history) {
                 .findFirst();
     }
 
-    /** What it was made from; empty where no backup of that snapshot is known. */
+    /** Returns the state that a restore started from; empty if no backup of its snapshot is known. */
     private Optional<EtcdState> source(EtcdRestoreStatus restore) {
         return Optional.ofNullable(restore.snapshot())
                 .flatMap(snapshot -> proved().filter(backup -> backup.sha256().equals(Optional.of(snapshot.sha256())))

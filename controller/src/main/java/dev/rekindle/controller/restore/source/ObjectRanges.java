@@ -9,11 +9,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.Channels;
 
-/**
- * One version of one object, read by ranges.
- *
- * @param store stays the caller's
- */
+/** Reads one object version by ranges. The caller owns the store. */
 record ObjectRanges(ObjectStore store, ObjectKey key, ObjectVersion version, long size) implements PositionalSource {
 
     @Override

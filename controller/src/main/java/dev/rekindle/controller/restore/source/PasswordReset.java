@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The part of a restore's ticket that sets a user's password in the restored data. Holds a secret. */
 final class PasswordReset {
     private static final String USER = "login-user";
     private static final String HASH = "login-hash";
@@ -23,7 +22,7 @@ final class PasswordReset {
         this.client = client;
     }
 
-    /** The values by file name; empty where no password is set. */
+    /** Returns the ticket files that reset a user's password in the restored data; empty without a reset. */
     SortedMap<String, String> values(EtcdRestore restore, Pinned pinned) throws ProblemException {
         EtcdAuth auth = restore.getSpec().target().auth();
         if (auth == null
@@ -41,8 +40,8 @@ final class PasswordReset {
     }
 
     /**
-     * What members may have been given already, by the ticket that this one replaces. etcd compares no users between members, so a Secret that was changed
-     * meanwhile would leave them with different passwords.
+     * Returns the login from the previous ticket, which some members may already have. etcd does not compare users
+     * between members, so a changed Secret would leave them with different passwords.
      */
     private Optional<SortedMap<String, String>> earlier(EtcdRestore restore, Pinned pinned) {
         Secret ticket = client.secrets()

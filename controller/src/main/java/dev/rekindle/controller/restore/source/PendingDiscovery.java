@@ -14,8 +14,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether the EtcdBackups of a namespace may not all be there, because a destination that is looked through for them never was to its end as it is now, or was
- * before the namespace could have them.
+ * Detects that EtcdBackups may still be missing from a namespace: discovery has not finished for a destination's
+ * current spec, or ran before the namespace was eligible.
  */
 final class PendingDiscovery {
     private final KubernetesClient client;
@@ -26,7 +26,7 @@ final class PendingDiscovery {
         this.destinations = destinations;
     }
 
-    /** Returns where all are there that will be; else the restore has to wait. */
+    /** Throws a retryable problem while discovery is pending. */
     void require(String namespace) throws ProblemException {
         Optional<EtcdBackupDestination> pending = Pages.of(client.resources(EtcdBackupDestination.class))
                 .filter(one -> one.getSpec().discovery() != null)
@@ -37,18 +37,18 @@ final class PendingDiscovery {
             throw new ProblemException(
                     Reason.RUNNING,
                     "EtcdBackupDestination/" + pending.get().getMetadata().getName()
-                            + " has not been looked through for the backups of namespace " + namespace
-                            + " yet, and the one that is wanted may be among them; this goes on once it has been. To go on"
-                            + " without it name a backup that is there, or latest.destination, or take spec.discovery out of a destination"
-                            + " that does not answer"
+                            + " has not been scanned for the backups of namespace " + namespace
+                            + " yet and may hold the requested one; waiting for discovery. To continue"
+                            + " now, name an existing backup, set latest.destination, or remove spec.discovery from a destination"
+                            + " that does not respond"
                             + report(pending.get())
                                     .map(DiscoveryReport::message)
-                                    .map(said -> "; it says: " + said)
+                                    .map(said -> "; discovery reports: " + said)
                                     .orElse(""));
         }
     }
 
-    /** To its end, and as its spec is now: a run of another bucket or prefix says nothing of this one. */
+    /** Requires a complete run for the current spec, because an earlier one may have used another bucket or prefix. */
     private boolean isLookedThrough(EtcdBackupDestination destination, String namespace) {
         return report(destination)
                 .filter(report -> report.lastRunTime() != null)
@@ -58,8 +58,8 @@ final class PendingDiscovery {
     }
 
     /**
-     * Whether the last run found backups of the namespace when it was not there yet, or not enabled. The next run comes soon, and creates their EtcdBackups. The
-     * notes may have no room for the namespace; then it counts whether it is newer than the run.
+     * Returns true if the last run skipped the namespace because it did not exist or was not enabled. The next run
+     * follows soon. If the notes are full, a namespace that is newer than the run counts as skipped.
      */
     private boolean hasLeftOut(DiscoveryReport report, String namespace) {
         if (report.notes().stream().anyMatch(note -> note.where().equals(namespace + "/"))) {

@@ -13,10 +13,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the status of a restore has settled. All members have to be given the same of it, whenever they ask.
+ * The choices recorded in a restore's status. Every member must get the same values, whenever it starts.
  *
- * @param bump by how much the revision is raised
- * @param withoutHash whether the snapshot may lack the SHA-256 at its end
+ * @param bump the amount added to the revision
+ * @param withoutHash whether the trailing SHA-256 may be missing
  */
 record Pinned(
         StoredObjectReport object,
@@ -48,8 +48,7 @@ record Pinned(
         if (value == null) {
             throw new ProblemException(
                     Reason.INTERNAL,
-                    field
-                            + " is missing, without which nobody can say what was settled to be restored; create another EtcdRestore");
+                    field + " is missing, so it is unknown what to restore; create another EtcdRestore");
         }
         return value;
     }

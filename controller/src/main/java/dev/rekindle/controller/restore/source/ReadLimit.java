@@ -10,19 +10,19 @@ import java.time.Instant;
 import java.time.InstantSource;
 
 /**
- * What a look into a snapshot may cost. A forged file can ask for any number of pages, and a slow store can take any time.
+ * Limits the cost of inspecting a snapshot. A forged file can reference any number of pages, and a store can be
+ * arbitrarily slow.
  *
- * @param until when it is given up
- * @param largest bytes of one read
- * @param most bytes of all reads
- * @param pages that are used, those included that are read once and used again
+ * @param largest bytes per read
+ * @param most bytes in total
+ * @param pages page accesses, including cached ones
  */
 record ReadLimit(InstantSource clock, Instant until, int largest, long most, int pages) {
     private static final int LARGEST = 2 << 20;
     private static final long MOST = 8L << 20;
     private static final int PAGES = 100_000;
 
-    /** A look that was given up. Its message is a clause for people. */
+    /** A limit was exceeded. The message is a clause for the user. */
     static final class ExceededException extends IOException {
         @Serial
         private static final long serialVersionUID = 1L;
@@ -32,17 +32,17 @@ record ReadLimit(InstantSource clock, Instant until, int largest, long most, int
         }
     }
 
-    /** From now on. */
+    /** Returns the default limits with a timeout that starts now. */
     static ReadLimit within(Duration time, InstantSource clock) {
         return new ReadLimit(clock, clock.instant().plus(time), LARGEST, MOST, PAGES);
     }
 
-    /** The same source with this limit. */
+    /** Applies all limits to a source. */
     PositionalSource on(PositionalSource source) {
         return new Limited(source, this);
     }
 
-    /** The same stream; only its time is limited. */
+    /** Applies only the deadline to a stream. */
     InputStream on(InputStream stream) {
         return new FilterInputStream(stream) {
             @Override
@@ -61,7 +61,7 @@ record ReadLimit(InstantSource clock, Instant until, int largest, long most, int
 
     private void checkTime() throws ExceededException {
         if (clock.instant().isAfter(until)) {
-            throw new ExceededException("the store takes too long");
+            throw new ExceededException("reading from the store timed out");
         }
     }
 
@@ -100,7 +100,7 @@ record ReadLimit(InstantSource clock, Instant until, int largest, long most, int
         }
 
         private static ExceededException tooMany() {
-            return new ExceededException("it leads to more pages than any etcd's snapshot");
+            return new ExceededException("it references more pages than a valid etcd snapshot");
         }
 
         @Override

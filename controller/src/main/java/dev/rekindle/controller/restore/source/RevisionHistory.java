@@ -17,25 +17,25 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * The revisions that clients of a target may have seen, so that none of them ever sees one go back. A restore gives a cluster a new id and, by its bump,
- * higher revisions; so the name counts as well as the id, and what earlier restores have led to as well as what was backed up.
+ * The revisions that clients of a target may have seen; a restore must start above them. Each restore changes the
+ * cluster ID and bumps the revision, so backups match by name or ID, and earlier restores count too.
  *
- * @param target what the etcd is called
- * @param living what it said of itself just now; empty where it did not
- * @param backups all of the namespace
- * @param restores all of the namespace
+ * @param target the name of the etcd
+ * @param living its current state; empty if it did not respond
+ * @param backups all backups in the namespace
+ * @param restores all restores in the namespace
  */
 record RevisionHistory(String target, Optional<EtcdState> living, List<SeenEtcd> backups, List<EtcdRestore> restores) {
-    /** What is written between the last look and the accident; a thousand writes a second for eleven days. */
+    /** Covers writes after the last known revision: 1,000 writes a second for eleven days. */
     static final long MARGIN = 1_000_000_000;
 
     /**
-     * The highest revision that is believed of a manifest alone. It is far beyond that of any etcd, and leaves etcd enough to count on, whatever somebody writes to
-     * the bucket.
+     * The cap for a revision known only from a manifest. It is far above any real revision, and keeps a forged manifest
+     * from exhausting etcd's revision range.
      */
     static final long BELIEVED = 1_000_000_000_000_000L;
 
-    /** That of the target of a restore. */
+    /** Reads the history of a restore's target. */
     static RevisionHistory read(KubernetesClient client, EtcdRestore restore, Optional<EtcdState> living) {
         String namespace = restore.getMetadata().getNamespace();
         return new RevisionHistory(
@@ -48,11 +48,7 @@ record RevisionHistory(String target, Optional<EtcdState> living, List<SeenEtcd>
                         .toList());
     }
 
-    /**
-     * The highest that was ever seen of the cluster of a snapshot, or of the target under its name.
-     *
-     * @param origin of the snapshot, and how far its etcd was; empty where nobody says
-     */
+    /** Returns the highest known revision of the snapshot's cluster or of the target. */
     OptionalLong highest(Optional<SnapshotOrigin> origin, Optional<EtcdState> snapshot) {
         LongStream backedUp = backups.stream()
                 .filter(backup -> backup.revision() > 0 && isOf(backup, origin))
@@ -62,7 +58,7 @@ record RevisionHistory(String target, Optional<EtcdState> living, List<SeenEtcd>
         return LongStream.concat(said, LongStream.concat(backedUp, restored)).max();
     }
 
-    /** By the name alone: an EtcdCluster and its StatefulSet are one etcd. */
+    /** Matches by name only, because an EtcdCluster and its StatefulSet are the same etcd. */
     Stream<EtcdRestoreStatus> restoresOfTarget() {
         return restores.stream()
                 .filter(restore -> Targets.reference(restore).name().equals(target))
@@ -79,8 +75,8 @@ record RevisionHistory(String target, Optional<EtcdState> living, List<SeenEtcd>
     }
 
     /**
-     * The revision that a restored etcd began with. One that was never proved may have served all the same, as where it was to stay; then it follows from the
-     * snapshot. Empty where no pod was given a snapshot.
+     * Returns the revision at which a restored etcd started; empty if no pod got the snapshot. An unverified etcd may
+     * still have served clients, so its revision is computed from the snapshot and the bump.
      */
     static OptionalLong began(EtcdRestoreStatus status) {
         AftermathReport aftermath = status.aftermath();
@@ -96,9 +92,9 @@ record RevisionHistory(String target, Optional<EtcdState> living, List<SeenEtcd>
     }
 
     /**
-     * By how much to raise a snapshot's revision, as the spec asks for.
+     * Returns the revision bump that the spec asks for.
      *
-     * @throws ProblemException where the raised revision would be beyond all that etcd can count to
+     * @throws ProblemException if the bumped revision would overflow
      */
     static long bump(RevisionBump wanted, long snapshot, OptionalLong highest) throws ProblemException {
         try {
@@ -116,10 +112,10 @@ record RevisionHistory(String target, Optional<EtcdState> living, List<SeenEtcd>
                     Reason.REVISION_MISMATCH,
                     "the snapshot's revision " + snapshot + " cannot be raised: with "
                             + (highest.isPresent()
-                                    ? "the highest that was seen, " + highest.getAsLong() + ", and "
+                                    ? "the highest known revision, " + highest.getAsLong() + ", and "
                                     : "")
-                            + "a margin it is beyond what etcd counts to (" + Long.MAX_VALUE
-                            + "), so one of the two is no revision of an etcd; look at the EtcdBackups and EtcdRestores of this"
+                            + "a margin it exceeds etcd's maximum (" + Long.MAX_VALUE
+                            + "), so a recorded revision is invalid; check the EtcdBackups and EtcdRestores of this"
                             + " etcd, or set spec.revisionBump.mode: None and restart every client that watches",
                     e);
         }

@@ -11,12 +11,12 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * What an EtcdBackup tells of its etcd; a fraction of the resource, of which there may be thousands.
+ * The revision data of an EtcdBackup. It is kept instead of the resource, because there may be thousands.
  *
- * @param name of the etcd; empty where nobody says
- * @param revision the highest that was seen with the backup; 0 for none
- * @param isProved false where only the manifest of a backup that was discovered says so: whoever writes to the bucket claims what he likes
- * @param sha256 of the snapshot; empty where there is none
+ * @param name of the etcd; empty if not recorded
+ * @param revision the highest seen during the backup; 0 for none
+ * @param isProved false if the data comes only from a discovered manifest, which anyone with write access can forge
+ * @param sha256 of the snapshot; empty if there is none
  */
 record SeenEtcd(
         Optional<String> name,
@@ -33,7 +33,7 @@ record SeenEtcd(
     private static SeenEtcd of(EtcdBackupStatus status) {
         boolean isDiscovered = status.discovered() != null;
         Optional<SourceReport> source = Optional.ofNullable(status.source());
-        // One that was discovered and has failed is not what its manifest says.
+        // A discovered backup that failed does not match its manifest.
         Optional<SnapshotReport> snapshot = Optional.ofNullable(status.snapshot())
                 .filter(_ -> !isDiscovered || status.phase() == BackupPhase.COMPLETED);
         long agreed = isDiscovered

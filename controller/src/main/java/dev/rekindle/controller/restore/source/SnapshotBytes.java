@@ -18,8 +18,8 @@ import java.time.InstantSource;
 import java.util.Optional;
 
 /**
- * The snapshot in a stored object, for a look at a few of its pages. A plain object is read by ranges, and an encrypted one by its segments. A compressed
- * one has to be read from its start until the pages have come.
+ * Opens a stored snapshot to read a few pages. Plain objects are read by range and encrypted ones by segment.
+ * Compressed objects are streamed from the start until the pages are reached.
  */
 final class SnapshotBytes {
     private static final Duration RANGES = Duration.ofMinutes(1);
@@ -32,23 +32,23 @@ final class SnapshotBytes {
 
     private SnapshotBytes() {}
 
-    /** Whether all of the object may have to be read. */
+    /** Returns true if the whole object may have to be read. */
     static boolean isStream(Optional<Manifest> manifest) {
         return manifest.flatMap(Manifest::encoding)
                 .flatMap(StoredEncoding::compression)
                 .isPresent();
     }
 
-    /** Opens one that another tool has packed, in a way that its first bytes tell. */
+    /** Opens a snapshot that another tool has compressed. Its length comes from its meta pages. */
     static PositionalSource openPacked(ObjectRanges object, FileKind kind) throws IOException {
         return PackedPages.open(object, kind, ReadLimit.within(STREAM, InstantSource.system()), MOST_KEPT);
     }
 
     /**
-     * Opens it.
+     * Opens a snapshot.
      *
-     * @param destination stays the caller's, and open while this is read
-     * @param manifest empty for an object that is the snapshot itself
+     * @param destination must stay open while the snapshot is read
+     * @param manifest empty for a plain snapshot
      */
     static PositionalSource open(OpenDestination destination, ObjectRanges object, Optional<Manifest> manifest)
             throws ProblemException, IOException {

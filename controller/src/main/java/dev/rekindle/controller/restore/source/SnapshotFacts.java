@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** What a manifest says of a snapshot, in the words of the resources. */
+/** Converts snapshot metadata to the records of the status. */
 final class SnapshotFacts {
-    /** Stands for a digest that nobody knows. */
+    /** The placeholder for an unknown digest. */
     static final String UNKNOWN = "unknown";
 
     private SnapshotFacts() {}
@@ -34,12 +34,12 @@ final class SnapshotFacts {
                 alarms(content.alarms()));
     }
 
-    /** Of an object without manifest: what its pages tell, as far as they were read, and no counts or hashes. */
+    /** Describes an object without a manifest from the pages that were read, without counts or hashes. */
     static SnapshotReport of(StoredObject object, Optional<String> sha256, Optional<UnrecordedSnapshot> read) {
         long size = read.map(UnrecordedSnapshot::size).orElse(object.size());
         return new SnapshotReport(
                 size,
-                // What somebody knows is the digest of the object, packed as it is.
+                // The user's digest is that of the stored object, which may be compressed.
                 sha256.filter(_ -> size == object.size()).orElse(UNKNOWN),
                 read.map(UnrecordedSnapshot::revision).orElse(0L),
                 read.map(UnrecordedSnapshot::compactRevision)
@@ -65,7 +65,7 @@ final class SnapshotFacts {
                 manifest.backup().clusterUid());
     }
 
-    /** The compaction that the hash was computed with, which both have to agree on. */
+    /** Prefers the compact revision of the key hash, because hashes are comparable only if it is equal. */
     private static OptionalLong compactRevision(Manifest.Content content) {
         return content.hashKv()
                 .filter(hash -> hash.compactRevision() >= 0)
@@ -77,7 +77,7 @@ final class SnapshotFacts {
         return value.isPresent() ? value.getAsLong() : null;
     }
 
-    /** A manifest names the member, too: {@code 8e9e05c52164694d:NOSPACE}. */
+    /** Strips the member ID from entries such as {@code 8e9e05c52164694d:NOSPACE}. */
     private static List<String> alarms(List<String> alarms) {
         return alarms.stream()
                 .map(alarm -> alarm.substring(alarm.indexOf(':') + 1))

@@ -3,11 +3,10 @@ package dev.rekindle.controller.restore.source;
 import java.util.Optional;
 
 /**
- * Which etcd a snapshot is of.
+ * The etcd that a snapshot was taken from, at the time of the backup.
  *
- * @param namespace and cluster: where and what it was when it was backed up
- * @param clusterId of the live cluster, lower-case hex
- * @param clusterUid of the EtcdCluster or StatefulSet that it was
+ * @param clusterId lower-case hex
+ * @param clusterUid of the EtcdCluster or StatefulSet
  */
 public record SnapshotOrigin(
         Optional<String> namespace, Optional<String> cluster, String clusterId, Optional<String> clusterUid) {}

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Finds what a restore brings back, and lets pods read it. Writes nothing anywhere. Safe for use by several threads. */
+/** Chooses the snapshot of a restore and issues tickets for pods to read it. Read-only and thread-safe. */
 public final class SnapshotSources {
     private static final Duration TRIAL = Duration.ofMinutes(1);
 
@@ -32,7 +32,7 @@ public final class SnapshotSources {
     private final SnapshotUsers users = new SnapshotUsers();
     private final UnrecordedSnapshots unrecorded = new UnrecordedSnapshots();
 
-    /** Sources as this client, which stays the caller's, sees them. */
+    /** The caller owns the client. */
     public SnapshotSources(KubernetesClient client, Destinations destinations, Install install) {
         this.client = client;
         this.destinations = destinations;
@@ -42,10 +42,10 @@ public final class SnapshotSources {
     }
 
     /**
-     * Settles which version of which object is restored. To be asked once a restore: the latest of today is not that of tomorrow.
+     * Chooses the object version to restore. The caller must pin the result, because the latest backup changes.
      *
-     * @param living what the etcd that is to be replaced says of itself; empty where it does not answer
-     * @throws ProblemException for whatever keeps it from being restored
+     * @param living the state of the etcd to be replaced; empty if it does not respond
+     * @throws ProblemException if the source cannot be restored
      */
     public ChosenSnapshot choose(EtcdRestore restore, Optional<EtcdState> living) throws ProblemException {
         try {
@@ -57,9 +57,9 @@ public final class SnapshotSources {
     }
 
     /**
-     * What was found at a key.
+     * An inspected object.
      *
-     * @param read what the object itself says, where it has no manifest
+     * @param read the metadata from its own pages, if it has no manifest
      */
     private record Found(Inspection.Sound sound, Optional<UnrecordedSnapshot> read, DestinationExposure exposure) {}
 
@@ -78,9 +78,9 @@ public final class SnapshotSources {
     }
 
     /**
-     * What the chosen snapshot says of a user of etcd's authentication. Reads only the very version that was chosen.
+     * Looks up an etcd user in the chosen object version.
      *
-     * @throws ProblemException where the object cannot be read, or is damaged
+     * @throws ProblemException if the object is unreadable or corrupt
      */
     public SnapshotUser user(EtcdRestore restore, ChosenSnapshot chosen, String name) throws ProblemException {
         Optional<SnapshotUser> known = users.known(chosen.object(), name);
@@ -109,11 +109,12 @@ public final class SnapshotSources {
     }
 
     /**
-     * What a pod needs to restore the snapshot that the status of a restore has pinned, by the names of a ticket's files. Holds secrets.
+     * Issues a ticket for the snapshot that is pinned in a restore's status. The ticket contains secrets.
      *
-     * @param restore with {@code status.object}, {@code status.snapshot}, {@code status.token} and {@code status.aftermath.revisionBump}
+     * @param restore with {@code status.object}, {@code status.snapshot}, {@code status.token} and {@code
+     *     status.aftermath.revisionBump}
      * @param life how long the object may be read; a store may grant less
-     * @throws ProblemException where the object is not what was pinned any more, or cannot be read
+     * @throws ProblemException if the object has changed or is unreadable
      */
     public IssuedTicket ticket(EtcdRestore restore, Duration life) throws ProblemException {
         Pinned pinned = Pinned.of(restore);
@@ -150,7 +151,10 @@ public final class SnapshotSources {
                 warnings(restore, wanted, found, snapshot));
     }
 
-    /** The author of a restore by key may read the whole destination. */
+    /**
+     * Checks for a backup of an earlier namespace. A restore by key is exempt: its author may read the whole
+     * destination.
+     */
     private Optional<String> checkInheritance(EtcdRestore restore, Found found) throws ProblemException {
         RestoreSource source = restore.getSpec().source();
         Optional<Manifest> manifest = found.sound().manifest();
@@ -171,21 +175,21 @@ public final class SnapshotSources {
         checkInheritance(restore, found).ifPresent(warnings::add);
         found.exposure().customerKeyWarning().ifPresent(warnings::add);
         if (found.sound().manifest().isEmpty()) {
-            warnings.add("the object has no manifest, so nobody has recorded of which etcd it is, when it was taken"
+            warnings.add("the object has no manifest, so these are unknown: its origin, its time"
                     + (found.read().isPresent()
                             ? " and"
-                            : ", its revision, its versions, whether it asks for a login, and")
-                    + " what its keys hash to"
-                    + (wanted.sha256().isPresent() ? "; its SHA-256 is compared with the one that you gave" : ""));
+                            : ", its revision, its versions, whether it requires a login, and")
+                    + " its key hash"
+                    + (wanted.sha256().isPresent() ? "; its SHA-256 is compared with the one in the spec" : ""));
             warnings.add(
-                    "its bytes are proved in themselves where they are restored (the digest that etcd put at their end, every page, the order of all keys), and what restore-localize computes of them is then compared with what the restored members say");
+                    "restore-localize verifies the snapshot itself (etcd's trailing digest, every page, the key order), and its results are then compared with the restored members");
         }
         if (found.sound().entry().isOfSurvivor()) {
             warnings.add("the backup was saved without a quorum, so other members may have had newer data");
         }
         if (found.sound().entry().rewritten()) {
             warnings.add(
-                    "the object was written anew after its manifest; if it is not what the manifest says, it is refused");
+                    "the object was overwritten after its manifest was written; it is rejected if it does not match the manifest");
         }
         if (!snapshot.alarms().isEmpty()) {
             warnings.add("alarms were raised when the backup was taken: " + String.join(", ", snapshot.alarms())

@@ -2,19 +2,19 @@ package dev.rekindle.controller.restore.source;
 
 import dev.rekindle.snapshot.AuthUser;
 
-/** What a snapshot says of one user of etcd's authentication. */
+/** The result of looking up an etcd user in a snapshot. */
 public sealed interface SnapshotUser {
 
-    /** It has the user. */
+    /** The user exists. */
     record Known(AuthUser user) implements SnapshotUser {}
 
-    /** It does not have the user. */
+    /** The user does not exist. */
     record Missing() implements SnapshotUser {}
 
     /**
-     * It could not be read in time, or only with too much memory.
+     * The lookup exceeded its time or memory limit.
      *
-     * @param why as a clause for people
+     * @param why a clause for the user
      */
     record Unread(String why) implements SnapshotUser {}
 }

@@ -19,14 +19,14 @@ import java.util.Optional;
 import java.util.concurrent.Semaphore;
 
 /**
- * Looks up users of etcd's authentication in stored snapshots. A restore that waits asks every few seconds, and a version of an object never changes, so an
- * answer is kept for a while, in memory only: it has the hash of a password. Safe for use by several threads.
+ * Looks up etcd users in stored snapshots. Results are cached, because a waiting restore asks every few seconds and
+ * object versions are immutable. They contain password hashes, so the cache is in memory only. Thread-safe.
  */
 final class SnapshotUsers {
     private static final int MOST_ANSWERS = 100;
     private static final Duration KEPT = Duration.ofMinutes(10);
 
-    /** Each takes some 30 MiB of memory and half a processor. */
+    /** Each stream uses about 30 MiB of memory and half a CPU. */
     private static final int STREAMS_AT_ONCE = 2;
 
     private final Cache<Question, SnapshotUser> answers = CacheBuilder.newBuilder()
@@ -38,23 +38,22 @@ final class SnapshotUsers {
 
     private record Question(StoredObjectReport object, String user) {}
 
-    /** What was found before; empty where nobody has looked lately. */
     Optional<SnapshotUser> known(StoredObjectReport object, String user) {
         return Optional.ofNullable(answers.getIfPresent(new Question(object, user)));
     }
 
     /**
-     * Looks.
+     * Reads the user from the snapshot and caches the result.
      *
-     * @param manifest of the object; empty where it has none
-     * @throws ProblemException {@link Reason#QUEUED} where others read whole objects already; to be tried again soon
+     * @throws ProblemException {@link Reason#QUEUED} if too many objects are being streamed; retry soon
      */
     SnapshotUser find(OpenDestination open, StoredObjectReport object, Optional<Manifest> manifest, String user)
             throws ProblemException, IOException {
         boolean stream = SnapshotBytes.isStream(manifest);
         if (stream && !streams.tryAcquire()) {
             throw new ProblemException(
-                    Reason.QUEUED, "the login is checked once the compressed snapshots of other restores are read");
+                    Reason.QUEUED,
+                    "waiting to check the login: the compressed snapshots of other restores are being read");
         }
         try {
             SnapshotUser answer = read(open, object, manifest, user);
@@ -82,7 +81,7 @@ final class SnapshotUsers {
             return new SnapshotUser.Unread(String.valueOf(e.getMessage()));
         } catch (SnapshotCorruptException e) {
             if (e.kind() == SnapshotCorruptException.Kind.LIMIT) {
-                return new SnapshotUser.Unread("it has too much beside its keys");
+                return new SnapshotUser.Unread("the snapshot has too much data other than keys");
             }
             throw e;
         }

@@ -13,13 +13,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** How a backup named its etcd. Etcds of different kinds can share a name, and the author of a backup by URLs chooses any. */
+/**
+ * How a backup identified its etcd. Etcds of different kinds can share a name, and a backup by URLs can use any name.
+ */
 enum SourceKind {
     ETCD_CLUSTER("an EtcdCluster"),
     STATEFUL_SET("a StatefulSet"),
-    OBJECT("an object of Kubernetes"),
+    OBJECT("a Kubernetes object"),
     URLS("URLs"),
-    UNKNOWN("something unknown");
+    UNKNOWN("an unknown source");
 
     private final String text;
 
@@ -69,14 +71,14 @@ enum SourceKind {
             return;
         }
         Backup newest = newestFirst.getFirst();
-        // An EtcdCluster and its StatefulSet are one etcd. What a URL leads to can claim any id.
+        // An EtcdCluster and its StatefulSet are the same etcd. A server behind a URL can claim any cluster ID.
         if (newest.kind() == URLS
                 || (newest.kind() != UNKNOWN
                         && !newest.clusterId().equals(own.get().clusterId()))) {
             throw new ProblemException(
                     Reason.FOREIGN_CLUSTER,
-                    "the latest backup may be of another etcd with the same name: " + newest.name() + " is of "
-                            + newest.kind().text + ", and " + own.get().name() + " is of "
+                    "the latest backup may be from another etcd with the same name: " + newest.name() + " is from "
+                            + newest.kind().text + ", and " + own.get().name() + " is from "
                             + own.get().kind().text + "; name the backup, or set latest.before");
         }
     }

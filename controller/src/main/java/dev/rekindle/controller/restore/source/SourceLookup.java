@@ -39,13 +39,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Which object a source means: by the EtcdBackups of a namespace, or by a destination's catalogue below that namespace's name. */
+/** Resolves a restore source to a stored object, through a namespace's EtcdBackups or a destination's catalogue. */
 final class SourceLookup {
-    /** Which schedule has made an EtcdBackup. */
+    /** The label with the schedule that created an EtcdBackup. */
     private static final String SCHEDULE = "rekindle.dev/schedule";
 
     private static final String OF_ANOTHER =
-            "; a backup of another namespace is restored with latest.namespace or source.object";
+            "; for a backup of another namespace, use latest.namespace or source.object";
 
     private static final Comparator<EtcdBackup> NEWEST_FIRST = Comparator.comparing(SourceLookup::completion)
             .thenComparing(backup -> backup.getMetadata().getName())
@@ -72,7 +72,7 @@ final class SourceLookup {
         }
         AdmissionPolicies.requireForRestoreByKey(client);
         RestoreSource.ObjectReference object = Optional.ofNullable(source.object())
-                .orElseThrow(() -> new IllegalArgumentException("a source is a backup, the latest or an object"));
+                .orElseThrow(() -> new IllegalArgumentException("source must set backup, latest or object"));
         return new Wanted(
                 object.destination().name(),
                 object.key(),
@@ -118,13 +118,12 @@ final class SourceLookup {
         if (status != null && Boolean.TRUE.equals(status.terminal())) {
             throw new ProblemException(
                     Reason.BACKUP_NOT_FOUND,
-                    "EtcdBackup/" + name + " has stored nothing, so name another; it says: " + status.message());
+                    "EtcdBackup/" + name + " has stored nothing; use another backup. Its status: " + status.message());
         }
-        throw new ProblemException(
-                Reason.RUNNING, "EtcdBackup/" + name + " is not complete yet; the restore goes on when it is");
+        throw new ProblemException(Reason.RUNNING, "EtcdBackup/" + name + " is not complete yet; waiting for it");
     }
 
-    /** The object of a backup that is complete and proved. */
+    /** Returns the object of a completed and verified backup. */
     private static Optional<Wanted> stored(EtcdBackup backup) {
         return Optional.ofNullable(backup.getStatus())
                 .filter(status -> isReady(status.conditions()))
@@ -143,7 +142,7 @@ final class SourceLookup {
         String of =
                 latest.schedule() == null ? "cluster " + latest.cluster() : "EtcdBackupSchedule/" + latest.schedule();
         if (latest.schedule() == null) {
-            pending.require(namespace); // what is yet to be found may speak against the newest
+            pending.require(namespace); // undiscovered backups may make the latest ambiguous
         }
         RestoredClusters restored = KnownRestores.in(client, namespace);
         List<EtcdBackup> fitting =
@@ -158,7 +157,7 @@ final class SourceLookup {
                         Reason.BACKUP_NOT_FOUND,
                         "no EtcdBackup of " + of + " in namespace " + namespace + " is complete"
                                 + before(latest.before())
-                                + "; name a backup or an object, or give latest.destination if the EtcdBackups are lost"
+                                + "; name a backup or an object, or set latest.destination if the EtcdBackups are lost"
                                 + OF_ANOTHER));
     }
 
@@ -187,7 +186,7 @@ final class SourceLookup {
         }
     }
 
-    /** Empty for one whose status does not say of which cluster it is. */
+    /** Returns empty if the status lacks the cluster or the completion time. */
     private static Optional<Taken> taken(EtcdBackup backup) {
         EtcdBackupStatus status = backup.getStatus();
         return status.source() == null || status.completionTime() == null
@@ -200,7 +199,7 @@ final class SourceLookup {
                         status.completionTime()));
     }
 
-    /** One that was taken of a restore which was rolled back later is no state of the etcd that serves. */
+    /** Returns the usable backups. Backups of a restore that was later rolled back are not part of etcd's history. */
     private Stream<EtcdBackup> fitting(String namespace, RestoreSource.Latest latest, RestoredClusters restored) {
         return candidates(namespace, latest)
                 .filter(backup -> stored(backup).isPresent() && !isOfSurvivor(backup))
@@ -208,7 +207,7 @@ final class SourceLookup {
                 .filter(backup -> isBefore(completion(backup), latest.before()));
     }
 
-    /** Nobody could confirm that such a backup has the newest data, so a person has to name it. */
+    /** A backup without a quorum may lack the newest data, so the user must name it explicitly. */
     private static boolean isOfSurvivor(EtcdBackup backup) {
         SourceReport source = backup.getStatus().source();
         return source != null && Boolean.TRUE.equals(source.withoutQuorum());
@@ -278,7 +277,7 @@ final class SourceLookup {
                             "destination " + destination + " has no complete and trusted backup below " + prefix
                                     + before(latest.before()) + " ("
                                     + catalogue.entries().size()
-                                    + " other things lie there)" + OF_ANOTHER));
+                                    + " other entries found)" + OF_ANOTHER));
         }
     }
 

@@ -29,7 +29,7 @@ final class StoreAuthority {
         this.namespace = namespace;
     }
 
-    /** Certificates in PEM; empty where the usual ones do. */
+    /** Returns the PEM certificates that a pod must trust to read from the store; empty for the system's CAs. */
     Optional<String> of(String destination) throws ProblemException {
         Optional<EtcdBackupDestinationSpec> spec = Optional.ofNullable(client.resources(EtcdBackupDestination.class)
                         .withName(destination)

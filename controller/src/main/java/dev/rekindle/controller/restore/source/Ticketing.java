@@ -16,7 +16,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Makes the ticket of {@code restore-localize}: a fresh URL for one version of one object, and what is known of the snapshot. Only a store's customer key outlives it. */
+/**
+ * Builds the ticket for {@code restore-localize}: a fresh URL for one object version, and the snapshot's metadata. Of
+ * the store's credentials, only a customer key stays valid after the ticket expires.
+ */
 final class Ticketing {
     private final OpenDestination destination;
     private final Pinned pinned;
@@ -26,11 +29,7 @@ final class Ticketing {
         this.pinned = pinned;
     }
 
-    /**
-     * A ticket for at most this long.
-     *
-     * @param authority certificates that the store's must lead to
-     */
+    /** Issues a ticket that is valid for at most the given time. */
     IssuedTicket issue(Duration life, Optional<String> authority) throws ProblemException, IOException {
         Optional<Manifest> manifest = new ChosenManifest(destination, pinned.object(), pinned.snapshot()).read();
         var values = new TreeMap<String, String>();
@@ -54,7 +53,7 @@ final class Ticketing {
                         .orElse(life));
     }
 
-    /** Of a snapshot without manifest: its length, its digest where a person knows it, and whether it is packed. */
+    /** Returns the values for a snapshot without a manifest: its size, its digest if given, and its encoding. */
     private SortedMap<String, String> unrecorded() {
         var values = new TreeMap<String, String>();
         values.put("size", String.valueOf(pinned.snapshot().size()));
@@ -71,7 +70,7 @@ final class Ticketing {
         return values;
     }
 
-    /** A ticket that a pod on another machine can use. */
+    /** Returns a store ticket, and fails if a pod on another node could not use it. */
     static ReadTicket tried(OpenDestination destination, ObjectKey key, ObjectVersion version, Duration life)
             throws ProblemException, IOException {
         ReadTicket ticket = destination.store().ticket(key, version, life);

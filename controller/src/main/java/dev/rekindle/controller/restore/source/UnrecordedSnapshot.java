@@ -15,11 +15,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What a manifest would have said of an object that has none, as far as a few of its pages tell.
+ * The metadata of a snapshot without a manifest, read from a few of its pages.
  *
- * @param size of the snapshot itself, unpacked
- * @param revision that etcd begins with
- * @param compactRevision absent where it was never compacted
+ * @param size uncompressed
+ * @param revision at which etcd starts
+ * @param compactRevision empty if it was never compacted
  */
 record UnrecordedSnapshot(
         long size,
@@ -37,11 +37,11 @@ record UnrecordedSnapshot(
     }
 
     /**
-     * Reads it.
+     * Reads the metadata and closes the source.
      *
-     * @param object the snapshot itself, unpacked; closed afterwards
-     * @param withoutHash whether it may lack the SHA-256 at its end
-     * @throws ProblemException where the object is no snapshot that a pod could restore; its message is a clause about the object
+     * @param object the uncompressed snapshot
+     * @param withoutHash whether the trailing SHA-256 may be missing
+     * @throws ProblemException if the object is not a restorable snapshot; the message is a clause about the object
      */
     static UnrecordedSnapshot read(PositionalSource object, boolean withoutHash) throws ProblemException, IOException {
         try (object) {
@@ -49,7 +49,7 @@ record UnrecordedSnapshot(
             if (other.isPresent()) {
                 throw new ProblemException(
                         Reason.SNAPSHOT_CORRUPT,
-                        "it is " + other.get().what() + "; " + other.get().advice() + ", and store that");
+                        "it is " + other.get().what() + "; " + other.get().advice() + ", and store the result");
             }
             return read(SnapshotFile.open(object), withoutHash);
         } catch (SnapshotCorruptException e) {
@@ -67,7 +67,7 @@ record UnrecordedSnapshot(
             if (snapshot.revision() <= 1) {
                 throw new ProblemException(
                         Reason.EMPTY_KEYSPACE,
-                        "no key was ever written to the etcd that it is of; restore another backup");
+                        "no key was ever written to the etcd that it was taken from; restore another backup");
             }
             return new UnrecordedSnapshot(
                     snapshot.bbolt().size(),
@@ -92,7 +92,7 @@ record UnrecordedSnapshot(
                     .isEmpty()) {
                 throw new ProblemException(
                         Reason.SNAPSHOT_CORRUPT,
-                        "it is a bbolt file of another program than etcd: it has no bucket " + bucket
+                        "it is a bbolt file, but not an etcd database: it has no bucket " + bucket
                                 + "; name an etcd snapshot");
             }
         }
@@ -102,7 +102,7 @@ record UnrecordedSnapshot(
         if (snapshot.bbolt().size() != snapshot.bbolt().meta().length() + TRAILER) {
             throw new ProblemException(
                     Reason.SNAPSHOT_CORRUPT,
-                    "the SHA-256 is missing that etcd appends to a snapshot, so it is a copy of a member's db file, or damaged;"
+                    "it lacks the SHA-256 that etcd appends to a snapshot, so it is a copy of a member's db file, or damaged;"
                             + " set hashCheck: Skip if that member was stopped when the file was copied");
         }
     }

@@ -14,8 +14,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Reads what objects without manifest are. A restore that waits asks every few seconds, and a version of an object never changes, so what was read is kept
- * for a while. Safe for use by several threads.
+ * Reads the metadata of objects without a manifest. Results are cached, because a waiting restore asks every few
+ * seconds and object versions are immutable. Thread-safe.
  */
 final class UnrecordedSnapshots {
     private static final int MOST = 100;
@@ -27,10 +27,10 @@ final class UnrecordedSnapshots {
     private record Version(String destination, ObjectKey key, ObjectVersion version, long size, boolean withoutHash) {}
 
     /**
-     * Reads one version of an object.
+     * Reads one object version.
      *
-     * @return empty where the store takes too long to tell
-     * @throws ProblemException where it is no snapshot that a pod could restore
+     * @return empty if a read limit is exceeded
+     * @throws ProblemException if the object is not a restorable snapshot
      */
     Optional<UnrecordedSnapshot> read(OpenDestination open, Inspection.Sound sound, Consent consent)
             throws ProblemException, IOException {

@@ -5,16 +5,14 @@ import dev.rekindle.api.restore.ManifestNeed;
 import java.util.Optional;
 
 /**
- * Which object a source comes to, before anybody has looked at it.
+ * The object that a restore source refers to, before it is inspected.
  *
- * @param destination name of an EtcdBackupDestination
- * @param key below the destination's prefix
- * @param version exactly this one; empty for the one that the manifest names
- * @param sha256 of the stored bytes, as somebody knows it from elsewhere
- * @param need whether it needs a manifest
- * @param recorded what an EtcdBackup says of it
- * @param copies what to do where this store cannot be read, as a clause for people; empty where there is no copy
- * @param consent to what an object without manifest may lack
+ * @param destination the name of an EtcdBackupDestination
+ * @param key relative to the destination's prefix
+ * @param version empty for the version in the manifest
+ * @param sha256 the expected digest of the stored bytes
+ * @param recorded the object as its EtcdBackup describes it
+ * @param copies advice for the user if this store is unreadable; empty if there is no copy
  */
 record Wanted(
         String destination,
@@ -26,7 +24,7 @@ record Wanted(
         Optional<String> copies,
         Consent consent) {
 
-    /** What an EtcdBackup has stored. */
+    /** Returns the object that an EtcdBackup has stored. */
     static Wanted of(StoredObjectReport stored, Optional<String> copies) {
         return new Wanted(
                 stored.destination(),

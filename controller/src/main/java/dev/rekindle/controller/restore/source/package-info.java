@@ -1,4 +1,4 @@
-/** What a restore brings back: one version of one object, believed for a reason, and what a pod needs to read it. */
+/** Chooses and checks the object version to restore, and issues the tickets with which pods read it. */
 @NullMarked
 package dev.rekindle.controller.restore.source;
 

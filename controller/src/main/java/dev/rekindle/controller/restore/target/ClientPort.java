@@ -1,13 +1,8 @@
 package dev.rekindle.controller.restore.target;
 
-/**
- * Where clients reach a member.
- *
- * @param scheme {@code http} or {@code https}
- * @param port of the pod
- */
+/** The scheme ({@code http} or {@code https}) and pod port on which a member serves clients. */
 public record ClientPort(String scheme, int port) {
-    /** What etcd takes where nothing else is said. */
+    /** etcd's default. */
     public static final ClientPort USUAL = new ClientPort("http", 2379);
 
     /** Whether clients need TLS. */

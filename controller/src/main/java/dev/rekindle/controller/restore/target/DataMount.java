@@ -8,13 +8,13 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * The mount that a directory of the etcd container lies in.
+ * The volume mount that contains a directory of the etcd container.
  *
- * @param volume of the pod; empty where the pod has none of the mount's name
+ * @param volume empty if the pod has no volume with the mount's name
  */
 public record DataMount(VolumeMount mount, Optional<Volume> volume) {
 
-    /** The innermost mount over a directory; empty where it lies in the container's own layer, which no other container sees. */
+    /** Returns the innermost mount of a directory; empty if it is in the container's own file system. */
     public static Optional<DataMount> of(Pod pod, String container, String directory) {
         return container(pod, container).stream()
                 .flatMap(etcd -> etcd.getVolumeMounts().stream())
@@ -27,14 +27,14 @@ public record DataMount(VolumeMount mount, Optional<Volume> volume) {
                                 .findFirst()));
     }
 
-    /** A container by its name. */
+    /** Finds a container by name. */
     public static Optional<Container> container(Pod pod, String name) {
         return pod.getSpec().getContainers().stream()
                 .filter(one -> one.getName().equals(name))
                 .findFirst();
     }
 
-    /** Whether nothing can be written through it. */
+    /** Returns true if the mount or its claim is read-only. */
     public boolean readOnly() {
         return Boolean.TRUE.equals(mount.getReadOnly())
                 || volume.map(Volume::getPersistentVolumeClaim)
@@ -42,7 +42,7 @@ public record DataMount(VolumeMount mount, Optional<Volume> volume) {
                         .orElse(false);
     }
 
-    /** The claim behind it. */
+    /** Returns the name of the PersistentVolumeClaim, if there is one. */
     public Optional<String> claim() {
         return volume.map(Volume::getPersistentVolumeClaim).map(source -> source.getClaimName());
     }

@@ -4,13 +4,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Where one member's data lies.
+ * The data volume of one member.
  *
- * @param pod whose it is
- * @param claim name of its PersistentVolumeClaim; empty where there is none, such as for an emptyDir
- * @param exists whether the claim is there
- * @param leaving whether the claim is being deleted, or goes with a cluster that is gone already
- * @param capacity in bytes: what it has, else what it asks for; empty where nobody says
+ * @param claim the name of its PersistentVolumeClaim; empty for other volumes, such as an emptyDir
+ * @param exists whether the claim exists
+ * @param leaving whether the claim is being deleted, or its owner is already deleted
+ * @param capacity in bytes, actual or else requested; empty if unknown
  * @param exclusive whether only one pod at a time can use the claim
  */
 public record DataVolume(

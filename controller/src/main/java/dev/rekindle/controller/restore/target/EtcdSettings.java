@@ -9,16 +9,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What the etcd container of a member says about it, by flags and variables; empty where it says nothing that can be read.
+ * The settings of a member's etcd container. A value is empty if the pod spec does not show it.
  *
  * @param dataDir absolute
- * @param walDir absolute, where it is given
- * @param peerScheme {@code http} or {@code https}
- * @param initialCluster as written, variables expanded
- * @param initialClusterState {@code new} or {@code existing}
- * @param client where clients are served
- * @param quota bytes that its database may have; empty where that is unknown, or unlimited
- * @param unreadable why {@code restore-localize} would refuse these settings, as a sentence that says what to do; empty where it would not
+ * @param walDir absolute
+ * @param initialCluster with variables expanded
+ * @param quota the maximum database size in bytes; empty if unknown or unlimited
+ * @param unreadable why {@code restore-localize} would reject these settings, and what to do
  */
 public record EtcdSettings(
         Optional<String> dataDir,
@@ -30,7 +27,7 @@ public record EtcdSettings(
         OptionalLong quota,
         Optional<String> unreadable) {
 
-    /** Where none is given, or 0 (etcd server/storage/quota.go, {@code DefaultQuotaBytes}). */
+    /** Applies if the flag is absent or 0 (etcd server/storage/quota.go, {@code DefaultQuotaBytes}). */
     private static final long USUAL_QUOTA = 2L << 30;
 
     /** Nothing is known. */
@@ -44,7 +41,6 @@ public record EtcdSettings(
             OptionalLong.empty(),
             Optional.empty());
 
-    /** Reads a container and what is known of its variables. */
     static EtcdSettings of(Container container, ContainerEnvironment environment) {
         List<String> words = new ArrayList<>(container.getCommand());
         words.addAll(container.getArgs());
@@ -61,13 +57,12 @@ public record EtcdSettings(
                 command.unreadable());
     }
 
-    /** The same where clients are served elsewhere. */
     EtcdSettings served(ClientPort port) {
         return new EtcdSettings(
                 dataDir, walDir, peerScheme, initialCluster, initialClusterState, port, quota, unreadable);
     }
 
-    /** The names in the initial cluster, in its order; empty where it is not known. */
+    /** Returns the member names of the initial cluster in order; empty if unknown. */
     public List<String> initialMembers() {
         return initialCluster.stream()
                 .flatMap(cluster -> Arrays.stream(cluster.split(",", -1)))
@@ -85,7 +80,7 @@ public record EtcdSettings(
                 : Optional.of(command.get("name").orElse("default") + ".etcd");
     }
 
-    /** A negative one is none. */
+    /** A negative value disables the quota. */
     private static OptionalLong quota(EtcdCommand command, ContainerEnvironment environment) {
         Optional<String> given = command.get("quota-backend-bytes");
         if (given.isEmpty()) {
@@ -107,7 +102,7 @@ public record EtcdSettings(
                 .map(text -> text.replaceAll("/+", "/"));
     }
 
-    /** The first URL that others than the pod itself can reach. */
+    /** Prefers the first listen URL that is reachable from outside the pod. */
     private static ClientPort client(EtcdCommand command) {
         return command.get("listen-client-urls").stream()
                 .flatMap(urls -> Arrays.stream(urls.split(",", -1)))
@@ -127,7 +122,7 @@ public record EtcdSettings(
         return host != null && (host.startsWith("127.") || host.equals("localhost") || host.equals("[::1]"));
     }
 
-    /** The first of several URLs with what only the pod knows left out of its host. */
+    /** Parses the first URL of a list, with a placeholder for unresolved variables. */
     private static Optional<URI> first(String urls) {
         String url = urls.split(",", 2)[0].strip().replaceAll("\\$\\([^)]*\\)", "x");
         try {

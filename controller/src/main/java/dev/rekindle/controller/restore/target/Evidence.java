@@ -1,9 +1,9 @@
 package dev.rekindle.controller.restore.target;
 
-/** What a layout was told by. */
+/** How the layout was determined. */
 public enum Evidence {
-    /** Something that its owner has made for this very target. */
+    /** From objects that the owner created for this target. */
     SEEN,
-    /** Nothing is there yet; the owner's other clusters, or what is usual. */
+    /** From the owner's other clusters or the default, because the target has no objects yet. */
     GUESSED
 }

@@ -7,13 +7,13 @@ import io.fabric8.kubernetes.api.model.OwnerReference;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The layout of etcd-operator in which an EtcdMember owns each pod and its claim. No restore goes into it. */
+/** Rejects the etcd-operator layout in which an EtcdMember owns each pod and claim. Restores do not support it. */
 final class MemberLayout {
     private static final String KIND = "EtcdMember";
 
     private MemberLayout() {}
 
-    /** Refuses a target of which one of these pods or claims belongs to an EtcdMember. */
+    /** Fails if one of the pods or claims belongs to an EtcdMember of the target. */
     static void refuseOwned(TargetReference target, Stream<? extends HasMetadata> objects) throws ProblemException {
         if (objects.flatMap(object -> TargetReads.controller(object).stream())
                 .anyMatch(owner -> isMemberOf(target, owner))) {
@@ -21,7 +21,7 @@ final class MemberLayout {
         }
     }
 
-    /** Refuses a cluster that has no pods yet, if the operator knows the kind. It would start empty. */
+    /** Fails for a cluster without pods if the EtcdMember CRD is installed. The cluster would start empty. */
     static void refuseIfServed(TargetReference target, TargetReads reads) throws ProblemException {
         if (reads.operatorKnows(KIND)) {
             throw refusal(target);
@@ -37,8 +37,8 @@ final class MemberLayout {
     private static ProblemException refusal(TargetReference target) {
         return new ProblemException(
                 Reason.TARGET_UNKNOWN,
-                "this etcd-operator runs " + target.text()
-                        + " by EtcdMembers, and may delete the volume of a member that is being restored;"
+                "this etcd-operator manages " + target.text()
+                        + " through EtcdMembers and may delete the volume of a member that is being restored;"
                         + " restore into a new cluster: create an empty etcd as a plain StatefulSet, name it in target.statefulSet,"
                         + " and set foreignCluster: Allow (docs/how-to/distributions.md)");
     }

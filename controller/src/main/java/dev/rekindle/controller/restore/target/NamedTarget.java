@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Pods of an owner that is only known by what the spec says of it and by what its pods show. */
+/** Observes a {@code target.owner} of any kind, using only the restore's spec and the owner's pods. */
 final class NamedTarget {
     private static final String STATEFUL_SET = "StatefulSet";
 
@@ -39,7 +39,7 @@ final class NamedTarget {
         Optional<StatefulSet> set = podOwner.kind().equals(STATEFUL_SET)
                 ? reads.statefulSet(reference.namespace(), podOwner.name())
                 : Optional.empty();
-        // A living pod may be one of this very restore, without the probes of its template.
+        // Prefer the template: this restore may have removed probes from an existing pod.
         Pod shape = set.map(found -> PodShape.of(found, 0))
                 .or(() -> pods.stream().findFirst().map(PodShape::of))
                 .orElseGet(() -> PodShape.awaited(
@@ -84,12 +84,12 @@ final class NamedTarget {
                             "there is no " + reference.text() + " (" + reference.apiVersion() + ") in namespace "
                                     + reference.namespace() + "; create it, or correct target.owner"));
         } catch (KubernetesClientException e) {
-            // 403: an administrator grants rights on kinds that we cannot know. Anything else: the kind is not served.
+            // 403: an administrator must grant access to custom kinds. Anything else: the kind is not served.
             throw new ProblemException(
                     Reason.TARGET_UNKNOWN,
                     reference.text() + " (" + reference.apiVersion() + ") cannot be read"
-                            + (NoAnswer.is(e) ? "" : ", the API server answers " + e.getCode())
-                            + "; let Rekindle's controller get and patch this kind, and check apiVersion and kind",
+                            + (NoAnswer.is(e) ? "" : ": HTTP " + e.getCode())
+                            + "; allow Rekindle's controller to get and patch this kind, and check apiVersion and kind",
                     e);
         }
     }
@@ -99,7 +99,7 @@ final class NamedTarget {
                 .anyMatch(one -> one.getUid().equals(owner.getMetadata().getUid()));
     }
 
-    /** What the pods name as their controller: the owner itself, or a StatefulSet that belongs to it. */
+    /** Returns the pods' controller: the owner itself, or a StatefulSet that it owns. */
     private PodOwner podOwner(GenericKubernetesResource owner, List<Pod> pods) throws ProblemException {
         if (pods.isEmpty()) {
             return new PodOwner(
@@ -115,7 +115,7 @@ final class NamedTarget {
                     Reason.TARGET_UNKNOWN,
                     "the pods of target.roles do not all belong to " + reference.text() + ": "
                             + pods.stream().map(this::belonging).toList()
-                            + "; name the owner that their metadata.ownerReferences lead to");
+                            + "; set target.owner to the owner in their metadata.ownerReferences");
         }
         return new PodOwner(controller.getKind(), controller.getName(), controller.getUid());
     }
@@ -124,7 +124,7 @@ final class NamedTarget {
         return pod.getMetadata().getName() + " to "
                 + TargetReads.controller(pod)
                         .map(owner -> owner.getKind() + "/" + owner.getName())
-                        .orElse("nobody");
+                        .orElse("no owner");
     }
 
     private boolean leadsTo(GenericKubernetesResource owner, OwnerReference controller) {

@@ -17,18 +17,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an {@code EtcdCluster} asks for, as far as a restore has to know; fields are those of the upstream operator, and any of them may be missing.
+ * The fields of an {@code EtcdCluster} spec that a restore needs. Any of them may be missing.
  *
- * @param size wanted members; 0 where nobody says yet
- * @param version to the letter, such as {@code v3.6.16}
- * @param registry image without its tag
- * @param storage bytes that each volume asks for
- * @param tls whether it asks for TLS
+ * @param size the desired number of members; 0 if unknown
+ * @param version verbatim, such as {@code v3.6.16}
+ * @param registry the image without its tag
+ * @param storage the bytes requested for each volume
  */
 record OperatorSpec(int size, Optional<String> version, Optional<String> registry, OptionalLong storage, boolean tls) {
     private static final String UPSTREAM = "gcr.io/etcd-development/etcd";
 
-    /** Of a cluster that is there, else of the template that it will be made from, else of nobody. */
+    /** Reads the existing cluster, else the template that it will be created from. */
     static OperatorSpec of(Optional<GenericKubernetesResource> cluster, @Nullable EtcdClusterTemplate template) {
         Map<?, ?> spec = cluster.map(found -> found.getAdditionalProperties().get("spec"))
                 .filter(Map.class::isInstance)
@@ -47,13 +46,16 @@ record OperatorSpec(int size, Optional<String> version, Optional<String> registr
         return Optional.ofNullable(value).map(Object::toString).filter(text -> !text.isBlank());
     }
 
-    /** All members by ordinal; while nobody has said how many, the first and those whose volumes survive. */
+    /**
+     * Returns the pod names by ordinal. If the size is unknown, returns the first pod and those with a leftover volume.
+     */
     List<String> podNames(String cluster, Surroundings around) throws ProblemException {
         if (size > Surroundings.MOST_MEMBERS) {
             throw new ProblemException(
                     Reason.BAD_REQUEST,
-                    "EtcdCluster/" + cluster + " wants " + size + " members, and a restore knows how to make at most "
-                            + Surroundings.MOST_MEMBERS + "; restore into a smaller one, and let it grow afterwards");
+                    "EtcdCluster/" + cluster + " has " + size + " members, but a restore supports at most "
+                            + Surroundings.MOST_MEMBERS
+                            + "; restore into a smaller cluster and scale it up afterwards");
         }
         if (size > 0) {
             return Surroundings.ordinals(cluster, 0, size);
@@ -69,7 +71,7 @@ record OperatorSpec(int size, Optional<String> version, Optional<String> registr
                 .toList();
     }
 
-    /** Who is in the initial cluster that the operator writes into its ConfigMap; nobody before there is a replica. */
+    /** Returns the initial cluster from the operator's ConfigMap; empty while the StatefulSet has no replicas. */
     static Set<String> initial(Optional<StatefulSet> set, EtcdSettings etcd, String cluster) {
         int replicas = set.map(found -> found.getSpec().getReplicas()).orElse(0);
         if (replicas == 0) {
@@ -79,7 +81,7 @@ record OperatorSpec(int size, Optional<String> version, Optional<String> registr
         return Set.copyOf(members.isEmpty() ? Surroundings.ordinals(cluster, 0, replicas) : members);
     }
 
-    /** What its container says; of one that is not there yet, what the operator is known to make in this layout. */
+    /** Returns the container's settings, or the operator's known defaults if no pod exists yet. */
     EtcdSettings settings(Pod shape, String container, Surroundings around, OwnerLayout layout) {
         Optional<Container> etcd = DataMount.container(shape, container);
         if (etcd.isPresent() && !isAwaited(etcd.get())) {
@@ -95,12 +97,12 @@ record OperatorSpec(int size, Optional<String> version, Optional<String> registr
                 .allMatch(List::isEmpty);
     }
 
-    /** An image for a pod that is not there yet. */
+    /** Returns the image for a pod that does not exist yet. */
     String imageName() {
         return registry.orElse(UPSTREAM) + ":" + version.orElse("awaited");
     }
 
-    /** The image of etcd as its pods have it, or as it is asked for; empty where nobody has asked yet. */
+    /** Returns the etcd image of the pods, else the one from the spec; empty if neither is known. */
     Optional<String> image(Pod shape, String container) {
         return DataMount.container(shape, container)
                 .filter(etcd -> !isAwaited(etcd))

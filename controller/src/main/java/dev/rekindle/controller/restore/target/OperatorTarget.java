@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** An {@code EtcdCluster} of etcd-operator, in either of its layouts, there already or not. */
+/** Observes an {@code EtcdCluster} of etcd-operator, in either layout. The cluster need not exist yet. */
 final class OperatorTarget {
     private static final String CONTAINER = "etcd";
     private static final String STATEFUL_SET = "StatefulSet";
@@ -39,7 +39,8 @@ final class OperatorTarget {
                     target.mode() == TargetMode.EXISTING ? Reason.TARGET_NOT_FOUND : Reason.WAITING_FOR_TARGET,
                     reference.text() + " is being deleted; wait until it is gone");
         }
-        // One of an earlier cluster of this name goes with that, and its uid must not get into an order.
+        // Ignore the StatefulSet of an earlier cluster of this name. It is about to be deleted, and its UID must not
+        // get into a RestoreInjection.
         Optional<StatefulSet> set = cluster.map(found -> found.getMetadata().getUid())
                 .flatMap(uid -> reads.statefulSet(reference.namespace(), reference.name())
                         .filter(found -> hasOwner(found, uid)));
@@ -62,18 +63,18 @@ final class OperatorTarget {
                     known
                             ? "there is no " + reference.text() + " in namespace " + reference.namespace()
                                     + "; create it, or use mode: Awaited or Created"
-                            : "this Kubernetes does not know the kind EtcdCluster of " + reference.apiVersion()
+                            : "the API server does not serve the kind EtcdCluster of " + reference.apiVersion()
                                     + "; install etcd-operator, or name the StatefulSet");
         }
         if (!known) {
             throw new ProblemException(
                     target.mode() == TargetMode.AWAITED ? Reason.WAITING_FOR_TARGET : Reason.TARGET_NOT_FOUND,
-                    "this Kubernetes does not know the kind EtcdCluster of " + reference.apiVersion()
+                    "the API server does not serve the kind EtcdCluster of " + reference.apiVersion()
                             + " yet; install etcd-operator");
         }
     }
 
-    /** What the operator has made for this cluster, and not for an earlier one of its name, tells for certain. */
+    /** Determines the layout from objects that this cluster owns, ignoring those of an earlier cluster of the name. */
     private Optional<OwnerLayout> seen(
             Optional<GenericKubernetesResource> cluster, Optional<StatefulSet> set, Surroundings around) {
         if (cluster.isEmpty()) {

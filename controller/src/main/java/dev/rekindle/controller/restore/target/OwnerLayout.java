@@ -6,8 +6,8 @@ public enum OwnerLayout {
     OPERATOR_STATEFUL_SET,
     /** etcd-operator, with pods and claims of its own. */
     OPERATOR_BARE_PODS,
-    /** A StatefulSet that nobody overwrites: all members from the first start on. */
+    /** A StatefulSet without an owner. All members are in the initial cluster. */
     PLAIN_STATEFUL_SET,
-    /** Whatever the spec names; a person has said who restores. */
+    /** Any other owner. The user assigns the roles. */
     OTHER
 }

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** A StatefulSet that belongs to nobody else: all its members start at once from one initial cluster. */
+/** Observes a StatefulSet without an owner, whose members all start from one initial cluster. */
 final class PlainTarget {
     private final TargetReads reads;
     private final TargetReference reference;
@@ -30,7 +30,7 @@ final class PlainTarget {
                 .orElseThrow(() -> new ProblemException(
                         Reason.TARGET_NOT_FOUND,
                         "there is no " + reference.text() + " in namespace " + reference.namespace()
-                                + "; create it, empty, before the restore"));
+                                + "; create it with an empty etcd before the restore"));
         refuseIfOwned(set);
         Surroundings around = Surroundings.of(reads, reference.namespace());
         Pod shape = PodShape.of(set, first(set));
@@ -75,7 +75,7 @@ final class PlainTarget {
             throw new ProblemException(
                     Reason.BAD_REQUEST,
                     reference.text() + " belongs to " + found.getKind() + "/" + found.getName()
-                            + ", which decides how its pods start; name that as target."
+                            + ", which controls how its pods start; name that owner in target."
                             + (known ? "etcdCluster" : "owner, with the role of each pod"));
         }
     }
@@ -86,12 +86,12 @@ final class PlainTarget {
             throw new ProblemException(
                     Reason.BAD_REQUEST,
                     reference.text()
-                            + " wants no pods (replicas: 0), so none would come to be restored; give target.roles, which say who its members will be, or scale it up");
+                            + " has replicas: 0, so there are no pods to restore; list its future members in target.roles, or scale it up");
         }
         if (replicas > Surroundings.MOST_MEMBERS) {
             throw new ProblemException(
                     Reason.BAD_REQUEST,
-                    reference.text() + " has " + replicas + " replicas, and a restore knows how to make at most "
+                    reference.text() + " has " + replicas + " replicas, but a restore supports at most "
                             + Surroundings.MOST_MEMBERS);
         }
         return Surroundings.ordinals(reference.name(), first(set), replicas);

@@ -11,19 +11,21 @@ import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 
-/** A pod of a target as its owner creates it, so that the API server can be asked what becomes of one without making it. */
+/** Builds the pod that a target's owner would create, for checks and dry runs. */
 public final class PodShape {
     /** The init container that the admission policy adds, and the volume with its ticket (config/policy). */
     private static final String LOCALIZE = "restore-localize";
 
     private static final String TICKET = "rekindle-ticket";
 
-    /** Stands for an owner that does not exist yet; the API server takes no reference without a uid. */
+    /**
+     * The placeholder for an owner that does not exist yet. The API server rejects an owner reference without a UID.
+     */
     private static final String NO_UID = "00000000-0000-0000-0000-000000000000";
 
     private PodShape() {}
 
-    /** What the StatefulSet controller makes of its template for the pod with this ordinal, and without what a restore has put into that. */
+    /** Returns a StatefulSet's pod without what a restore has added to the template. */
     static Pod of(StatefulSet set, int ordinal) {
         return new PodBuilder(templated(set, ordinal))
                 .editSpec()
@@ -33,7 +35,10 @@ public final class PodShape {
                 .build();
     }
 
-    /** What the StatefulSet controller makes of its template for the pod with this ordinal (kubernetes pkg/controller/statefulset, {@code newVersionedStatefulSetPod}). */
+    /**
+     * Returns the pod that the StatefulSet controller creates for an ordinal (kubernetes pkg/controller/statefulset,
+     * {@code newVersionedStatefulSetPod}).
+     */
     public static Pod templated(StatefulSet set, int ordinal) {
         String name = set.getMetadata().getName() + "-" + ordinal;
         return new PodBuilder()
@@ -69,7 +74,7 @@ public final class PodShape {
         return spec.build();
     }
 
-    /** What a living pod was created from, as far as it shows, and without what an earlier restore added to it. */
+    /** Reconstructs an existing pod as it was submitted, without what an earlier restore has added. */
     static Pod of(Pod living) {
         var spec = new PodSpecBuilder(living.getSpec())
                 .withNodeName(null)
@@ -91,9 +96,8 @@ public final class PodShape {
     }
 
     /**
-     * A pod of an owner that has made none yet. Only what an order looks at is as it will be: name, owner and container.
-     *
-     * @param image of etcd; anything will do, since it is never pulled
+     * Returns a placeholder for a pod that does not exist yet. Only the fields that an injection matches are real:
+     * name, owner and container name. The image is never pulled.
      */
     static Pod awaited(
             String namespace, String name, String apiVersion, PodOwner owner, String container, String image) {

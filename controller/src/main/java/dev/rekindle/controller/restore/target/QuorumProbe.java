@@ -9,15 +9,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A probe that a member alone never passes.
+ * A probe that fails without a quorum.
  *
- * @param text the same for people, such as {@code readinessProbe GET /health}
+ * @param text for messages, such as {@code readinessProbe GET /health}
  */
 public record QuorumProbe(LiftedProbe probe, String text) {
 
     /**
-     * Those of a container that keep its pod from being ready; empty where there is none that is known for it. {@code /health} reads linearizably unless
-     * it is asked not to, {@code /readyz} does so among other things (etcd server/etcdserver/api/etcdhttp/health.go), and so does {@code etcdctl endpoint
+     * Returns the readiness and startup probes that are known to need a quorum. {@code /health} and {@code /readyz} do
+     * a linearizable read by default (etcd server/etcdserver/api/etcdhttp/health.go), as does {@code etcdctl endpoint
      * health}.
      */
     static List<QuorumProbe> of(Container etcd) {
@@ -29,7 +29,6 @@ public record QuorumProbe(LiftedProbe probe, String text) {
                 .toList();
     }
 
-    /** A probe of a container, where it has it. */
     static Optional<Probe> in(Container etcd, LiftedProbe probe) {
         return Optional.ofNullable(
                 switch (probe) {
@@ -38,7 +37,6 @@ public record QuorumProbe(LiftedProbe probe, String text) {
                 });
     }
 
-    /** What a container's field for it is called. */
     private static String name(LiftedProbe probe) {
         return switch (probe) {
             case READINESS -> "readinessProbe";

@@ -5,15 +5,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The mark on a target that says which restore has it. A reference, never an instruction:
- *
- * <pre>
- *  rekindle.dev/restore-lock: NAME/UID/TOKEN
- * </pre>
- *
- * @param restore name of the EtcdRestore, in the target's namespace
- * @param uid of the EtcdRestore
- * @param token of the restore
+ * The annotation {@code rekindle.dev/restore-lock: NAME/UID/TOKEN}, which names the EtcdRestore that has locked a
+ * target in its namespace. It is only a reference and triggers nothing.
  */
 public record RestoreLock(String restore, String uid, String token) {
     /** The annotation's key. */
@@ -21,7 +14,7 @@ public record RestoreLock(String restore, String uid, String token) {
 
     private static final Pattern TEXT = Pattern.compile("([^/]+)/([^/]+)/([^/]+)");
 
-    /** Reads what {@link #text} writes; empty for anything else. */
+    /** Parses the output of {@link #text}; empty for anything else. */
     public static Optional<RestoreLock> parse(String text) {
         Matcher parts = TEXT.matcher(text);
         return parts.matches()
@@ -29,7 +22,7 @@ public record RestoreLock(String restore, String uid, String token) {
                 : Optional.empty();
     }
 
-    /** The annotation's value. */
+    /** Returns the annotation's value. */
     public String text() {
         return restore + "/" + uid + "/" + token;
     }

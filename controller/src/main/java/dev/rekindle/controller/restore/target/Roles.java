@@ -6,22 +6,25 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** What each pod gets, by how its owner makes a cluster grow. A pod that is not named is left alone: it starts empty by itself and joins. */
+/**
+ * Assigns pod roles according to how the owner scales a cluster. A pod without a role is not injected: it starts empty
+ * and joins.
+ */
 final class Roles {
     private Roles() {}
 
-    /** All at once, from one snapshot: a set that nobody lets grow. */
+    /** Restores all pods from the snapshot, because nothing adds members to a plain StatefulSet. */
     static List<PodRole> ofStaticSet(List<String> pods) {
         return pods.stream().map(pod -> new PodRole(pod, Role.MEMBER)).toList();
     }
 
     /**
-     * etcd-operator with a StatefulSet. Its pods take the initial cluster from a ConfigMap, which names as many as the set has replicas: where those are
-     * several, they all start with data. Those that are not among them are added one by one, and must not find an old volume.
+     * Assigns roles for etcd-operator with a StatefulSet. A ConfigMap lists the current replicas as the initial
+     * cluster; if there are several, all are restored. The other pods join one by one and must not find old data.
      *
-     * @param pods all that are wanted, by ordinal
-     * @param initial who is in the initial cluster now; empty where there is none yet
-     * @param withData pods that have a volume already, or live
+     * @param pods all desired pods, by ordinal
+     * @param initial the current initial cluster; empty if there is none yet
+     * @param withData pods that exist or have a volume
      */
     static List<PodRole> ofOperatorSet(List<String> pods, Set<String> initial, Set<String> withData) {
         if (initial.size() <= 1) {
@@ -38,7 +41,10 @@ final class Roles {
         return List.copyOf(roles);
     }
 
-    /** etcd-operator with bare pods: the first names only itself, in place too, and without a quorum no other is ever created. */
+    /**
+     * Assigns roles for etcd-operator with bare pods. The first pod always lists only itself, and the operator creates
+     * no other pod without a quorum.
+     */
     static List<PodRole> ofBarePods(List<String> pods, Set<String> withData) {
         return seedAndJoiners(pods, withData);
     }

@@ -1,11 +1,11 @@
 package dev.rekindle.controller.restore.target;
 
-/** What of the target is there already. */
+/** Which parts of the target already exist. */
 public enum Situation {
     /** Nothing that could hold data. */
     NEW,
-    /** No member runs or is wanted yet, and volumes of an older cluster of this name are there. */
+    /** No member exists or is requested yet, but an earlier cluster of this name has left volumes. */
     VOLUMES_SURVIVE,
-    /** Its members run, or would if they could. */
+    /** The target has members, whether or not they are running. */
     IN_PLACE
 }

@@ -10,18 +10,12 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/**
- * What is in the namespace of a target.
- *
- * @param pods all of them
- * @param claims by name
- * @param configMaps the data of one by its name
- */
+/** The pods, claims and ConfigMaps in a target's namespace. Claims and ConfigMap data are looked up by name. */
 record Surroundings(
         List<Pod> pods,
         Map<String, PersistentVolumeClaim> claims,
         Function<String, Optional<Map<String, String>>> configMaps) {
-    /** An order names no more pods, one of them being that of the handshake (api, {@code RestoreInjectionSpec}). */
+    /** The pod limit of {@code RestoreInjectionSpec}, minus one for the dry-run pod. */
     static final int MOST_MEMBERS = 15;
 
     static Surroundings of(TargetReads reads, String namespace) {
@@ -35,7 +29,7 @@ record Surroundings(
                 .findFirst();
     }
 
-    /** Those that are a member's by name or by what is asked of them, in the order of their ordinals. */
+    /** Returns the pods that are named or owned, by ordinal. */
     List<Pod> members(List<String> names, Predicate<Pod> owned) {
         return pods.stream()
                 .filter(pod -> names.contains(pod.getMetadata().getName()) || owned.test(pod))
@@ -45,14 +39,14 @@ record Surroundings(
                 .toList();
     }
 
-    /** {@code stem-first} to {@code stem-(first+count-1)}. */
+    /** Returns {@code stem-first} to {@code stem-(first+count-1)}. */
     static List<String> ordinals(String stem, int first, int count) {
         return IntStream.range(first, first + count)
                 .mapToObj(ordinal -> stem + "-" + ordinal)
                 .toList();
     }
 
-    /** The ordinal in a name, where it is {@code stem-N}; -1 for any other. */
+    /** Returns N for the name {@code stem-N}, and -1 for any other. */
     static int ordinal(String stem, String name) {
         String rest = name.startsWith(stem + "-") ? name.substring(stem.length() + 1) : "";
         return rest.matches("0|[1-9][0-9]{0,5}") ? Integer.parseInt(rest) : -1;

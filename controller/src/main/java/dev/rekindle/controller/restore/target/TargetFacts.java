@@ -11,25 +11,20 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What a target was found to be, read live at one moment.
+ * The observed state of a restore target.
  *
- * @param reference what is restored into
- * @param uid of the target; empty while it does not exist
- * @param layout how its owner runs members
- * @param evidence what the layout was told by
- * @param situation what of it is there already
- * @param podOwner whom its pods name, or will name, as their controller; without a uid while that does not exist
- * @param set the StatefulSet that makes its pods, where that is there
- * @param container that etcd runs in
- * @param replicas how many members its owner wants; 0 where nobody says yet
- * @param podNames of all members that are wanted, by ordinal, as far as they are known
- * @param roles what each pod of the order gets; a pod without a role is left alone
- * @param shape a pod as its owner makes or will make it, with name, labels, owner and spec, never injected: for the handshake
- * @param pods those with a name of {@code podNames} and all others of the owner that are there now, terminating ones included
- * @param volumes where the members' data lies, one entry a pod name
- * @param etcd what the etcd container says
- * @param image of the etcd container, or the version that the owner was told; empty where nobody says yet
- * @param lock the annotation {@value RestoreLock#ANNOTATION} on the target, as it stands
+ * @param uid empty while the target does not exist
+ * @param podOwner the current or future controller of the pods; it has no UID until it exists
+ * @param set the StatefulSet that creates the pods, if it exists
+ * @param container the name of the etcd container
+ * @param replicas the desired number of members; 0 if unknown
+ * @param podNames the desired members by ordinal, as far as known
+ * @param roles the pods to inject; others are not changed
+ * @param shape a pod as the owner creates it, before injection
+ * @param pods the existing pods that are in {@code podNames} or belong to the owner, including terminating ones
+ * @param volumes one for each pod name
+ * @param image of the etcd container, or derived from the owner's spec; empty if unknown
+ * @param lock the target's {@value RestoreLock#ANNOTATION} annotation
  */
 public record TargetFacts(
         TargetReference reference,
@@ -57,31 +52,31 @@ public record TargetFacts(
         volumes = List.copyOf(volumes);
     }
 
-    /** Whether the target is there. */
+    /** Returns true if the target exists. */
     public boolean exists() {
         return uid.isPresent();
     }
 
-    /** Whether these later facts show that the layout had been guessed wrongly, so that an order by the earlier ones names the wrong owner. */
+    /** Returns true if the earlier layout was a wrong guess, so an injection based on it names the wrong owner. */
     public boolean refute(TargetFacts earlier) {
         return evidence == Evidence.SEEN && layout != earlier.layout;
     }
 
-    /** Whether pods of the target live, which have to go before the seed may start. */
+    /** Returns true if pods exist. They must be deleted before the seed starts. */
     public boolean hasPods() {
         return !pods.isEmpty();
     }
 
-    /** When its owner makes its pods. */
+    /** Returns the order in which the owner creates pods. */
     public PodManagement management() {
         return set.map(PodManagement::of).orElse(PodManagement.PARALLEL);
     }
 
     /**
-     * Probes without which pods of a restore have to come: their owner makes no other before the first is ready, and by these that is never ready without
-     * the others. Empty where that is not so.
+     * Returns the probes that would deadlock a restore: the owner waits for the first pod to be ready, and these probes
+     * fail until the other pods run.
      *
-     * @param members how many of its pods need each other for a quorum
+     * @param members the number of pods that form the quorum together
      */
     public List<QuorumProbe> deadlockedBy(long members) {
         return management() == PodManagement.PARALLEL || members < 2
@@ -89,7 +84,7 @@ public record TargetFacts(
                 : DataMount.container(shape, container).map(QuorumProbe::of).orElse(List.of());
     }
 
-    /** Probes that a pod came without, and would have if its owner made it now. */
+    /** Returns the probes that a pod lacks but would have if it were recreated now. */
     public List<LiftedProbe> liftedFrom(Pod pod) {
         Optional<Container> wanted = DataMount.container(shape, container);
         return DataMount.container(pod, container).stream()
@@ -100,7 +95,7 @@ public record TargetFacts(
                 .toList();
     }
 
-    /** Where clients reach a member. */
+    /** Returns the port on which members serve clients. */
     public ClientPort client() {
         return etcd.client();
     }

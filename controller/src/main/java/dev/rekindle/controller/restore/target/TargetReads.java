@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** What is read of a target and its surroundings: live, never from a cache, since a restore is decided by it. */
+/** Reads a target and its related objects. It bypasses caches, because restore decisions need the current state. */
 final class TargetReads {
     static final String OPERATOR_VERSION = EtcdClusters.API_VERSION;
     static final String ETCD_CLUSTER = EtcdClusters.KIND;
@@ -37,19 +37,19 @@ final class TargetReads {
                 .get());
     }
 
-    /** Whether the API server knows the kind EtcdCluster at all. */
+    /** Returns true if the EtcdCluster CRD is installed. */
     boolean knowsEtcdClusters(String namespace) {
         return EtcdClusters.areServed(client, namespace);
     }
 
-    /** Whether etcd-operator has installed a kind. Every account may ask that. */
+    /** Returns true if etcd-operator has installed a kind. API discovery needs no special permission. */
     boolean operatorKnows(String kind) {
         return Stream.ofNullable(client.getApiResources(OPERATOR_VERSION))
                 .flatMap(served -> served.getResources().stream())
                 .anyMatch(resource -> kind.equals(resource.getKind()));
     }
 
-    /** A few of a namespace; none where the API server does not know the kind. Those of others are none of the controller's business. */
+    /** Returns a few EtcdClusters of this namespace only; none if the CRD is missing. */
     List<GenericKubernetesResource> someEtcdClusters(String namespace) {
         try {
             return client.genericKubernetesResources(EtcdClusters.CONTEXT)
@@ -64,7 +64,6 @@ final class TargetReads {
         }
     }
 
-    /** An object of a kind that somebody names. */
     Optional<GenericKubernetesResource> any(String apiVersion, String kind, String namespace, String name) {
         return Optional.ofNullable(client.genericKubernetesResources(apiVersion, kind)
                 .inNamespace(namespace)
@@ -107,20 +106,19 @@ final class TargetReads {
                 .map(found -> found.getData() == null ? Map.of() : found.getData());
     }
 
-    /** Which restore has an object, as its annotation says. */
+    /** Returns the restore lock annotation. */
     static Optional<String> lock(HasMetadata object) {
         return Optional.ofNullable(object.getMetadata().getAnnotations())
                 .flatMap(annotations -> Optional.ofNullable(annotations.get(RestoreLock.ANNOTATION)));
     }
 
-    /** The controller that an object names as its owner. */
     static Optional<OwnerReference> controller(HasMetadata object) {
         return object.getMetadata().getOwnerReferences().stream()
                 .filter(owner -> Boolean.TRUE.equals(owner.getController()))
                 .findFirst();
     }
 
-    /** Whether an object names an owner of this kind and name, whichever of its lives. */
+    /** Returns true if an object has an owner of this kind and name, whatever its UID. */
     static boolean isOf(HasMetadata object, String kind, String name) {
         return object.getMetadata().getOwnerReferences().stream()
                 .anyMatch(

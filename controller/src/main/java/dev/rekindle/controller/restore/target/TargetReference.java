@@ -1,14 +1,9 @@
 package dev.rekindle.controller.restore.target;
 
-/**
- * What a restore goes into.
- *
- * @param apiVersion such as {@code operator.etcd.io/v1alpha1}
- * @param namespace of the restore, too
- */
+/** Identifies the target of a restore, which is in the restore's namespace. */
 public record TargetReference(String apiVersion, String kind, String namespace, String name) {
 
-    /** As a status shows it: {@code EtcdCluster/prod}. */
+    /** Formats the target for a status, such as {@code EtcdCluster/prod}. */
     public String text() {
         return kind + "/" + name;
     }

@@ -6,20 +6,20 @@ import dev.rekindle.controller.status.ProblemException;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Optional;
 
-/** Says what the target of a restore is, from what is there at this moment. Reads only. Safe for use by several threads. */
+/** Observes the current state of restore targets. Read-only and thread-safe. */
 public final class Targets {
     private final TargetReads reads;
 
-    /** Targets as this client, which stays the caller's, sees them. */
+    /** The caller owns the client. */
     public Targets(KubernetesClient client) {
         this.reads = new TargetReads(client);
     }
 
     /**
-     * Looks at a target.
+     * Reads the target of a restore.
      *
-     * @throws ProblemException {@code TargetNotFound} where it should exist and does not, {@code WaitingForTarget} where it cannot be created yet,
-     *     {@code TargetUnknown} or {@code BadRequest} where it is not what the spec says
+     * @throws ProblemException {@code TargetNotFound} if it must exist and does not, {@code WaitingForTarget} if it
+     *     cannot be created yet, {@code TargetUnknown} or {@code BadRequest} if it does not match the spec
      */
     public TargetFacts observe(EtcdRestore restore) throws ProblemException {
         RestoreTarget target = restore.getSpec().target();
@@ -33,10 +33,10 @@ public final class Targets {
         if (target.owner() != null) {
             return new NamedTarget(reads, reference, target.owner().container()).observe(target.roles());
         }
-        throw new IllegalArgumentException("a target is an EtcdCluster, a StatefulSet or another owner");
+        throw new IllegalArgumentException("target must set etcdCluster, statefulSet or owner");
     }
 
-    /** What a restore goes into, as its spec names it; nothing is read. */
+    /** Returns the target that the spec names, without reading it. */
     public static TargetReference reference(EtcdRestore restore) {
         RestoreTarget target = restore.getSpec().target();
         String namespace = restore.getMetadata().getNamespace();
@@ -53,7 +53,6 @@ public final class Targets {
         }
         return Optional.ofNullable(target.owner())
                 .map(owner -> new TargetReference(owner.apiVersion(), owner.kind(), namespace, owner.name()))
-                .orElseThrow(() ->
-                        new IllegalArgumentException("a target is an EtcdCluster, a StatefulSet or another owner"));
+                .orElseThrow(() -> new IllegalArgumentException("target must set etcdCluster, statefulSet or owner"));
     }
 }

@@ -20,11 +20,11 @@ final class Volumes {
     private Volumes() {}
 
     /**
-     * One entry a pod.
+     * Returns one volume for each pod.
      *
-     * @param claimOf name of the claim that a pod has or will have
-     * @param wanted bytes that a new claim will ask for
-     * @param leaving whether a claim goes with an owner that is gone
+     * @param claimOf gives the name of a pod's current or future claim
+     * @param wanted the bytes that a new claim will request
+     * @param leaving tests whether a claim's owner is already deleted
      */
     static List<DataVolume> of(
             List<String> pods,
@@ -53,7 +53,7 @@ final class Volumes {
         return claim.getSpec() != null && claim.getSpec().getAccessModes().contains("ReadWriteOncePod");
     }
 
-    /** Pods with a claim already, and those that live. */
+    /** Returns the pods that exist or have a claim. */
     static Set<String> podsWithData(List<DataVolume> volumes, List<Pod> living) {
         var pods = new HashSet<String>();
         volumes.stream().filter(DataVolume::exists).forEach(volume -> pods.add(volume.pod()));
@@ -61,7 +61,6 @@ final class Volumes {
         return Set.copyOf(pods);
     }
 
-    /** What a claim has, else what it asks for. */
     static OptionalLong capacity(PersistentVolumeClaim claim) {
         Map<String, Quantity> has =
                 claim.getStatus() == null || claim.getStatus().getCapacity() == null
@@ -70,7 +69,6 @@ final class Volumes {
         return has.containsKey(STORAGE) ? bytes(has.get(STORAGE)) : requested(claim);
     }
 
-    /** What a claim, or the template of one, asks for. */
     static OptionalLong requested(PersistentVolumeClaim claim) {
         return claim.getSpec() == null
                         || claim.getSpec().getResources() == null
@@ -79,7 +77,7 @@ final class Volumes {
                 : bytes(claim.getSpec().getResources().getRequests().get(STORAGE));
     }
 
-    /** A quantity as it is written in a spec that we do not know; empty where it is none. */
+    /** Parses a quantity from an untyped spec; empty if it is invalid. */
     static OptionalLong bytes(@Nullable Object quantity) {
         try {
             return quantity == null

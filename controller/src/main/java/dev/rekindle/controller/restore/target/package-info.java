@@ -1,4 +1,4 @@
-/** What a restore goes into: who owns the pods of the etcd, how they are laid out, and what each of them gets. Nothing here writes. */
+/** Observes a restore's target: the owner of its pods, their layout and their roles. Read-only. */
 @NullMarked
 package dev.rekindle.controller.restore.target;
 

@@ -49,7 +49,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a target's own etcd, a real one, is asked before anything is touched: whether it holds anything, and which release it is. */
+/** Tests how the preflight queries a real running etcd for its data and version. */
 @ApiServer
 class LivingEtcdTest {
     private static final PreparedSnapshot SNAPSHOT = SnapshotShape.ONE_KEY.of(EtcdVersion.V3_6);
@@ -79,7 +79,7 @@ class LivingEtcdTest {
     }
 
     @Test
-    void oneToWhichNoKeyWasEverWrittenStandsInNobodysWayAndItsDataDirectoryCountsAsEmpty() throws Exception {
+    void treatsNeverWrittenEtcdAsEmpty() throws Exception {
         try (var plan = ClusterPlan.loopback(1)) {
             var localize = new LocalizeRun(work, plan);
             try (var etcd = EtcdProcess.of(EtcdVersion.V3_6)
@@ -102,7 +102,7 @@ class LivingEtcdTest {
     }
 
     @Test
-    void oneToWhichAKeyWasWrittenIsRefusedThoughTheKeyIsGone() {
+    void rejectsEtcdWhoseOnlyKeyWasDeleted() {
         try (var etcd = EtcdProcess.of(EtcdVersion.V3_6).start()) {
             running(etcd, UNTAGGED);
             etcd.api().put("a", "b");
@@ -116,30 +116,30 @@ class LivingEtcdTest {
     }
 
     @Test
-    void oneThatDoesNotAnswerMayHoldData() {
+    void assumesUnresponsiveEtcdHasData() {
         try (var etcd = EtcdProcess.of(EtcdVersion.V3_6).start()) {
             running(etcd, UNTAGGED);
             etcd.stop();
 
-            assertThat(onlyObstacle("back").message()).contains("etcd-0 could not be asked whether it holds data: ");
+            assertThat(onlyObstacle("back").message()).contains("etcd-0 could not be checked for data: ");
         }
     }
 
     @Test
-    void volumesThatNobodyCanLookIntoAreRefusedWithHowToGoOn() {
+    void rejectsVolumeWithoutRunningPod() {
         scene.create(single("2379", UNTAGGED));
         scene.create(Manifests.claim("data-etcd-0"));
 
         assertThat(onlyObstacle("back").message())
                 .contains(
-                        "PersistentVolumeClaim/data-etcd-0 cannot be looked into while no pod runs",
+                        "PersistentVolumeClaim/data-etcd-0 cannot be checked without a running pod",
                         "start it",
                         "existingData: Archive");
     }
 
-    /** It is further than any backup tells, as one that was restored by hand. */
+    /** The etcd is ahead of every backup, as after a manual restore. */
     @Test
-    void oneThatIsReplacedSaysWhatIsLostAndBeyondWhatTheRevisionIsRaised() {
+    void computesLossAndBumpFromRunningEtcd() {
         try (var etcd = EtcdProcess.of(EtcdVersion.V3_6).start()) {
             running(etcd, UNTAGGED);
             etcd.api().put("a", "b");
@@ -169,14 +169,14 @@ class LivingEtcdTest {
                                         1100L,
                                         1L,
                                         0L,
-                                        "revisions written after the backup: 1101; keys that are lost: 1100, that come back: 1, that get their old value back: 0"));
+                                        "revisions written after the backup: 1101; keys lost: 1100, recovered: 1, reverted: 0"));
             });
         }
     }
 
-    /** The login of a restore is that of the backup, which the etcd that runs may refuse. */
+    /** A restore uses the login from the time of the backup, which the running etcd may reject. */
     @Test
-    void oneThatDoesNotSayItsRevisionIsReplacedWithAWarning() {
+    void warnsIfEtcdDoesNotReportRevision() {
         try (var etcd = EtcdProcess.of(EtcdVersion.V3_5).start()) {
             running(etcd, UNTAGGED);
             etcd.api().put("a", "b");
@@ -188,11 +188,11 @@ class LivingEtcdTest {
                     .isInstanceOfSatisfying(
                             Verdict.Clear.class,
                             clear -> assertThat(clear.report().warnings())
-                                    .anyMatch(warning -> warning.contains("does not say its revision")));
+                                    .anyMatch(warning -> warning.contains("does not report its revision")));
         }
     }
 
-    /** The same of another cluster. */
+    /** Returns the manifest with another cluster ID. */
     private static Manifest of(Manifest manifest, String clusterId) {
         Manifest.Source source = manifest.source();
         return new Manifest(
@@ -215,7 +215,7 @@ class LivingEtcdTest {
     }
 
     @Test
-    void aReleaseThatNoTagTellsIsToldByTheEtcdThatRuns() {
+    void readsVersionFromMemberIfImageHasNoTag() {
         try (var etcd = EtcdProcess.of(EtcdVersion.V3_4).start()) {
             running(etcd, UNTAGGED);
 
@@ -227,7 +227,7 @@ class LivingEtcdTest {
     }
 
     @Test
-    void aTicketSaysWhichEtcdWillStartAndNothingWhereNobodyKnows() throws Exception {
+    void ticketHasTargetVersionOnlyIfKnown() throws Exception {
         try (var etcd = EtcdProcess.of(EtcdVersion.V3_6).start()) {
             running(etcd, UNTAGGED);
             EtcdRestore restore = pinned("told", SPEC + "existingData: Archive\n");
@@ -238,9 +238,9 @@ class LivingEtcdTest {
         }
     }
 
-    /** The preflight refuses it as well, from the snapshot's own pages; pods do not rely on that. */
+    /** The preflight rejects it too, but pods do not rely on that. */
     @Test
-    void aSnapshotWithoutManifestThatIsTooNewForTheTagIsRefusedWhereItIsRestored() throws Exception {
+    void initContainerRejectsTooNewSnapshotWithoutManifest() throws Exception {
         scene.create(single("2379", "gcr.io/etcd-development/etcd:v3.4.34"));
         bucket.server().requests().put(bucket.name(), "elsewhere/saved.db", Files.readAllBytes(SNAPSHOT.file()));
         EtcdRestore restore = pinned("foreign", """
@@ -261,9 +261,9 @@ class LivingEtcdTest {
         }
     }
 
-    /** As KKP stores them; the pod unpacks it. */
+    /** KKP stores snapshots this way. The pod decompresses them. */
     @Test
-    void aPackedSnapshotOfAnotherToolIsRestored() throws Exception {
+    void restoresCompressedSnapshotOfAnotherTool() throws Exception {
         scene.create(single("2379", "gcr.io/etcd-development/etcd:v3.6.16"));
         var packed = new ByteArrayOutputStream();
         try (var gzip = new GZIPOutputStream(packed)) {
@@ -274,9 +274,9 @@ class LivingEtcdTest {
         restoreElsewhere("kkp/prod-2026-05-01t02-00-00.db.gz", "");
     }
 
-    /** It has no digest, and a person has said that this member was stopped when its file was copied. */
+    /** The file has no digest, so the user must confirm that the member was stopped when it was copied. */
     @Test
-    void theDatabaseOfAStoppedMemberIsRestoredWhereThatIsAskedFor() throws Exception {
+    void restoresDbFileIfHashCheckIsSkipped() throws Exception {
         scene.create(single("2379", "gcr.io/etcd-development/etcd:v3.6.16"));
         bucket.server()
                 .requests()
@@ -292,7 +292,7 @@ class LivingEtcdTest {
     }
 
     @Test
-    void eventsOfEtcdDruidAreNotLeftOutWithoutAWord() throws Exception {
+    void skipsDruidIncrementsOnlyIfAllowed() throws Exception {
         scene.create(single("2379", "gcr.io/etcd-development/etcd:v3.6.16"));
         String full = "v2/Full-00000000-00000051-1796000000";
         bucket.server().requests().put(bucket.name(), full, Files.readAllBytes(SNAPSHOT.file()));
@@ -322,16 +322,16 @@ class LivingEtcdTest {
         }
     }
 
-    /** Authentication is on, and there is no password: all that a proof asks is answered to a client certificate of root. */
+    /** With authentication on and no password, root's certificate must permit every request of the verification. */
     @Test
-    void aCertificateOfRootIsEnoughToProveAMember() throws Exception {
+    void rootCertificateSufficesToVerifyMember() throws Exception {
         TestCertificates certificates = TestCertificates.create(work);
         try (var etcd = EtcdProcess.of(EtcdVersion.V3_6).tls(certificates).start()) {
             etcd.api().put("a", "b");
             etcd.api().auth().addUser("root", "secret");
             etcd.api().auth().addRole("root");
             etcd.api().auth().grantRole("root", "root");
-            // Through the gateway etcd takes no certificate of a user.
+            // etcd's gateway does not accept a user's certificate.
             etcd.etcdctl().run("auth", "enable").orFail();
             running(etcd, UNTAGGED);
             scene.create("""
@@ -401,7 +401,7 @@ class LivingEtcdTest {
         return scene.with(restore, PreflightTest.pinned(scene.sources().choose(restore, Optional.empty())));
     }
 
-    /** A set of one whose only pod is this etcd. */
+    /** Creates a StatefulSet whose only pod is this etcd. */
     private void running(EtcdProcess etcd, String image) {
         URI client = URI.create(etcd.clientUrl());
         StatefulSet set = (StatefulSet) scene.create(single(String.valueOf(client.getPort()), image)

@@ -17,14 +17,13 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.springframework.security.crypto.bcrypt.BCrypt;
 
-/** Which login will do for a snapshot, and whose it has to be. */
 class LoginChecksTest {
     private static final Instant TAKEN = Instant.parse("2026-11-27T03:16:00Z");
     private static final String HASH = BCrypt.hashpw("then", BCrypt.gensalt(4));
     private static final SnapshotUser ROOT = known("root", Optional.of(HASH), true);
 
     @Test
-    void thePasswordOfThatTimeFits() {
+    void acceptsPasswordFromTimeOfBackup() {
         PreflightReport report = password("then", ROOT);
 
         assertThat(report.clear()).isTrue();
@@ -32,17 +31,17 @@ class LoginChecksTest {
     }
 
     @Test
-    void anotherPasswordIsRefusedWithWhoseIsMeantAndAWayOut() {
+    void rejectsOtherPasswordWithAdvice() {
         assertThat(only(password("now", ROOT)))
                 .isEqualTo(
                         "the password in Secret/etcd-root is not the one that user root had when the backup was taken"
-                                + " (2026-11-27T03:16:00Z), which the restored etcd will ask for; put that one into the Secret, or set"
-                                + " target.auth.reset: true if it is forgotten: root then gets the password in the Secret");
+                                + " (2026-11-27T03:16:00Z); put that password into the Secret, or, if it is lost, set"
+                                + " target.auth.reset: true to give root the password in the Secret");
     }
 
-    /** Whoever may create a restore need not be allowed to read the Secret. */
+    /** The author of a restore may lack permission to read the Secret. */
     @Test
-    void nothingOfTheSecretIsToldOfAUserThatTheSnapshotDoesNotHave() {
+    void doesNotDiscloseUnknownUserName() {
         String message = only(password("now", new SnapshotUser.Missing()));
 
         assertThat(message)
@@ -51,7 +50,7 @@ class LoginChecksTest {
     }
 
     @Test
-    void aUserWithoutTheRoleRootOrWithoutAPasswordIsRefused() {
+    void rejectsUserWithoutRootRoleOrPassword() {
         assertThat(only(password("then", known("operator", Optional.of(HASH), false))))
                 .contains("does not have the role root", "such as root");
         assertThat(only(password("then", known("root", Optional.empty(), true))))
@@ -59,15 +58,18 @@ class LoginChecksTest {
     }
 
     @Test
-    void whatCannotBeReadInTimeIsNoObstacle() {
-        PreflightReport report = password("then", new SnapshotUser.Unread("the store takes too long"));
+    void onlyWarnsIfLookupTimesOut() {
+        PreflightReport report = password("then", new SnapshotUser.Unread("reading from the store timed out"));
 
         assertThat(report.clear()).isTrue();
-        assertThat(report.warnings()).singleElement().asString().contains("was not checked: the store takes too long");
+        assertThat(report.warnings())
+                .singleElement()
+                .asString()
+                .contains("was not checked: reading from the store timed out");
     }
 
     @Test
-    void aResetNeedsTheRoleRootAndAPasswordThatEtcdTakes() {
+    void resetRequiresRootRoleAndValidPassword() {
         assertThat(reset("now", ROOT).clear()).isTrue();
         assertThat(reset("now", known("root", Optional.empty(), true)).clear()).isTrue();
         assertThat(only(reset("now", known("operator", Optional.of(HASH), false))))
@@ -78,7 +80,7 @@ class LoginChecksTest {
     }
 
     @Test
-    void aCertificateOfRootIsALogin() {
+    void acceptsRootCertificate() {
         Instant later = TAKEN.plusSeconds(1);
 
         assertThat(certificate(ROOT, CertificateLogin.ON, later).clear()).isTrue();
@@ -88,7 +90,7 @@ class LoginChecksTest {
                 .contains("--client-cert-auth");
         assertThat(only(certificate(ROOT, CertificateLogin.OFF, later))).contains("runs without --client-cert-auth");
         assertThat(only(certificate(ROOT, CertificateLogin.ON, TAKEN.minusSeconds(1))))
-                .contains("ended on");
+                .contains("expired on");
         assertThat(only(certificate(new SnapshotUser.Missing(), CertificateLogin.ON, later)))
                 .contains("user root, the common name of the certificate in Secret/etcd-tls, is not in the snapshot");
     }

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The login of a restore is tried before anything is replaced: against the users in a real snapshot, in a real bucket, as a real API server has the Secrets. */
+/** Tests the login check with a real snapshot, bucket and API server. */
 @ApiServer
 class LoginTest {
     private static final String THEN = SnapshotShape.ROOT_PASSWORD;
@@ -59,10 +59,10 @@ class LoginTest {
         scene.close();
     }
 
-    /** Compressed or encrypted, the users are in the object all the same. */
+    /** Users are also found in compressed and encrypted objects. */
     @ParameterizedTest
     @CsvSource({"false, false", "true, false", "false, true", "true, true"})
-    void aPasswordThatWasChangedAfterTheBackupIsRefusedAndThatOfThenIsClear(boolean compressed, boolean encrypted) {
+    void acceptsOnlyPasswordFromTimeOfBackup(boolean compressed, boolean encrypted) {
         scene.encodes(compressed, encrypted);
         backup();
         scene.create(Manifests.statefulSet());
@@ -83,7 +83,7 @@ class LoginTest {
     }
 
     @Test
-    void aForgottenPasswordIsSetInEveryTicketAlikeWhateverBecomesOfTheSecret() throws ProblemException {
+    void resetUsesSameHashInEveryTicketEvenIfSecretChanges() throws ProblemException {
         backup();
         scene.create(Manifests.statefulSet());
         login("etcd-root", "root", NOW);
@@ -107,7 +107,7 @@ class LoginTest {
     }
 
     @Test
-    void withoutAResetNoTicketHasALogin() throws ProblemException {
+    void ticketHasNoLoginWithoutReset() throws ProblemException {
         backup();
         login("etcd-root", "root", THEN);
         EtcdRestore restore = restore("back", ", auth: {secret: {name: etcd-root}}");
@@ -118,9 +118,9 @@ class LoginTest {
                 .doesNotContainKeys("login-user", "login-hash");
     }
 
-    /** It may be applied together with the restore, and a dry run is there to tell. */
+    /** The Secret may be applied together with the restore, but a dry run must end and report it. */
     @Test
-    void aMissingSecretIsWaitedForAndEndsADryRunWithTheCommandThatMakesIt() {
+    void missingSecretDelaysRestoreAndFailsDryRun() {
         backup();
         scene.create(Manifests.statefulSet());
         String auth = ", auth: {secret: {name: etcd-root}}, tls: {secret: {name: etcd-tls}}";
@@ -149,7 +149,7 @@ class LoginTest {
     }
 
     @Test
-    void aCertificateOfRootIsALoginWhereEtcdTakesIt(@TempDir Path directory) throws IOException {
+    void acceptsRootCertificateOnlyWithClientCertAuth(@TempDir Path directory) throws IOException {
         backup();
         TestCertificates certificates = TestCertificates.create(directory);
         secret(

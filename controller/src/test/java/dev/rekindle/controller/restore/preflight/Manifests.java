@@ -3,11 +3,11 @@ package dev.rekindle.controller.restore.preflight;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 
-/** What owners make, as YAML. */
+/** YAML for restore targets and the objects that they own. */
 final class Manifests {
     private Manifests() {}
 
-    /** A plain StatefulSet of three members that nothing keeps from being restored. */
+    /** Returns a plain StatefulSet of three members that passes the preflight. */
     static String statefulSet() {
         return """
                 apiVersion: apps/v1
@@ -40,7 +40,7 @@ final class Manifests {
                 """;
     }
 
-    /** An EtcdCluster of three. */
+    /** Returns an EtcdCluster of three members. */
     static String etcdCluster(String name) {
         return """
                 apiVersion: operator.etcd.io/v1alpha1
@@ -50,7 +50,7 @@ final class Manifests {
                 """.formatted(name);
     }
 
-    /** The StatefulSet that the operator's main branch makes, with so many replicas. */
+    /** Returns the StatefulSet that etcd-operator's main branch creates. */
     static String operatorSet(HasMetadata cluster, int replicas) {
         String name = cluster.getMetadata().getName();
         return """
@@ -80,7 +80,7 @@ final class Manifests {
                 """.formatted(name, owner(cluster), replicas);
     }
 
-    /** The ConfigMap that the members of such a set take their initial cluster from. */
+    /** Returns the ConfigMap with that StatefulSet's initial cluster. */
     static String operatorState(String name, String initialCluster) {
         return """
                 apiVersion: v1
@@ -92,7 +92,7 @@ final class Manifests {
                 """.formatted(name, initialCluster);
     }
 
-    /** A pod of the operator's other branch, and its kind of TLS. */
+    /** Returns a pod of etcd-operator's bare-pod layout, with TLS. */
     static String barePod(HasMetadata cluster, int ordinal) {
         String name = cluster.getMetadata().getName();
         return """
@@ -117,12 +117,11 @@ final class Manifests {
                 """.formatted(name, owner(cluster), ordinal);
     }
 
-    /** A claim that belongs to nobody. */
+    /** Returns a claim without an owner. */
     static String claim(String name) {
         return claim(name, "");
     }
 
-    /** A claim that goes with its owner. */
     static String claim(String name, HasMetadata owner) {
         return claim(name, owner(owner));
     }

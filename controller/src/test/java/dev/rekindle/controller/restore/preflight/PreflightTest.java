@@ -45,7 +45,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What stands in the way of a restore, on a real API server with the policies that are shipped, and with real snapshots in a real bucket. */
+/** Tests the preflight with a real API server, the shipped policies, and real snapshots in a bucket. */
 @ApiServer
 class PreflightTest {
     private static final PreparedSnapshot SNAPSHOT = SnapshotShape.ONE_KEY.of(EtcdVersion.V3_6);
@@ -69,7 +69,7 @@ class PreflightTest {
     }
 
     @Test
-    void isClearWhereNothingStandsInTheWayAndWritesNothing() {
+    void passesWithoutWriting() {
         completeBackup();
         scene.create(Manifests.statefulSet());
         EtcdRestore restore = scene.restore("back", SPEC);
@@ -91,12 +91,12 @@ class PreflightTest {
                 .allMatch(request -> request.startsWith("GET ") || request.contains("dryRun=All"));
         assertThat(scene.admin().pods().inNamespace(scene.namespace()).list().getItems())
                 .isEmpty();
-        // The real one, being in the queue, comes first.
+        // The real restore is ahead in the queue.
         assertThat(waiting(scene.look(rehearsal)).reason()).isEqualTo(Reason.TARGET_BUSY);
     }
 
     @Test
-    void aDryRunComesToTheSameAsTheRealOne() {
+    void dryRunFindsSameObstaclesAsRealRestore() {
         EtcdRestore rehearsal = scene.restore("rehearsal", SPEC + "dryRun: true\n");
 
         PreflightReport rehearsed = refused(scene.look(rehearsal));
@@ -106,7 +106,7 @@ class PreflightTest {
     }
 
     @Test
-    void anEtcdNeedsNoUserWhereThePlatformAssignsOne() {
+    void requiresNoUserIfPlatformAssignsOne() {
         completeBackup();
         scene.create(Manifests.statefulSet()
                 .replace("      containers:", "      securityContext: {runAsNonRoot: true}\n      containers:"));
@@ -126,7 +126,7 @@ class PreflightTest {
     }
 
     @Test
-    void aClusterOfEtcdMembersIsRefusedBeforeAnythingIsTouched() throws Exception {
+    void rejectsEtcdMemberLayoutWithoutWriting() throws Exception {
         completeBackup();
         HasMetadata cluster = scene.create(Manifests.etcdCluster("etcd"));
         EtcdRestore restore =
@@ -145,12 +145,12 @@ class PreflightTest {
         assertThat(refused(scene.look(restore)).obstacles())
                 .singleElement()
                 .asString()
-                .contains("by EtcdMembers", "restore into a new cluster");
+                .contains("through EtcdMembers", "restore into a new cluster");
         assertThat(scene.requests()).allMatch(request -> request.startsWith("GET ") || request.contains("dryRun=All"));
     }
 
     @Test
-    void namesEverythingAtOnce() {
+    void reportsAllObstaclesAtOnce() {
         StoredObjectReport object =
                 scene.stored("other", "nightly", SnapshotShape.AUTH.of(EtcdVersion.V3_6), UnaryOperator.identity());
         scene.backup("nightly", "other", object, RestoreScene.TAKEN);
@@ -181,10 +181,10 @@ class PreflightTest {
                         "kubectl label namespace " + scene.namespace() + " rekindle.dev/restore=enabled"));
     }
 
-    /** It is no obstacle any more, but pods come twice. */
+    /** The probe is not an obstacle, but the pods are created twice. */
     @ParameterizedTest
     @CsvSource({"OrderedReady, /health, true", "OrderedReady, /livez, false", "Parallel, /health, false"})
-    void saysThatPodsComeWithoutAProbeThatWouldKeepThemWaiting(String management, String path, boolean lifted) {
+    void warnsThatQuorumProbeIsRemoved(String management, String path, boolean lifted) {
         completeBackup();
         scene.create(Manifests.statefulSet()
                 .replace("podManagementPolicy: Parallel", "podManagementPolicy: " + management)
@@ -208,7 +208,7 @@ class PreflightTest {
     }
 
     @Test
-    void namesAContainerThatIsNotThere() {
+    void reportsMissingContainer() {
         completeBackup();
         scene.create(Manifests.statefulSet());
 
@@ -224,7 +224,7 @@ class PreflightTest {
     }
 
     @Test
-    void refusesWhatANewClusterOfTheNameWouldFindOnItsVolumes() {
+    void rejectsLeftoverVolumes() {
         StoredObjectReport object = scene.stored("prod", "nightly", SNAPSHOT, UnaryOperator.identity());
         scene.backup("nightly", "prod", object, RestoreScene.TAKEN);
         scene.create(Manifests.claim("etcd-data-prod-1"));
@@ -239,7 +239,7 @@ class PreflightTest {
     }
 
     @Test
-    void waitsForABackupThatIsUnderWayAndForARestoreThatIsAhead() {
+    void waitsForRunningBackupAndEarlierRestore() {
         scene.create(Manifests.statefulSet());
         scene.create("""
                 apiVersion: rekindle.dev/v1alpha1
@@ -258,7 +258,7 @@ class PreflightTest {
     }
 
     @Test
-    void refusesAnObjectThatIsGoneOrNotTheOneThatWasRecorded() {
+    void rejectsMissingOrChangedObject() {
         scene.create(Manifests.statefulSet());
         StoredObjectReport stored = scene.stored("etcd", "nightly", SNAPSHOT, UnaryOperator.identity());
         scene.backup(
@@ -276,9 +276,9 @@ class PreflightTest {
         assertThat(reasons(refused(scene.look(from("other"))))).containsExactly(Reason.DIGEST_MISMATCH);
     }
 
-    /** It has nothing that would tell but its own pages, and all checks that a manifest makes possible hold for it, too. */
+    /** The checks that normally use the manifest use the object's own pages. */
     @Test
-    void looksIntoAnObjectWithoutManifest() throws IOException {
+    void inspectsObjectWithoutManifest() throws IOException {
         scene.create(Manifests.statefulSet().replace("etcd:v3.6.16", "etcd:v3.4.34"));
         put(
                 "saved.db",
@@ -288,9 +288,7 @@ class PreflightTest {
 
         PreflightReport report = refused(scene.look(withoutManifest("saved")));
         assertThat(reasons(report)).containsExactly(Reason.VERSION_TOO_NEW, Reason.LOGIN_NEEDED);
-        assertThat(report.warnings())
-                .anyMatch(warning ->
-                        warning.endsWith("of which etcd it is, when it was taken and what its keys hash to"));
+        assertThat(report.warnings()).anyMatch(warning -> warning.endsWith("its origin, its time and its key hash"));
         for (String damaged : List.of("page", "cut")) {
             assertThat(refused(scene.look(withoutManifest(damaged))).obstacles())
                     .singleElement()
@@ -316,7 +314,7 @@ class PreflightTest {
     }
 
     @Test
-    void takesTheLatestOfAClusterBeforeAMomentByItsResourcesOrByTheCatalogue() throws ProblemException {
+    void choosesLatestFromResourcesOrCatalogue() throws ProblemException {
         StoredObjectReport older = scene.stored("etcd", "older", SNAPSHOT, UnaryOperator.identity());
         StoredObjectReport newer = scene.stored("etcd", "newer", SNAPSHOT, UnaryOperator.identity());
         scene.backup("older", "etcd", older, RestoreScene.TAKEN.minusSeconds(3600));
@@ -340,8 +338,7 @@ class PreflightTest {
     }
 
     @Test
-    void aTicketReadsTheVeryObjectAndNothingLongLivedIsInIt()
-            throws ProblemException, IOException, InterruptedException {
+    void ticketReadsObjectWithoutLongLivedCredentials() throws ProblemException, IOException, InterruptedException {
         completeBackup();
         scene.create(Manifests.statefulSet());
         EtcdRestore restore = scene.restore("back", SPEC + "existingData: Archive\n");
@@ -362,7 +359,7 @@ class PreflightTest {
                 .doesNotContain(bucket.server().secretKey());
     }
 
-    /** As the init container asks: with the headers that the URL is signed for. */
+    /** Downloads as the init container does, with the signed headers. */
     private static byte[] read(SortedMap<String, String> ticket) throws IOException, InterruptedException {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(ticket.getOrDefault("url", "")));
         ticket.forEach((name, value) -> {

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Restores of one target, one after the other. */
 class QueueTest {
     private static final EtcdRestore FIRST = restore("first", 1, "prod", "");
     private static final EtcdRestore SECOND = restore("second", 2, "prod", "");
@@ -22,7 +21,7 @@ class QueueTest {
     }
 
     @Test
-    void whoHoldsTheLockComesBeforeTheOldest() {
+    void lockHolderComesBeforeOldest() {
         String lock = new RestoreLock("third", "uid-third", "token").text();
 
         assertThat(before(FIRST, lock, FIRST, SECOND, THIRD)).containsExactly("third");
@@ -31,7 +30,7 @@ class QueueTest {
     }
 
     @Test
-    void whoIsOverOrGoneHoldsNobodyUp() {
+    void ignoresFinishedAndDeletedRestores() {
         EtcdRestore over = restore("over", 0, "prod", "status: {terminal: true}");
 
         assertThat(before(FIRST, new RestoreLock("over", "uid-over", "t").text(), over, FIRST))
@@ -41,9 +40,9 @@ class QueueTest {
         assertThat(before(FIRST, "somebody's scribble", FIRST)).isEmpty();
     }
 
-    /** It has touched nothing, and may wait half an hour for somebody who makes the Secret. */
+    /** It has changed nothing, and may wait half an hour for the Secret. */
     @Test
-    void whoWaitsForASecretHoldsNobodyUp() {
+    void ignoresRestoreWaitingForSecret() {
         EtcdRestore waiting = restore("waiting", 0, "prod", """
                 status:
                   phase: Waiting

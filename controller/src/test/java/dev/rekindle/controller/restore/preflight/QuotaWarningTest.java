@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A snapshot beside the quota of the etcd that it is restored into, against what a real etcd makes of it. */
+/** Compares the quota warning with the behaviour of a real etcd. */
 class QuotaWarningTest {
     private static final long MEBIBYTE = 1L << 20;
 
@@ -37,7 +37,7 @@ class QuotaWarningTest {
 
     @ParameterizedTest
     @CsvSource({"-1, true", "4096, true", "1048577, false"})
-    void isGivenWhereTheRestoredEtcdTakesNoWrite(long above, boolean isFull) throws Exception {
+    void warnsIfRestoredEtcdRejectsWrites(long above, boolean isFull) throws Exception {
         Path snapshot = SnapshotShape.LARGE_VALUES.of(EtcdVersion.V3_6).file();
         long quota = Files.size(snapshot) + above;
         try (var plan = ClusterPlan.loopback(1)) {
@@ -56,7 +56,7 @@ class QuotaWarningTest {
     }
 
     @Test
-    void saysWhatToSet() {
+    void suggestsQuota() {
         assertThat(QuotaWarning.of(3000 * MEBIBYTE, OptionalLong.of(2048 * MEBIBYTE)))
                 .hasValueSatisfying(warning -> assertThat(warning)
                         .contains(
@@ -80,7 +80,7 @@ class QuotaWarningTest {
                 Progress.SILENT);
     }
 
-    /** As the proof of a restore asks for one. */
+    /** Requests a lease, as the verification of a restore does. */
     private static boolean takesALease(EtcdProcess etcd) {
         try {
             etcd.api().leases().grant(Duration.ofMinutes(1));

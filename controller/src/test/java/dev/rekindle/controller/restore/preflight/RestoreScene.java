@@ -72,8 +72,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.UnaryOperator;
 
 /**
- * A namespace of a real API server with our definitions and policies, a destination in a real bucket, and backups of real snapshots in it. Nobody reconciles:
- * what a controller would have written stands there because the test has written it, as the controller.
+ * A namespace on a real API server with Rekindle's CRDs and policies, and a destination with real snapshots. No
+ * controller runs: tests write statuses under the controller's identity.
  */
 final class RestoreScene implements AutoCloseable {
     static final Instant TAKEN = Instant.parse("2026-11-27T03:16:00Z");
@@ -103,7 +103,7 @@ final class RestoreScene implements AutoCloseable {
                 .build();
     }
 
-    /** With everything installed, and the namespace opted in; the destination is called as the namespace. */
+    /** Installs everything and enables the namespace. The destination is named after the namespace. */
     static RestoreScene of(KubernetesApi api, TestNamespace namespace, S3Bucket bucket) {
         RestoreScene scene = withoutInjection(api, namespace, bucket);
         Await.until(
@@ -116,7 +116,7 @@ final class RestoreScene implements AutoCloseable {
         return scene;
     }
 
-    /** The same where the API server changes no pod. */
+    /** Creates the fixture without waiting for mutating policies. */
     static RestoreScene withoutInjection(KubernetesApi api, TestNamespace namespace, S3Bucket bucket) {
         try {
             Path work = Files.createTempDirectory(Files.createDirectories(Path.of("target", "work")), "scene");
@@ -138,13 +138,13 @@ final class RestoreScene implements AutoCloseable {
         }
     }
 
-    /** The last of all policies in the order of kubectl, which is the order in which the API server hears of them. */
+    /** Checks the last policy that kubectl applies. The API server loads policies in that order. */
     private boolean isInForce() {
         return new AdmissionProbe(api.client())
                 .look(namespace).obstacles().stream().allMatch(one -> one.reason() == Reason.NAMESPACE_NOT_ENABLED);
     }
 
-    /** What the namespace says of restores. */
+    /** Sets the namespace's restore label. */
     void label(String value) {
         api.client()
                 .namespaces()
@@ -178,7 +178,7 @@ final class RestoreScene implements AutoCloseable {
                 """.formatted(namespace, bucket.name(), bucket.server().endpoint()));
     }
 
-    /** What is stored from now on is compressed, encrypted, or both. */
+    /** Sets compression and encryption for objects stored from now on. */
     void encodes(boolean compressed, boolean encrypted) {
         String encryption = "null";
         if (encrypted) {
@@ -206,7 +206,7 @@ final class RestoreScene implements AutoCloseable {
                                 + encryption + "}}");
     }
 
-    /** The destination asks to be looked through, by a controller that is not there, and for this namespace alone. */
+    /** Enables discovery and restricts the destination to this namespace. */
     void discovers() {
         api.client()
                 .resources(EtcdBackupDestination.class)
@@ -218,10 +218,10 @@ final class RestoreScene implements AutoCloseable {
     }
 
     /**
-     * It was looked through, and nothing was found.
+     * Records a discovery run that found nothing.
      *
-     * @param changes of the spec since
-     * @param notes on what was left out
+     * @param changes the number of spec changes since the run
+     * @param notes what the run skipped
      */
     void discovered(long changes, DiscoveryReport.Note... notes) {
         EtcdBackupDestination asked = api.client()
@@ -251,17 +251,17 @@ final class RestoreScene implements AutoCloseable {
         controller.resource(asked).updateStatus();
     }
 
-    /** Says of a backup that discovery has made it. */
+    /** Marks a backup as discovered. */
     void found(EtcdBackup backup) {
         patch(backup, "{\"discovered\":{\"backupUid\":\"lost\",\"time\":\"" + TAKEN + "\"}}");
     }
 
-    /** A backup has these copies, as its controller writes it. */
+    /** Sets the copies in a backup's status. */
     void copied(EtcdBackup backup, List<CopyReport> copies) {
         patch(backup, "{\"copies\":" + Serialization.asJson(copies) + "}");
     }
 
-    /** Changes the status of a backup, as its controller writes it. */
+    /** Patches a backup's status as the controller. */
     void patch(EtcdBackup backup, String status) {
         controller
                 .resources(EtcdBackup.class)
@@ -279,7 +279,7 @@ final class RestoreScene implements AutoCloseable {
         return namespace;
     }
 
-    /** As a controller has it that does everything in this namespace, its install included. */
+    /** Returns the destinations of a controller that is installed in this namespace. */
     Destinations destinations() {
         return new Destinations(controller, installation());
     }
@@ -309,7 +309,6 @@ final class RestoreScene implements AutoCloseable {
         return new Preflight(controller, InstalledApi.IMAGES, sources(), targets(), living(), clock).look(restore);
     }
 
-    /** Members at the addresses of their pods. */
     LivingEtcd living() {
         return new LivingEtcd(members());
     }
@@ -318,14 +317,14 @@ final class RestoreScene implements AutoCloseable {
         return new PodConnections(new PodMember(controller), work);
     }
 
-    /** Method and URL of all that was asked of the API server as the controller since the last call. */
+    /** Returns the method and URL of the controller's API requests since the last call. */
     List<String> requests() {
         List<String> sent = List.copyOf(requests);
         requests.clear();
         return sent;
     }
 
-    /** Creates a document of YAML in the namespace, as the administrator. */
+    /** Creates an object in the namespace as the administrator. */
     HasMetadata create(String yaml) {
         return api.client().resource(yaml).inNamespace(namespace).create();
     }
@@ -337,7 +336,7 @@ final class RestoreScene implements AutoCloseable {
                 .forEach(item -> api.client().resource(item).serverSideApply());
     }
 
-    /** An EtcdRestore of these lines of a spec. */
+    /** Creates an EtcdRestore with this spec. */
     EtcdRestore restore(String name, String spec) {
         EtcdRestore restore = Serialization.unmarshal("""
                 apiVersion: rekindle.dev/v1alpha1
@@ -348,14 +347,14 @@ final class RestoreScene implements AutoCloseable {
         return api.client().resource(restore).inNamespace(namespace).create();
     }
 
-    /** The status of a restore, as its controller writes it. */
+    /** Sets a restore's status as the controller. */
     EtcdRestore with(EtcdRestore restore, EtcdRestoreStatus status) {
         EtcdRestore now = Serialization.clone(restore);
         now.setStatus(status);
         return controller.resource(now).updateStatus();
     }
 
-    /** A real snapshot in the bucket, with its manifest, of a cluster of this namespace. */
+    /** Stores a real snapshot and its manifest in the bucket. */
     StoredObjectReport stored(
             String cluster, String backup, PreparedSnapshot snapshot, UnaryOperator<Manifest> change) {
         try (OpenDestination open = destinations().open(namespace, namespace)) {
@@ -425,12 +424,11 @@ final class RestoreScene implements AutoCloseable {
                 new Manifest.Tool("rekindle", "test"));
     }
 
-    /** An EtcdBackup that is complete, as its controller leaves it. */
+    /** Creates a completed EtcdBackup. */
     EtcdBackup backup(String name, String cluster, StoredObjectReport object, Instant completed) {
         return backup(name, cluster, object, completed, CLUSTER_ID);
     }
 
-    /** The same of another cluster. */
     EtcdBackup backup(String name, String cluster, StoredObjectReport object, Instant completed, String clusterId) {
         EtcdBackup asked = Serialization.unmarshal("""
                 apiVersion: rekindle.dev/v1alpha1

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Which backup is the latest of an etcd that was restored before. */
+/** Tests the choice of the latest backup for an etcd that was restored before. */
 @ApiServer
 class RestoredEtcdTest {
     private static final PreparedSnapshot SNAPSHOT = SnapshotShape.ONE_KEY.of(EtcdVersion.V3_6);
@@ -47,7 +47,7 @@ class RestoredEtcdTest {
 
     /** The revision was not raised, so an older backup has a higher one. */
     @Test
-    void isTheNewestWhereAPersonHasRestoredAnEarlierState() throws ProblemException {
+    void choosesNewestBackupAfterKnownRestore() throws ProblemException {
         String newest = backup("third", "beef", 510, 7200);
 
         assertThatExceptionOfType(ProblemException.class)
@@ -60,9 +60,9 @@ class RestoredEtcdTest {
         assertThat(chosen("known", LATEST)).isEqualTo(newest);
     }
 
-    /** While the restored etcd was up its schedule took a backup of it. */
+    /** The schedule took a backup before the rollback. */
     @Test
-    void isNoneOfARestoreThatWasRolledBack() throws ProblemException {
+    void skipsBackupsOfRolledBackRestore() throws ProblemException {
         backup("third", "beef", 1_000_000_500, 7200);
         ended("back", "RolledBack", "beef");
         assertThat(chosen("right-after", LATEST)).contains("/second-");
@@ -76,7 +76,7 @@ class RestoredEtcdTest {
         return scene.sources().choose(restore, Optional.empty()).object().key();
     }
 
-    /** The key of a new backup. */
+    /** Creates a backup and returns its key. */
     private String backup(String name, String clusterId, long revision, int second) {
         StoredObjectReport object = scene.stored("etcd", name, SNAPSHOT, UnaryOperator.identity());
         EtcdBackup backup = scene.backup(name, "etcd", object, RestoreScene.TAKEN.plusSeconds(second), clusterId);
@@ -87,7 +87,7 @@ class RestoredEtcdTest {
         return object.key();
     }
 
-    /** A restore that is over and has made this cluster. */
+    /** Creates a finished restore that produced this cluster ID. */
     private void ended(String name, String phase, String clusterId) {
         EtcdRestore restore =
                 scene.restore(name, "source: {backup: {name: first}}\ntarget: {statefulSet: {name: etcd}}\n");

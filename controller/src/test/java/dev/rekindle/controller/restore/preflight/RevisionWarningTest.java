@@ -12,20 +12,20 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
-/** The same old backup is restored a second time, and by the same amount. */
+/** The same backup is restored a second time with the same bump. */
 class RevisionWarningTest {
     private static final RevisionBump AMOUNT = new RevisionBump(Mode.FIXED, 1000L);
 
     @Test
-    void tellsWhereThePersonsAmountLeadsBack() {
+    void warnsIfFixedBumpIsTooSmall() {
         assertThat(RevisionWarning.of(AMOUNT, chosen(90, 90))).isEmpty();
         assertThat(RevisionWarning.of(AMOUNT, chosen(90, 1095)))
                 .hasValueSatisfying(
-                        warning -> assertThat(warning).contains("begins at 1090", "may have seen 1095", "mode: Auto"));
+                        warning -> assertThat(warning).contains("starts at 1090", "may have seen 1095", "mode: Auto"));
     }
 
     @Test
-    void tellsNothingWhereTheRevisionIsUnknownOrChosenByWhatWasSeen() {
+    void doesNotWarnForUnknownRevisionOrAutoBump() {
         assertThat(RevisionWarning.of(AMOUNT, chosen(0, 1095))).isEmpty();
         assertThat(RevisionWarning.of(new RevisionBump(Mode.AUTO, null), chosen(90, 1095)))
                 .isEmpty();

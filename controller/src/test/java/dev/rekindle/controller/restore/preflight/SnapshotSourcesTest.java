@@ -36,7 +36,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Which objects are believed, and for how long. */
+/** Tests which objects are chosen and trusted. */
 @ApiServer
 class SnapshotSourcesTest {
     private static final PreparedSnapshot SNAPSHOT = SnapshotShape.ONE_KEY.of(EtcdVersion.V3_6);
@@ -56,7 +56,7 @@ class SnapshotSourcesTest {
     }
 
     @Test
-    void anObjectWithoutManifestIsTakenOnlyWhereThatIsAsked() throws ProblemException, IOException {
+    void acceptsObjectWithoutManifestOnlyIfAllowed() throws ProblemException, IOException {
         put("elsewhere/saved.db", Files.readAllBytes(SNAPSHOT.file()));
 
         assertThat(refusal("elsewhere/saved.db", "")).isEqualTo(Reason.MANIFEST_NOT_FOUND);
@@ -69,7 +69,7 @@ class SnapshotSourcesTest {
     }
 
     @Test
-    void backupOfAnEarlierNamespaceIsNamedAsSuchAndCanBeRefused() throws ProblemException {
+    void warnsAboutOrRejectsBackupOfEarlierNamespace() throws ProblemException {
         StoredObjectReport stored = scene.stored("etcd", "nightly", SNAPSHOT, UnaryOperator.identity());
         String latest = "{latest: {cluster: etcd, destination: {name: " + scene.namespace() + "}}}";
         assertThat(scene.sources()
@@ -91,21 +91,21 @@ class SnapshotSourcesTest {
     }
 
     @Test
-    void nobodyCouldDecodeAnEncodedObjectWithoutManifest() {
+    void rejectsEncryptedObjectWithoutManifest() {
         put("elsewhere/saved.db.enc", new byte[8192]);
 
         assertThat(refusal("elsewhere/saved.db.enc", ", manifest: Optional")).isEqualTo(Reason.MANIFEST_NOT_FOUND);
     }
 
     @Test
-    void anotherDigestThanAPersonKnowsIsRefused() {
+    void rejectsDigestMismatch() {
         StoredObjectReport stored = scene.stored("etcd", "nightly", SNAPSHOT, UnaryOperator.identity());
 
         assertThat(refusal(stored.key(), ", sha256: " + "0".repeat(64))).isEqualTo(Reason.DIGEST_MISMATCH);
     }
 
     @Test
-    void anObjectWrittenAnewAfterItsManifestIsRefusedUnlessItsVersionIsNamed() throws ProblemException, IOException {
+    void rejectsOverwrittenObject() throws ProblemException, IOException {
         StoredObjectReport stored = scene.stored("etcd", "nightly", SNAPSHOT, UnaryOperator.identity());
         byte[] other = Files.readAllBytes(SNAPSHOT.file());
         other[other.length / 2] ^= 1;
@@ -115,7 +115,7 @@ class SnapshotSourcesTest {
     }
 
     @Test
-    void noTicketIsMadeOnceTheManifestWasWrittenAnew() throws ProblemException {
+    void issuesNoTicketAfterManifestIsOverwritten() throws ProblemException {
         StoredObjectReport stored = scene.stored("etcd", "nightly", SNAPSHOT, UnaryOperator.identity());
         EtcdRestore restore = object("back", stored.key(), "");
         EtcdRestore pinned =
@@ -131,7 +131,7 @@ class SnapshotSourcesTest {
     }
 
     @Test
-    void theLatestOfAnotherNamespaceIsTakenIfTheDestinationPermitsBoth() throws ProblemException {
+    void usesOtherNamespaceIfDestinationPermitsBoth() throws ProblemException {
         StoredObjectReport stored = scene.stored("etcd", "nightly", SNAPSHOT, UnaryOperator.identity());
         scene.backup("nightly", "etcd", stored, RestoreScene.TAKEN);
         String here = scene.namespace();
@@ -163,7 +163,7 @@ class SnapshotSourcesTest {
     }
 
     @Test
-    void whatMayStillBeDiscoveredIsWaitedFor() throws ProblemException {
+    void waitsForPendingDiscovery() throws ProblemException {
         StoredObjectReport stored = scene.stored("etcd", "nightly", SNAPSHOT, UnaryOperator.identity());
         String latest = "{latest: {cluster: etcd}}";
         assertThat(refusalOf("none", latest)).isEqualTo(Reason.BACKUP_NOT_FOUND);
@@ -172,7 +172,7 @@ class SnapshotSourcesTest {
         assertThat(refusalOf("unseen", latest)).isEqualTo(Reason.RUNNING);
         assertThat(refusalOf("unseen-by-name", "{backup: {name: nightly}}")).isEqualTo(Reason.RUNNING);
         assertThat(refusalOf("by-schedule", "{latest: {schedule: hourly}}"))
-                .as("what is discovered is of no schedule")
+                .as("discovered backups have no schedule")
                 .isEqualTo(Reason.BACKUP_NOT_FOUND);
 
         EtcdBackup found = scene.backup("found", "etcd", stored, RestoreScene.TAKEN);
@@ -188,11 +188,11 @@ class SnapshotSourcesTest {
 
         scene.discovered(1);
         assertThat(refusalOf("of-another-bucket", "{backup: {name: gone}}"))
-                .as("it was looked through as it was before")
+                .as("discovery ran for an earlier spec")
                 .isEqualTo(Reason.RUNNING);
         scene.discovered(0, new DiscoveryReport.Note(scene.namespace() + "/", "there is no such namespace"));
         assertThat(refusalOf("of-a-new-namespace", latest))
-                .as("it was looked through before the namespace was there")
+                .as("discovery ran before the namespace existed")
                 .isEqualTo(Reason.RUNNING);
         scene.discovered(0);
         assertThat(scene.sources()
@@ -204,7 +204,7 @@ class SnapshotSourcesTest {
     }
 
     @Test
-    void whatWasDiscoveredOfTwoEtcdsThatTakeTurnsIsNotChosenFrom() throws ProblemException {
+    void rejectsLatestIfDiscoveredClustersAlternate() throws ProblemException {
         StoredObjectReport stored = scene.stored("etcd", "nightly", SNAPSHOT, UnaryOperator.identity());
         String latest = "{latest: {cluster: etcd}}";
         discovered("a", stored, 1, RestoreScene.CLUSTER_ID);
@@ -226,9 +226,9 @@ class SnapshotSourcesTest {
                 .isEqualTo(stored.key());
     }
 
-    /** The scene's only store has the copy; the one that the backup was written to is gone. */
+    /** The fixture's only store has the copy. The original destination does not exist. */
     @Test
-    void whereItsOwnStoreIsLostTheCopyIsNamedAndTakenWhenAskedFor() throws ProblemException {
+    void suggestsAndUsesCopyIfOriginalStoreIsLost() throws ProblemException {
         StoredObjectReport copy = scene.stored("etcd", "nightly", SNAPSHOT, UnaryOperator.identity());
         EtcdBackup backup = scene.backup("nightly", "etcd", in("gone", copy), RestoreScene.TAKEN);
         scene.copied(
@@ -242,8 +242,8 @@ class SnapshotSourcesTest {
         assertThatExceptionOfType(ProblemException.class)
                 .isThrownBy(() -> scene.sources().choose(of("lost", "{backup: {name: nightly}}"), Optional.empty()))
                 .withMessageContaining("there is no EtcdBackupDestination gone")
-                .withMessageContaining("a proved copy of EtcdBackup/nightly is in " + scene.namespace())
-                .withMessageContaining("cancel this EtcdRestore, where it waits, and create another")
+                .withMessageContaining("a verified copy of EtcdBackup/nightly is in " + scene.namespace())
+                .withMessageContaining("cancel this EtcdRestore if it is waiting, and create another")
                 .withMessageContaining("source: {backup: {name: nightly, " + from + "}}")
                 .satisfies(problem -> assertThat(problem.reason()).isEqualTo(Reason.DESTINATION_NOT_FOUND));
         assertThat(scene.sources()

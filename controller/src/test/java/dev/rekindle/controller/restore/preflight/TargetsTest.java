@@ -25,7 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a target is found to be, from what its owner has made on a real API server. */
+/** Tests how targets are observed on a real API server. */
 @ApiServer
 class TargetsTest {
     private RestoreScene scene;
@@ -41,7 +41,7 @@ class TargetsTest {
     }
 
     @Test
-    void aPlainStatefulSetIsKnownByItsTemplate() throws ProblemException {
+    void readsPlainStatefulSetFromTemplate() throws ProblemException {
         HasMetadata set = scene.create(Manifests.statefulSet());
 
         TargetFacts facts = observe("{statefulSet: {name: etcd}}");
@@ -68,7 +68,7 @@ class TargetsTest {
     }
 
     @Test
-    void theOperatorsStatefulSetIsRestoredInPlaceByItsWholeInitialCluster() throws ProblemException {
+    void restoresWholeInitialClusterOfOperatorStatefulSet() throws ProblemException {
         HasMetadata cluster = scene.create(Manifests.etcdCluster("prod"));
         HasMetadata set = scene.create(Manifests.operatorSet(cluster, 3));
         scene.create(
@@ -87,7 +87,7 @@ class TargetsTest {
     }
 
     @Test
-    void barePodsStartFromOneAndTheirShapeIsWithoutAnEarlierInjection() throws ProblemException {
+    void barePodsStartFromSeedWithoutEarlierInjection() throws ProblemException {
         HasMetadata cluster = scene.create(Manifests.etcdCluster("prod"));
         for (int i = 0; i < 2; i++) {
             scene.create(Manifests.claim("etcd-data-prod-" + i, cluster));
@@ -108,7 +108,7 @@ class TargetsTest {
     }
 
     @Test
-    void aClusterThatIsAwaitedIsGuessedAndTheGuessIsRefutedByWhatComes() throws ProblemException {
+    void guessesLayoutOfAwaitedClusterAndDetectsWrongGuess() throws ProblemException {
         EtcdRestore restore = scene.restore("back", """
                 source: {backup: {name: b}}
                 target: {etcdCluster: {name: prod, mode: Awaited}}
@@ -136,7 +136,7 @@ class TargetsTest {
     }
 
     @Test
-    void volumesOfAnEarlierClusterOfTheNameAreSeen() throws ProblemException {
+    void findsVolumesOfEarlierCluster() throws ProblemException {
         scene.create(Manifests.claim("etcd-data-prod-0"));
         scene.create(Manifests.claim("etcd-data-prod-2"));
 
@@ -147,7 +147,7 @@ class TargetsTest {
     }
 
     @Test
-    void anotherOwnersPodsLeadToItOrToItsStatefulSet() throws ProblemException {
+    void findsPodsOfCustomOwner() throws ProblemException {
         HasMetadata owner = scene.create("""
                 apiVersion: apps/v1
                 kind: Deployment
@@ -170,7 +170,7 @@ class TargetsTest {
     }
 
     @Test
-    void podsOfSomebodyElseAreNotTheOwners() {
+    void rejectsPodsOfDifferentOwner() {
         HasMetadata owner = scene.create(Manifests.statefulSet());
         HasMetadata cluster = scene.create(Manifests.etcdCluster("prod"));
         scene.create(Manifests.barePod(cluster, 0));
@@ -185,7 +185,7 @@ class TargetsTest {
     }
 
     @Test
-    void aStatefulSetThatBelongsToSomebodyIsRestoredThroughItsOwner() {
+    void rejectsOwnedStatefulSet() {
         HasMetadata cluster = scene.create(Manifests.etcdCluster("prod"));
         scene.create(Manifests.operatorSet(cluster, 1));
 
@@ -196,7 +196,7 @@ class TargetsTest {
     }
 
     @Test
-    void whatIsNotThereIsSaidSo() {
+    void reportsMissingTarget() {
         assertThatExceptionOfType(ProblemException.class)
                 .isThrownBy(() -> observe("{statefulSet: {name: etcd}}"))
                 .satisfies(problem -> assertThat(problem.reason()).isEqualTo(Reason.TARGET_NOT_FOUND));
@@ -206,7 +206,7 @@ class TargetsTest {
     }
 
     @Test
-    void aLockIsReadBackAsItWasWritten() {
+    void parsesFormattedLock() {
         var lock = new RestoreLock("back", "0b7c3a52-5d0e", "7f3k2m9q-prod");
 
         assertThat(RestoreLock.parse(lock.text())).contains(lock);

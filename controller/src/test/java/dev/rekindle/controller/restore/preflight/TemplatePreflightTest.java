@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Where the API server adds nothing to pods, a plain StatefulSet is restored by its template, and everything else is refused with what to do. */
+/** Without mutating policies, a plain StatefulSet is restored through its template and other targets are rejected. */
 @ApiServer(mutation = ApiServer.Mutation.UNKNOWN)
 class TemplatePreflightTest {
     private static final String SPEC = """
@@ -46,19 +46,19 @@ class TemplatePreflightTest {
     }
 
     @Test
-    void choosesTheTemplateAndSaysSo() {
+    void choosesTemplateAndWarns() {
         scene.create(Manifests.statefulSet());
 
-        assertByTemplate("knows no MutatingAdmissionPolicy");
+        assertByTemplate("does not serve MutatingAdmissionPolicy");
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            serviceName: etcd             | updateStrategy: {rollingUpdate: {partition: 1}}      | pods below its partition
+            serviceName: etcd             | updateStrategy: {rollingUpdate: {partition: 1}}      | pods below the partition
             podManagementPolicy: Parallel | podManagementPolicy: OrderedReady                    | the first is never ready
-            spec:                         | initContainers: [{name: restore-localize, image: x}] | has an init container restore-localize already
+            spec:                         | initContainers: [{name: restore-localize, image: x}] | already has an init container restore-localize
             """)
-    void refusesATemplateThatWouldNotDo(String after, String line, String message) {
+    void rejectsUnsuitableTemplate(String after, String line, String message) {
         String probed = Manifests.statefulSet().replace("/livez", "/health");
         scene.create(
                 after.startsWith("pod")
@@ -75,7 +75,7 @@ class TemplatePreflightTest {
     }
 
     @Test
-    void refusesOtherOwnersWithWhatToDo() {
+    void rejectsOtherOwnersWithAdvice() {
         scene.create(Manifests.etcdCluster("prod"));
 
         PreflightReport report = report("""
@@ -87,8 +87,8 @@ class TemplatePreflightTest {
         assertThat(report.obstacles())
                 .filteredOn(one -> one.reason().equals(Reason.POLICY_MISSING.toString()))
                 .singleElement()
-                .satisfies(one -> assertThat(one.message())
-                        .contains("only a StatefulSet that belongs to nobody can be restored"));
+                .satisfies(one ->
+                        assertThat(one.message()).contains("only a StatefulSet without an owner can be restored"));
     }
 
     private void assertByTemplate(String why) {
@@ -96,7 +96,7 @@ class TemplatePreflightTest {
         assertThat(report.injection()).isEqualTo(InjectionWay.TEMPLATE);
         assertThat(report.warnings())
                 .anyMatch(warning -> warning.contains(why)
-                        && warning.contains("stands in the template of StatefulSet/etcd while the restore runs"));
+                        && warning.contains("is added to the template of StatefulSet/etcd while the restore runs"));
     }
 
     private PreflightReport report(String spec, Class<? extends Verdict> expected) {
@@ -105,15 +105,15 @@ class TemplatePreflightTest {
         return verdict instanceof Verdict.Clear clear ? clear.report() : ((Verdict.Refused) verdict).report();
     }
 
-    /** It takes the policies, and acts on none. */
+    /** The API server accepts the policies but ignores them. */
     @Nested
     @ApiServer(mutation = ApiServer.Mutation.IGNORED)
     class WithItsPluginSwitchedOff {
         @Test
-        void isTheSame() {
+        void alsoChoosesTemplate() {
             scene.create(Manifests.statefulSet());
 
-            assertByTemplate("acts on none");
+            assertByTemplate("ignores mutating policies");
         }
     }
 }

@@ -30,7 +30,7 @@ class EtcdPasswordTest {
     private static final String TOKEN = "7f3k2m9qxw4h-etcd";
 
     @Test
-    void aRestoreHasOneHashForAPasswordAndAnotherRestoreHasAnother() {
+    void hashIsStableWithinRestoreAndDiffersBetweenRestores() {
         String hash = EtcdPassword.hash("secret", TOKEN);
 
         assertThat(hash).startsWith("$2a$10$").hasSize(60).isEqualTo(EtcdPassword.hash("secret", TOKEN));
@@ -49,7 +49,7 @@ class EtcdPasswordTest {
 
     /** A hash of cost 31 takes days. */
     @Test
-    void doesNotTryWhatTakesTooLongOrIsNoHash() {
+    void skipsExpensiveOrMalformedHash() {
         String hash = EtcdPassword.hash("secret", TOKEN);
 
         assertThat(EtcdPassword.compare("secret", user(hash.replace("$10$", "$31$"))))
@@ -58,10 +58,10 @@ class EtcdPasswordTest {
         assertThat(EtcdPassword.compare("secret", user("secret"))).isEqualTo(Comparison.UNKNOWN);
     }
 
-    /** The hash takes the place of the old one in the bytes of a snapshot, which is as long. */
+    /** Replaces the old hash in the snapshot's bytes; both have the same length. */
     @ParameterizedTest
     @EnumSource(EtcdVersion.class)
-    void etcdItselfTakesTheHash(EtcdVersion version) throws IOException {
+    void etcdAcceptsHash(EtcdVersion version) throws IOException {
         Path snapshot = SnapshotShape.AUTH.of(version).file();
         String before;
         try (BboltFile file = BboltFile.open(snapshot)) {

@@ -14,34 +14,34 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * What a person is told to lose. An etcd is written as its cluster's id and its revision. A restore is written as what it was made from, what it made, and how it
- * ended; the backups and restores stand in the order in which they were made.
+ * In the table, {@code a11} is cluster a at revision 11, {@code a11>b1011} is a restore, and {@code !} marks a
+ * rollback. Backups and restores are listed in the order of their creation.
  */
 class LostRevisionsTest {
     private static final Instant BEGINNING = Instant.parse("2031-03-12T02:00:00Z");
 
     @ParameterizedTest(name = "{0}")
     @CsvSource({
-        "nobody has looked since,                       a11,     '',             a11,         '',                   ",
-        "the living etcd has gone on,                   a11,     a13,            a11,         '',                  2",
+        "no later revision is known,                    a11,     '',             a11,         '',                   ",
+        "the running etcd has new writes,               a11,     a13,            a11,         '',                  2",
         "nothing was written,                           a11,     a11,            a11,         '',                  0",
-        "a later backup tells,                          a11,     '',             a11 a20,     '',                  9",
-        "the living etcd is further than that,          a11,     a25,            a11 a20,     '',                 14",
+        "a later backup exists,                         a11,     '',             a11 a20,     '',                  9",
+        "the running etcd is ahead of that backup,      a11,     a25,            a11 a20,     '',                 14",
         "nothing was written since a restore,           b1012,   b1012,          a11 b1012,   a11>b1011,           0",
         "it was restored since,                         a11,     b1031,          a11,         a11>b1011,          20",
-        "the same where it is gone,                     a11,     '',             a11 b1031,   a11>b1011,          20",
+        "restored since and now down,                   a11,     '',             a11 b1031,   a11>b1011,          20",
         "restored from a later backup,                  a11,     b1020,          a11 a15,     a15>b1015,           9",
-        "forward to a backup that a restore passed by,  a15,     b1011,          a11 a15,     a11>b1011,           0",
+        "forward to a backup that a restore skipped,    a15,     b1011,          a11 a15,     a11>b1011,           0",
         "restored three times,                          a11,     d3040,          a11 b1020 c2030, a11>b1011 b1020>c2020 c2030>d3030, 29",
-        "the backup of that restore is gone,            a11,     b1031,          a15,         x9>b1011,           24",
+        "the backup of that restore was deleted,        a11,     b1031,          a15,         x9>b1011,           24",
         "a restore was rolled back,                     a11,     a24,            a11,         a11>b1011!,         13",
-        "the same where it is gone,                     a11,     '',             a11 b1030 a24, a11>b1011!,       13",
-        "restored by hand,                              a11,     e1000000050,    a11,         '',                   ",
-        "restored by hand under the old id,             a11,     a1000000050,    a11,         '',                   ",
-        "an empty one has begun under the old id,       a11,     a3,             a11,         '',                   ",
-        "the same where more was known of the old,      a11,     a3,             a11 a20,     '',                  9",
+        "rolled back and now down,                      a11,     '',             a11 b1030 a24, a11>b1011!,       13",
+        "restored manually,                             a11,     e1000000050,    a11,         '',                   ",
+        "restored manually with the old ID,             a11,     a1000000050,    a11,         '',                   ",
+        "an empty etcd has the old ID,                  a11,     a3,             a11,         '',                   ",
+        "empty etcd and a later backup of the old,      a11,     a3,             a11 a20,     '',                  9",
     })
-    void countsWhatWasWritten(
+    void countsLostRevisions(
             String name, String snapshot, String living, String backups, String restores, @Nullable Long lost) {
         var history = new RevisionHistory(
                 "prod",

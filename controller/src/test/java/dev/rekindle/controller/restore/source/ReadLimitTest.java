@@ -12,7 +12,6 @@ import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
-/** A look into a forged file, or into a slow store, ends. */
 class ReadLimitTest {
     private static final Instant BEGIN = Instant.parse("2026-11-27T03:16:00Z");
 
@@ -21,7 +20,7 @@ class ReadLimitTest {
     private final ReadLimit limit = new ReadLimit(clock, BEGIN.plusSeconds(60), 100, 250, 3);
 
     @Test
-    void endsWithTheReads() throws IOException {
+    void limitsBytes() throws IOException {
         try (PositionalSource source = limit.on(new Endless())) {
             assertThat(source.read(0, 100)).hasSize(100);
             assertThat(source.read(0, 100)).hasSize(100);
@@ -34,7 +33,7 @@ class ReadLimitTest {
 
     /** Pages that are kept in memory cost no read. */
     @Test
-    void endsWithThePages() throws IOException {
+    void limitsPages() throws IOException {
         try (PositionalSource source = limit.on(new Endless())) {
             for (int i = 0; i < 3; i++) {
                 source.used(7);
@@ -44,7 +43,7 @@ class ReadLimitTest {
     }
 
     @Test
-    void endsWithTheTime() throws IOException {
+    void limitsTime() throws IOException {
         try (PositionalSource source = limit.on(new Endless());
                 InputStream stream = limit.on(new ByteArrayInputStream(new byte[100]))) {
             assertThat(source.read(0, 1)).hasSize(1);

@@ -15,14 +15,14 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
-/** No client of a target ever sees a revision go back, whatever was restored before. */
+/** Clients must never see the revision decrease, whatever was restored before. */
 class RevisionHistoryTest {
     private static final EtcdRestore RESTORE = restore("now", "prod", "");
     private static final Optional<SnapshotOrigin> ORIGIN =
             Optional.of(new SnapshotOrigin(Optional.of("team-a"), Optional.of("prod"), "cafe", Optional.empty()));
 
     @Test
-    void isTheHighestOfTheClusterByItsNameOrItsId() {
+    void findsHighestRevisionByNameOrClusterId() {
         List<EtcdBackup> backups = List.of(
                 backup("prod", "cafe", 100),
                 backup("prod", "beef", 900),
@@ -35,7 +35,7 @@ class RevisionHistoryTest {
     }
 
     @Test
-    void countsWhatEarlierRestoresHaveLedTo() {
+    void includesEarlierRestores() {
         EtcdRestore earlier = restore("earlier", "prod", "status: {aftermath: {revision: 1000000100}}");
         EtcdRestore elsewhere = restore("elsewhere", "other", "status: {aftermath: {revision: 7000000000}}");
 
@@ -43,9 +43,9 @@ class RevisionHistoryTest {
                 .hasValue(1_000_000_100);
     }
 
-    /** Its proof failed and it was to stay, so clients write to it, and no backup was taken since. */
+    /** Verification failed without a rollback, so clients write to the etcd, and it has no backup yet. */
     @Test
-    void countsARestoreThatWasNeverProved() {
+    void includesUnverifiedRestore() {
         String status = "status: {%s snapshot: {revision: 90, compactRevision: 95}, aftermath: {revisionBump: 1000}}";
 
         assertThat(highest(Optional.empty(), List.of(), restore("failed", "prod", status.formatted("token: t,"))))
@@ -55,18 +55,18 @@ class RevisionHistoryTest {
                 .isEmpty();
     }
 
-    /** One that was restored by hand is further than any backup tells. */
+    /** A manually restored etcd is ahead of every backup. */
     @Test
-    void countsWhatTheLivingEtcdSays() {
+    void includesRunningEtcd() {
         var living = Optional.of(new EtcdState("beef", 2_000_000_050));
 
         assertThat(highest(living, List.of(backup("prod", "cafe", 100)), RESTORE))
                 .hasValue(2_000_000_050);
     }
 
-    /** After the loss of everything manifests are all there is; whoever writes to the bucket can still not use up what etcd counts to. */
+    /** After a total loss only manifests remain. A forged one must not exhaust etcd's revision range. */
     @Test
-    void believesTheManifestOfWhatWasDiscoveredUpToABound() throws Exception {
+    void capsRevisionOfDiscoveredManifest() throws Exception {
         assertThat(highest(discovered("Completed", "Skipped", 9000))).hasValue(9000);
         assertThat(highest(discovered("Failed", "Passed", 9000)))
                 .as("it is not what its manifest says")
@@ -82,7 +82,7 @@ class RevisionHistoryTest {
     }
 
     @Test
-    void refusesToRaiseBeyondWhatEtcdCountsTo() {
+    void rejectsOverflowingBump() {
         var auto = new RevisionBump(RevisionBump.Mode.AUTO, null);
 
         assertThatThrownBy(() -> RevisionHistory.bump(auto, 100, OptionalLong.of(Long.MAX_VALUE)))
@@ -95,7 +95,7 @@ class RevisionHistoryTest {
     }
 
     @Test
-    void raisesPastWhatWasSeen() throws Exception {
+    void bumpsPastHighestKnownRevision() throws Exception {
         var auto = new RevisionBump(RevisionBump.Mode.AUTO, null);
 
         assertThat(RevisionHistory.bump(auto, 100, OptionalLong.empty())).isEqualTo(MARGIN);
@@ -105,7 +105,7 @@ class RevisionHistoryTest {
     }
 
     @Test
-    void raisesAsAPersonSays() throws Exception {
+    void honoursFixedAndNoneModes() throws Exception {
         assertThat(RevisionHistory.bump(new RevisionBump(RevisionBump.Mode.FIXED, 7L), 1, OptionalLong.of(99)))
                 .isEqualTo(7);
         assertThat(RevisionHistory.bump(new RevisionBump(RevisionBump.Mode.NONE, null), 1, OptionalLong.of(99)))

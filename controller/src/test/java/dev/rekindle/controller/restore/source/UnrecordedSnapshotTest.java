@@ -21,13 +21,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Few pages of an object tell what it is, whatever it is. */
 class UnrecordedSnapshotTest {
     private static final EtcdVersion ANY = EtcdVersion.V3_6;
 
     @ParameterizedTest
     @EnumSource(EtcdVersion.class)
-    void readsWhatAManifestWouldHaveSaid(EtcdVersion version) throws ProblemException, IOException {
+    void readsMetadataFromPages(EtcdVersion version) throws ProblemException, IOException {
         PreparedSnapshot auth = SnapshotShape.AUTH.of(version);
         UnrecordedSnapshot read = read(bytes(auth));
 
@@ -40,7 +39,7 @@ class UnrecordedSnapshotTest {
     }
 
     @Test
-    void readsAlarmsAndWhereThereIsNoLogin() throws ProblemException, IOException {
+    void readsAlarmsAndDisabledAuthentication() throws ProblemException, IOException {
         UnrecordedSnapshot read = read(bytes(SnapshotShape.ALARM.of(ANY)));
 
         assertThat(read.alarms()).containsExactly("NOSPACE");
@@ -48,7 +47,7 @@ class UnrecordedSnapshotTest {
     }
 
     @Test
-    void saysWhatAnotherFileIs() throws IOException {
+    void identifiesFilesThatAreNotSnapshots() throws IOException {
         byte[] snapshot = bytes(SnapshotShape.ONE_KEY.of(ANY));
         var gzip = new ByteArrayOutputStream();
         try (OutputStream out = new GZIPOutputStream(gzip)) {
@@ -65,12 +64,11 @@ class UnrecordedSnapshotTest {
                 Arrays.copyOf(snapshot, snapshot.length - 32), Reason.SNAPSHOT_CORRUPT, "copy of a member's db file");
         assertRefused(new byte[100_000], Reason.SNAPSHOT_CORRUPT, "this is not an etcd snapshot");
         assertRefused(bytes(SnapshotShape.BARE_DB.of(ANY)), Reason.SNAPSHOT_CORRUPT, "copy of a member's db file");
-        // The digest at the end is proved where all bytes are read.
+        // The trailing digest is verified only when all bytes are read.
         byte[] another = new String(snapshot, StandardCharsets.ISO_8859_1)
                 .replace("meta", "mete")
                 .getBytes(StandardCharsets.ISO_8859_1);
-        assertRefused(
-                another, Reason.SNAPSHOT_CORRUPT, "bbolt file of another program than etcd: it has no bucket meta");
+        assertRefused(another, Reason.SNAPSHOT_CORRUPT, "bbolt file, but not an etcd database: it has no bucket meta");
         assertRefused(bytes(SnapshotShape.EMPTY.of(ANY)), Reason.EMPTY_KEYSPACE, "no key was ever written");
     }
 

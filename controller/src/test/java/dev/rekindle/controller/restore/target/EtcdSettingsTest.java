@@ -28,7 +28,7 @@ class EtcdSettingsTest {
                     "/var/lib/etcd"));
 
     @Test
-    void aFlagBeatsItsVariableAndTheLastOfTwoFlagsWins() {
+    void prefersFlagToVariableAndLastFlagToFirst() {
         Container etcd =
                 etcd("--data-dir=/one", "--data-dir", "/two").withEnv(List.of()).build();
         Container both = new ContainerBuilder(etcd)
@@ -43,7 +43,7 @@ class EtcdSettingsTest {
     }
 
     @Test
-    void readsWhatComesFromAConfigMap() {
+    void readsVariablesFromConfigMap() {
         Container etcd = etcd("--name=$(POD)")
                 .addNewEnvFrom()
                 .withNewConfigMapRef("prod-state", null)
@@ -57,7 +57,7 @@ class EtcdSettingsTest {
     }
 
     @Test
-    void expandsVariablesInTheOrderOfTheKubelet() {
+    void expandsVariablesInKubeletOrder() {
         Container etcd = etcd("--data-dir=$(DIR)/data", "--initial-cluster=$(POD)=http://$(HOST):2380")
                 .addNewEnv()
                 .withName("POD")
@@ -80,7 +80,7 @@ class EtcdSettingsTest {
     }
 
     @Test
-    void aRelativeDirectoryIsOneOfTheWorkingDirectory() {
+    void resolvesDataDirAgainstWorkingDir() {
         Container etcd = etcd("--data-dir=etcd").withWorkingDir("/data").build();
 
         assertThat(read(etcd).dataDir()).contains("/data/etcd");
@@ -88,7 +88,7 @@ class EtcdSettingsTest {
     }
 
     @Test
-    void guessesNothingWhereASecretMaySayIt() {
+    void dataDirIsUnknownIfSecretMaySetIt() {
         Container etcd = etcd("--name=prod-1")
                 .withWorkingDir("/data")
                 .addNewEnvFrom()
@@ -102,7 +102,7 @@ class EtcdSettingsTest {
     }
 
     @Test
-    void servesClientsWhereItListensForOthers() {
+    void prefersNonLoopbackClientUrl() {
         assertThat(read(etcd().build()).client()).isEqualTo(new ClientPort("http", 2379));
         assertThat(read(etcd("--listen-client-urls=http://127.0.0.1:2379,https://0.0.0.0:12379")
                                 .build())
@@ -115,7 +115,7 @@ class EtcdSettingsTest {
     }
 
     @Test
-    void saysWhyASettingCannotBeBelieved() {
+    void reportsWhySettingsAreUnreliable() {
         Container shell = new ContainerBuilder()
                 .withName("etcd")
                 .withCommand("/bin/sh", "-c", "exec etcd --data-dir=/x")
@@ -128,7 +128,7 @@ class EtcdSettingsTest {
         assertThat(read(etcd("--data-dir=/x").build()).unreadable()).isEmpty();
     }
 
-    /** As etcd makes of it (server/storage/quota.go). */
+    /** Follows etcd's server/storage/quota.go. */
     @ParameterizedTest
     @CsvSource({
         "--name=a, 2147483648",
@@ -139,13 +139,13 @@ class EtcdSettingsTest {
         "--quota-backend-bytes=$(UNKNOWN), ",
         "--config-file=/etc/etcd.yaml, ",
     })
-    void knowsTheQuotaWhereItIsToldOrUsual(String argument, @Nullable Long quota) {
+    void readsQuotaOrUsesDefault(String argument, @Nullable Long quota) {
         assertThat(read(etcd(argument).build()).quota())
                 .isEqualTo(quota == null ? OptionalLong.empty() : OptionalLong.of(quota));
     }
 
     @Test
-    void readsTheQuotaOfAVariableAndGuessesNoneWhereASecretMaySayIt() {
+    void readsQuotaFromVariableButNotFromSecret() {
         Container variable = etcd().addNewEnv()
                 .withName("ETCD_QUOTA_BACKEND_BYTES")
                 .withValue("4294967296")

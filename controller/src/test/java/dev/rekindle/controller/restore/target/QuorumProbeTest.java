@@ -8,7 +8,6 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which probes a member passes that has nobody to form a quorum with. */
 class QuorumProbeTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -22,7 +21,7 @@ class QuorumProbeTest {
             livenessProbe: {httpGet: {path: /health, port: 2379}}                    | false
             image: etcd                                                              | false
             """)
-    void namesTheProbesThatNeedAQuorum(String probe, boolean needsQuorum) {
+    void detectsProbesThatNeedQuorum(String probe, boolean needsQuorum) {
         Container etcd = Serialization.unmarshal("name: etcd\n" + probe, Container.class);
 
         assertThat(QuorumProbe.of(new ContainerBuilder(etcd).build()).isEmpty()).isNotEqualTo(needsQuorum);

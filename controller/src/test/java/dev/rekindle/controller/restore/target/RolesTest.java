@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** What each pod gets, by its owner and by what is there; seen on real operators. */
+/** The expected roles follow the behaviour of real operators. */
 class RolesTest {
     private static final List<String> THREE = List.of("prod-0", "prod-1", "prod-2");
 
@@ -18,13 +18,13 @@ class RolesTest {
     }
 
     @Test
-    void aNewClusterOfTheOperatorHasASeedAndGrowsByItself() {
+    void newOperatorClusterHasOnlySeed() {
         assertThat(text(Roles.ofOperatorSet(THREE, Set.of(), Set.of()))).isEqualTo("prod-0 Seed");
         assertThat(text(Roles.ofBarePods(THREE, Set.of()))).isEqualTo("prod-0 Seed");
     }
 
     @Test
-    void whatSurvivedOfAnEarlierClusterIsMovedAsideBeforeItJoins() {
+    void podsWithLeftoverVolumesAreJoiners() {
         assertThat(text(Roles.ofOperatorSet(THREE, Set.of(), Set.copyOf(THREE))))
                 .isEqualTo("prod-0 Seed, prod-1 Joiner, prod-2 Joiner");
         assertThat(text(Roles.ofOperatorSet(THREE, Set.of(), Set.of("prod-2"))))
@@ -32,13 +32,13 @@ class RolesTest {
     }
 
     @Test
-    void inPlaceASetOfTheOperatorStartsWithItsWholeInitialCluster() {
+    void restoresWholeInitialClusterInPlace() {
         assertThat(text(Roles.ofOperatorSet(THREE, Set.copyOf(THREE), Set.copyOf(THREE))))
                 .isEqualTo("prod-0 Member, prod-1 Member, prod-2 Member");
     }
 
     @Test
-    void aSetThatWasCaughtGrowingGoesOnGrowingAfterwards() {
+    void podsOutsideInitialClusterAreJoiners() {
         assertThat(text(Roles.ofOperatorSet(THREE, Set.of("prod-0"), Set.copyOf(THREE))))
                 .isEqualTo("prod-0 Seed, prod-1 Joiner, prod-2 Joiner");
         assertThat(text(Roles.ofOperatorSet(THREE, Set.of("prod-0", "prod-1"), Set.copyOf(THREE))))
@@ -46,7 +46,7 @@ class RolesTest {
     }
 
     @Test
-    void inPlaceBarePodsStillStartFromOneSinceItsFirstNamesOnlyItself() {
+    void barePodsStartFromSeedEvenInPlace() {
         assertThat(text(Roles.ofBarePods(THREE, Set.copyOf(THREE))))
                 .isEqualTo("prod-0 Seed, prod-1 Joiner, prod-2 Joiner");
     }
