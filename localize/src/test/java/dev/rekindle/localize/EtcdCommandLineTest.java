@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class EtcdCommandLineTest {
@@ -101,24 +100,6 @@ class EtcdCommandLineTest {
         assertThatExceptionOfType(UsageException.class)
                 .isThrownBy(() -> of("/bin/sh", "-c", "exec etcd --name=$(hostname)"))
                 .withMessageContaining("starts sh");
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "$(A),            one",
-        "x$(A)y$(B)z,     xoneytwoz",
-        "$(MISSING),      $(MISSING)",
-        "$$(A),           $(A)",
-        "$$$(A),          $one",
-        "$(A,             $(A",
-        "$A,              $A",
-        "cost$,           cost$",
-        "$$,              $",
-        "$(),             $()",
-    })
-    void expandsVariablesAsTheKubeletDoes(String word, String expanded) {
-        assertThat(EtcdCommandLine.expand(List.of(word), Map.of("A", "one", "B", "two")))
-                .containsExactly(expanded);
     }
 
     private static EtcdCommandLine of(String... command) throws UsageException {

@@ -9,8 +9,13 @@ import dev.rekindle.controller.kube.PrivateFiles;
 import dev.rekindle.controller.kube.SecretValues;
 import dev.rekindle.controller.kube.Secrets;
 import dev.rekindle.controller.status.ProblemException;
-import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.KeyToPath;
+import io.fabric8.kubernetes.api.model.SecretVolumeSource;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.VolumeMount;
 import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -18,19 +23,19 @@ import org.jspecify.annotations.Nullable;
  * Builds connection options for etcd from the Secrets that a spec names or that etcd's pods mount. Certificates and
  * keys are written to {@link PrivateFiles}, which must stay open while the connection is in use.
  */
-public final class Connections {
+final class Connections {
     private static final String AUTHORITY = "ca.crt";
     private static final String CERTIFICATE = "tls.crt";
     private static final String KEY = "tls.key";
 
     private final Secrets secrets;
 
-    public Connections(Secrets secrets) {
+    Connections(Secrets secrets) {
         this.secrets = secrets;
     }
 
     /** Returns the TLS settings and login that a spec names. */
-    public ConnectionOptions named(@Nullable EtcdTls tls, @Nullable EtcdAuth auth, String namespace, PrivateFiles files)
+    ConnectionOptions named(@Nullable EtcdTls tls, @Nullable EtcdAuth auth, String namespace, PrivateFiles files)
             throws ProblemException {
         ConnectionOptions options = ConnectionOptions.DEFAULTS;
         if (tls != null) {
@@ -53,16 +58,9 @@ public final class Connections {
      * certificate is used: etcd-operator and many charts issue it for client use too. Files from other kinds of volumes
      * are not found.
      */
-    public ConnectionOptions found(Pod pod, Optional<String> container, @Nullable EtcdAuth auth, PrivateFiles files)
-            throws ProblemException {
-        Optional<EtcdContainer> etcd =
-                container.isPresent() ? EtcdContainer.named(pod, container.get()) : EtcdContainer.likeliest(pod);
-        String namespace = pod.getMetadata().getNamespace();
-        ConnectionOptions options = ConnectionOptions.DEFAULTS;
-        if (etcd.isPresent()) {
-            options = options.withTls(mounted(etcd.get(), namespace, files));
-        }
-        return login(options, auth, namespace);
+    ConnectionOptions found(EtcdContainer etcd, @Nullable EtcdAuth auth, PrivateFiles files) throws ProblemException {
+        String namespace = etcd.pod().getMetadata().getNamespace();
+        return login(ConnectionOptions.DEFAULTS.withTls(mounted(etcd, namespace, files)), auth, namespace);
     }
 
     private ConnectionOptions login(ConnectionOptions options, @Nullable EtcdAuth auth, String namespace)
@@ -104,5 +102,46 @@ public final class Connections {
 
     private static Optional<Path> written(SecretValues values, String key, PrivateFiles files) {
         return values.optional(key).map(bytes -> files.write("etcd-" + key, bytes));
+    }
+
+    /** The Secret and key that are mounted at a path in a container. */
+    record MountedSecret(String name, String key) {
+
+        /** Resolves a path; empty if it is not on a Secret volume. */
+        static Optional<MountedSecret> at(EtcdContainer etcd, String path) {
+            Optional<VolumeMount> mount = etcd.container().getVolumeMounts().stream()
+                    .filter(one -> path.equals(one.getMountPath()) || path.startsWith(directory(one.getMountPath())))
+                    .max(Comparator.comparingInt(one -> one.getMountPath().length()));
+            return mount.flatMap(match -> etcd.pod().getSpec().getVolumes().stream()
+                    .filter(volume -> volume.getName().equals(match.getName()))
+                    .map(Volume::getSecret)
+                    .filter(secret -> secret != null && secret.getSecretName() != null)
+                    .findFirst()
+                    .flatMap(secret -> key(secret, within(match, path))
+                            .map(key -> new MountedSecret(secret.getSecretName(), key))));
+        }
+
+        private static String within(VolumeMount mount, String path) {
+            String below = path.equals(mount.getMountPath())
+                    ? ""
+                    : path.substring(directory(mount.getMountPath()).length());
+            String subPath = mount.getSubPath() == null ? "" : mount.getSubPath();
+            return below.isEmpty() ? subPath : subPath.isEmpty() ? below : directory(subPath) + below;
+        }
+
+        private static Optional<String> key(SecretVolumeSource secret, String file) {
+            List<KeyToPath> items = secret.getItems();
+            if (items == null || items.isEmpty()) {
+                return file.isEmpty() || file.contains("/") ? Optional.empty() : Optional.of(file);
+            }
+            return items.stream()
+                    .filter(item -> file.equals(item.getPath()))
+                    .map(KeyToPath::getKey)
+                    .findFirst();
+        }
+
+        private static String directory(String path) {
+            return path.endsWith("/") ? path : path + "/";
+        }
     }
 }

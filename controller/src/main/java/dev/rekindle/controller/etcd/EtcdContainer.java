@@ -1,130 +1,147 @@
 package dev.rekindle.controller.etcd;
 
+import static java.util.Objects.requireNonNullElse;
+
+import dev.rekindle.snapshot.EtcdFlags;
 import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.EnvFromSource;
 import io.fabric8.kubernetes.api.model.EnvVar;
-import io.fabric8.kubernetes.api.model.ObjectFieldSelector;
+import io.fabric8.kubernetes.api.model.EnvVarSource;
 import io.fabric8.kubernetes.api.model.Pod;
-import java.util.ArrayList;
+import io.fabric8.kubernetes.api.model.PodStatus;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The settings of etcd in one container of a pod: its flags, which beat its variables {@code ETCD_*}, as etcd itself has it. */
-final class EtcdContainer {
-    /** Kubernetes expands {@code $(NAME)} in arguments and in variables declared before; {@code $$} is a {@code $}. */
-    private static final Pattern REFERENCE = Pattern.compile("\\$\\$|\\$\\(([A-Za-z_][A-Za-z0-9_.-]*)\\)");
-
+/** The etcd container of a pod, with its flags and variables as far as the pod spec shows them. Secrets are not read. */
+public final class EtcdContainer {
     private final Pod pod;
     private final Container container;
-    private final Map<String, String> variables;
-    private final List<String> words;
+    private final Function<String, Optional<Map<String, String>>> configMaps;
+    private final Map<String, String> variables = new HashMap<>();
+    private final EtcdFlags flags;
 
-    private EtcdContainer(Pod pod, Container container) {
+    /**
+     * Resolves the container's variables and parses its command.
+     *
+     * @param configMaps returns the data of a ConfigMap by name
+     */
+    public EtcdContainer(Pod pod, Container container, Function<String, Optional<Map<String, String>>> configMaps) {
         this.pod = pod;
         this.container = container;
-        this.variables = variables(pod, container);
-        this.words = Stream.concat(container.getCommand().stream(), container.getArgs().stream())
-                .map(this::expanded)
-                // A script of a shell is one argument; its words are what etcd is started with.
-                .flatMap(argument -> Stream.of(argument.split("[\\s\\\\\"']+")))
-                .filter(word -> !word.isEmpty())
+        this.configMaps = configMaps;
+        resolveVariables();
+        List<String> command = Stream.concat(container.getCommand().stream(), container.getArgs().stream())
+                .map(word -> EtcdFlags.expand(word, variables))
                 .toList();
+        this.flags = new EtcdFlags(command, variables);
     }
 
-    /** The container of this name; empty where the pod has none. */
+    /** Finds a container by name, without reading ConfigMaps. */
     static Optional<EtcdContainer> named(Pod pod, String name) {
-        return containers(pod).stream()
+        return containers(pod)
                 .filter(container -> container.getName().equals(name))
                 .findFirst()
-                .map(container -> new EtcdContainer(pod, container));
+                .map(container -> new EtcdContainer(pod, container, _ -> Optional.empty()));
     }
 
-    /** The one that is called {@code etcd}, else the first. */
+    /** Returns the container named {@code etcd}, else the first. */
     static Optional<EtcdContainer> likeliest(Pod pod) {
-        return named(pod, "etcd")
-                .or(() -> containers(pod).stream().findFirst().map(container -> new EtcdContainer(pod, container)));
+        return named(pod, "etcd").or(() -> containers(pod).findFirst().flatMap(first -> named(pod, first.getName())));
     }
 
-    /** A setting by the name of its flag, such as {@code advertise-client-urls}; empty where it is not set. */
+    /** Returns a setting by its flag name, without surrounding white space. */
     Optional<String> setting(String flag) {
-        return fromFlags(flag)
-                .or(() -> Optional.ofNullable(
-                        variables.get("ETCD_" + flag.toUpperCase(Locale.ROOT).replace('-', '_'))))
-                .map(String::strip)
-                .filter(value -> !value.isEmpty());
+        return flags.get(flag).map(String::strip).filter(value -> !value.isEmpty());
     }
 
-    /** The container as it stands in the pod. */
-    Container container() {
+    public EtcdFlags flags() {
+        return flags;
+    }
+
+    public Container container() {
         return container;
     }
 
-    /** The pod that it is of. */
     Pod pod() {
         return pod;
     }
 
-    private Optional<String> fromFlags(String flag) {
-        Optional<String> last = Optional.empty();
-        for (int i = 0; i < words.size(); i++) {
-            String word = words.get(i);
-            String name = word.startsWith("--") ? word.substring(2) : word.startsWith("-") ? word.substring(1) : "";
-            if (name.startsWith(flag + "=")) {
-                last = Optional.of(name.substring(flag.length() + 1));
-            } else if (name.equals(flag)) {
-                boolean value = i + 1 < words.size() && !words.get(i + 1).startsWith("-");
-                last = Optional.of(value ? words.get(i + 1) : "true");
+    /** Returns true if an {@code ETCD_*} variable may have a value that was not read, for example from a Secret. */
+    public boolean hasUnknownVariables() {
+        return container.getEnvFrom().stream().anyMatch(source -> source.getConfigMapRef() == null)
+                || container.getEnv().stream()
+                        .map(EnvVar::getName)
+                        .anyMatch(name -> name.startsWith("ETCD_") && !variables.containsKey(name));
+    }
+
+    /** Follows the kubelet's order: {@code envFrom} first, then each variable, which may refer to earlier ones. */
+    private void resolveVariables() {
+        for (EnvFromSource source : container.getEnvFrom()) {
+            if (source.getConfigMapRef() != null) {
+                String prefix = requireNonNullElse(source.getPrefix(), "");
+                configMaps
+                        .apply(source.getConfigMapRef().getName())
+                        .orElseGet(Map::of)
+                        .forEach((key, value) -> variables.put(prefix + key, value));
             }
         }
-        return last;
-    }
-
-    private String expanded(String text) {
-        return expanded(text, variables);
-    }
-
-    private static String expanded(String text, Map<String, String> known) {
-        Matcher reference = REFERENCE.matcher(text);
-        return reference.replaceAll(match -> {
-            if (match.group(1) == null) {
-                return Matcher.quoteReplacement("$");
-            }
-            return Matcher.quoteReplacement(known.getOrDefault(match.group(1), match.group()));
-        });
-    }
-
-    private static Map<String, String> variables(Pod pod, Container container) {
-        var known = new HashMap<String, String>();
         for (EnvVar variable : container.getEnv()) {
-            value(pod, variable, known).ifPresent(value -> known.put(variable.getName(), value));
+            String name = variable.getName();
+            resolve(variable).ifPresentOrElse(value -> variables.put(name, value), () -> variables.remove(name));
         }
-        return known;
     }
 
-    private static Optional<String> value(Pod pod, EnvVar variable, Map<String, String> known) {
-        if (variable.getValue() != null) {
-            return Optional.of(expanded(variable.getValue(), known));
+    private Optional<String> resolve(EnvVar variable) {
+        EnvVarSource source = variable.getValueFrom();
+        if (source == null) {
+            return Optional.of(EtcdFlags.expand(requireNonNullElse(variable.getValue(), ""), variables));
         }
-        ObjectFieldSelector field =
-                variable.getValueFrom() == null ? null : variable.getValueFrom().getFieldRef();
-        if (field == null) {
-            return Optional.empty();
+        if (source.getFieldRef() != null) {
+            return switch (String.valueOf(source.getFieldRef().getFieldPath())) {
+                case "metadata.name" -> Optional.ofNullable(pod.getMetadata().getName());
+                case "metadata.namespace" ->
+                    Optional.ofNullable(pod.getMetadata().getNamespace());
+                case "status.podIP" -> Optional.ofNullable(pod.getStatus()).map(PodStatus::getPodIP);
+                default -> Optional.empty();
+            };
         }
-        return switch (String.valueOf(field.getFieldPath())) {
-            case "metadata.name" -> Optional.ofNullable(pod.getMetadata().getName());
-            case "metadata.namespace" -> Optional.ofNullable(pod.getMetadata().getNamespace());
-            case "status.podIP" ->
-                Optional.ofNullable(pod.getStatus()).flatMap(status -> Optional.ofNullable(status.getPodIP()));
-            default -> Optional.empty();
-        };
+        return Optional.ofNullable(source.getConfigMapKeyRef())
+                .flatMap(ref -> configMaps.apply(ref.getName()).map(data -> data.get(ref.getKey())));
     }
 
-    private static List<Container> containers(Pod pod) {
-        return pod.getSpec() == null ? List.of() : new ArrayList<>(pod.getSpec().getContainers());
+    private static Stream<Container> containers(Pod pod) {
+        return pod.getSpec() == null ? Stream.empty() : pod.getSpec().getContainers().stream();
+    }
+
+    /** Whether etcd accepts the common name of a client certificate as a login ({@code --client-cert-auth}). */
+    public enum CertificateLogin {
+        ON,
+        OFF,
+        /** The pod spec does not show all settings. */
+        UNKNOWN;
+
+        /** Reads the setting from a pod's container. */
+        public static CertificateLogin of(Pod pod, String container) {
+            Optional<EtcdContainer> etcd = EtcdContainer.named(pod, container);
+            Optional<String> flag = etcd.flatMap(found -> found.setting("client-cert-auth"));
+            if (flag.isPresent()) {
+                return flag.get().equalsIgnoreCase("true") || flag.get().equals("1") ? ON : OFF;
+            }
+            return etcd.filter(CertificateLogin::showsSettings).isPresent() ? OFF : UNKNOWN;
+        }
+
+        /**
+         * Returns true if the flags are in the container spec itself, rather than in a file, a ConfigMap or a script. Every
+         * etcd that serves clients needs {@code --listen-client-urls}, so that flag shows where they are.
+         */
+        private static boolean showsSettings(EtcdContainer etcd) {
+            return etcd.setting("listen-client-urls").isPresent()
+                    && etcd.setting("config-file").isEmpty()
+                    && etcd.container().getEnvFrom().isEmpty();
+        }
     }
 }

@@ -173,7 +173,7 @@ public final class EtcdSources {
                             + "; check why they do not start");
         }
         ConnectionOptions connection = source.tls() == null
-                ? connections.found(containers.getFirst().pod(), members.container(), source.auth(), files)
+                ? connections.found(containers.getFirst(), source.auth(), files)
                 : connections.named(source.tls(), source.auth(), namespace, files);
         var guard = new ConnectionOptions.Guard(
                 Optional.empty(), PodEndpoint.serverNames(containers, source.tls() != null), MAX_MESSAGE_BYTES);

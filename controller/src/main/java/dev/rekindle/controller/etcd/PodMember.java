@@ -51,7 +51,7 @@ public final class PodMember {
                         Reason.WAITING_FOR_PODS, "pod " + name + " has no address yet; check its events"));
 
         ConnectionOptions options = tls == null
-                ? connections.found(pod, Optional.of(container), auth, files)
+                ? connections.found(etcd, auth, files)
                 : connections.named(tls, auth, pod.getMetadata().getNamespace(), files);
         return new Way(
                 endpoint,

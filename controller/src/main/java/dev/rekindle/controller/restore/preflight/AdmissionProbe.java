@@ -5,6 +5,7 @@ import static dev.rekindle.controller.restore.preflight.Findings.at;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.internal.RestoreInjection;
 import dev.rekindle.controller.restore.preflight.Findings.Found;
+import dev.rekindle.controller.restore.target.PodShape;
 import dev.rekindle.controller.status.NamespaceRights;
 import dev.rekindle.controller.status.NoAnswer;
 import io.fabric8.kubernetes.api.model.APIResourceList;
@@ -27,7 +28,7 @@ import java.util.stream.Stream;
  *
  * <p>The injection itself is tested later, once the RestoreInjection exists.
  */
-final class AdmissionProbe implements InjectionReady {
+final class AdmissionProbe {
     private static final String LABEL = "rekindle.dev/restore";
     private static final String GATE = "rekindle.dev/restore-gate";
     private static final String INJECTION = "restore-injection.rekindle.dev";
@@ -47,8 +48,15 @@ final class AdmissionProbe implements InjectionReady {
         this.client = client;
     }
 
-    @Override
-    public Answer look(String namespace) {
+    /**
+     * The result of the probe.
+     *
+     * @param obstacles these block both injection methods
+     * @param notAdmitted a clause that says why the API server cannot mutate pods; empty if it can
+     */
+    record Answer(List<Found> obstacles, Optional<String> notAdmitted) {}
+
+    Answer look(String namespace) {
         var found = new ArrayList<Found>();
         label(namespace).ifPresent(found::add);
         orders(namespace).ifPresent(found::add);
@@ -128,9 +136,7 @@ final class AdmissionProbe implements InjectionReady {
     private Optional<String> notEnforced(String namespace) {
         Map<String, String> annotations;
         try {
-            Pod tried = client.resource(trial(namespace, TRIED, "preflight"))
-                    .dryRun()
-                    .create();
+            Pod tried = client.resource(trial(namespace, TRIED)).dryRun().create();
             annotations =
                     Optional.ofNullable(tried.getMetadata().getAnnotations()).orElse(Map.of());
         } catch (KubernetesClientException e) {
@@ -148,7 +154,7 @@ final class AdmissionProbe implements InjectionReady {
     /** Expects the gate to reject a probe pod. Acceptance, or a rejection by something else, is an obstacle. */
     private Optional<Found> gate(String namespace) {
         try {
-            client.resource(trial(namespace, GATE, "preflight")).dryRun().create();
+            client.resource(trial(namespace, GATE)).dryRun().create();
         } catch (KubernetesClientException e) {
             String message = String.valueOf(e.getMessage());
             if (message.contains(GATE)) {
@@ -178,28 +184,16 @@ final class AdmissionProbe implements InjectionReady {
                 "none"));
     }
 
-    /** Builds a pod that passes every Pod Security level. It sets no user, because OpenShift would reject that. */
-    private static Pod trial(String namespace, String label, String value) {
+    private static Pod trial(String namespace, String label) {
         return new PodBuilder()
                 .withNewMetadata()
                 .withName("rekindle-preflight-probe")
                 .withNamespace(namespace)
-                .addToLabels(label, value)
+                .addToLabels(label, "preflight")
                 .endMetadata()
                 .withNewSpec()
                 .withAutomountServiceAccountToken(false)
-                .addNewContainer()
-                .withName("probe")
-                .withImage("rekindle.invalid/never-pulled:0")
-                .withNewSecurityContext()
-                .withAllowPrivilegeEscalation(false)
-                .withRunAsNonRoot(true)
-                .withNewCapabilities()
-                .addToDrop("ALL")
-                .endCapabilities()
-                .withNewSeccompProfile(null, "RuntimeDefault")
-                .endSecurityContext()
-                .endContainer()
+                .withContainers(PodShape.placeholderContainer("probe", "rekindle.invalid/never-pulled:0"))
                 .endSpec()
                 .build();
     }

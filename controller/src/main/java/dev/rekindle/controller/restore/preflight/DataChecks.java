@@ -1,7 +1,5 @@
 package dev.rekindle.controller.restore.preflight;
 
-import static dev.rekindle.controller.restore.preflight.Findings.at;
-
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.EtcdRestoreSpec;
 import dev.rekindle.api.restore.ExistingData;
@@ -26,17 +24,16 @@ final class DataChecks {
     static void look(EtcdRestoreSpec spec, TargetFacts target, Map<String, Keys> keys, Findings findings) {
         if (isCreated(spec) && target.exists()) {
             findings.add(
-                    at(
-                            target.reference().text(),
-                            Reason.BAD_REQUEST,
-                            target.reference().text()
-                                    + " already exists, but mode: Created creates a new one; use mode: Existing, or another name"));
+                    target.reference().text(),
+                    Reason.BAD_REQUEST,
+                    target.reference().text()
+                            + " already exists, but mode: Created creates a new one; use mode: Existing, or another name");
         }
         leftovers(target, findings);
         if (spec.existingData() == ExistingData.REFUSE) {
             existing(target, keys, findings);
         } else if (target.layout() == OwnerLayout.OTHER && target.pods().isEmpty()) {
-            findings.warn(List.of("no pod of target.roles exists yet, so it is unknown which data will be archived"));
+            findings.warn("no pod of target.roles exists yet, so it is unknown which data will be archived");
         }
     }
 
@@ -49,18 +46,18 @@ final class DataChecks {
     private static void leftovers(TargetFacts target, Findings findings) {
         target.volumes().stream()
                 .filter(DataVolume::leaving)
-                .forEach(volume -> findings.add(at(
+                .forEach(volume -> findings.add(
                         claim(volume),
                         Reason.WAITING_FOR_TARGET,
-                        claim(volume) + " of an earlier cluster of this name is still being deleted")));
+                        claim(volume) + " of an earlier cluster of this name is still being deleted"));
         if (!target.exists() && target.hasPods()) {
-            findings.add(at(
+            findings.add(
                     target.reference().text(),
                     Reason.WAITING_FOR_TARGET,
                     "pods of an earlier cluster of this name still exist: "
                             + target.pods().stream()
                                     .map(pod -> pod.getMetadata().getName())
-                                    .toList()));
+                                    .toList());
         }
     }
 
@@ -71,13 +68,13 @@ final class DataChecks {
         switch (target.situation()) {
             case NEW -> {}
             case VOLUMES_SURVIVE ->
-                kept.forEach(volume -> findings.add(at(
+                kept.forEach(volume -> findings.add(
                         claim(volume),
                         Reason.VOLUME_SURVIVES,
                         claim(volume)
                                 + " is left over from an earlier cluster of this name; set existingData: Archive to move its data aside",
                         "no volume",
-                        "a volume")));
+                        "a volume"));
             case IN_PLACE -> inPlace(target, kept, keys, findings);
         }
     }
@@ -106,19 +103,18 @@ final class DataChecks {
                     + " existingData: Archive to move the data aside");
         }
         if (full.isEmpty()) {
-            findings.warn(
-                    List.of("the target etcd is running and no key was ever written to it; its pods will be replaced,"
-                            + " but if a key is written first, the restore stops without changing the data"));
+            findings.warn("the target etcd is running and no key was ever written to it; its pods will be replaced,"
+                    + " but if a key is written first, the restore stops without changing the data");
             return;
         }
-        findings.add(at(
+        findings.add(
                 target.reference().text(),
                 Reason.TARGET_NOT_EMPTY,
                 target.reference().text()
                         + " may hold data; set existingData: Archive to move it aside: "
                         + String.join("; ", full),
                 "neither pods nor volumes, or a running etcd to which no key was ever written",
-                keys.size() + " pods and " + kept.size() + " volumes"));
+                keys.size() + " pods and " + kept.size() + " volumes");
     }
 
     private static String claim(DataVolume volume) {

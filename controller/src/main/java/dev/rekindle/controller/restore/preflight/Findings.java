@@ -43,6 +43,14 @@ final class Findings {
                         Sentences.fitted(found)));
     }
 
+    void add(String where, Reason reason, String message) {
+        add(at(where, reason, message));
+    }
+
+    void add(String where, Reason reason, String message, String expected, String actual) {
+        add(at(where, reason, message, expected, actual));
+    }
+
     void add(String where, ProblemException problem) {
         add(at(where, problem.reason(), problem.sentence()));
     }
@@ -63,13 +71,11 @@ final class Findings {
         several.forEach(this::add);
     }
 
-    void warn(Collection<String> sentences) {
-        for (String sentence : sentences) {
-            String fitted = Sentences.fitted(sentence);
-            String shortened = fitted.length() <= LONGEST_WARNING ? fitted : fitted.substring(0, LONGEST_WARNING);
-            if (warnings.size() < MOST && !warnings.contains(shortened)) {
-                warnings.add(shortened);
-            }
+    void warn(String message) {
+        String fitted = Sentences.fitted(message);
+        String shortened = fitted.length() <= LONGEST_WARNING ? fitted : fitted.substring(0, LONGEST_WARNING);
+        if (warnings.size() < MOST && !warnings.contains(shortened)) {
+            warnings.add(shortened);
         }
     }
 

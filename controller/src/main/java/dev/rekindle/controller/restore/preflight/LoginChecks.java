@@ -1,17 +1,21 @@
 package dev.rekindle.controller.restore.preflight;
 
-import static dev.rekindle.controller.restore.preflight.Findings.at;
-
+import dev.rekindle.api.EtcdAuth;
 import dev.rekindle.api.Reason;
-import dev.rekindle.controller.etcd.CertificateLogin;
-import dev.rekindle.controller.restore.preflight.GivenLogin.Certificate;
-import dev.rekindle.controller.restore.preflight.GivenLogin.Password;
+import dev.rekindle.api.restore.EtcdRestore;
+import dev.rekindle.controller.etcd.EtcdContainer.CertificateLogin;
+import dev.rekindle.controller.restore.preflight.LoginSecrets.GivenLogin;
+import dev.rekindle.controller.restore.preflight.LoginSecrets.GivenLogin.Certificate;
+import dev.rekindle.controller.restore.preflight.LoginSecrets.GivenLogin.Password;
+import dev.rekindle.controller.restore.source.ChosenSnapshot;
 import dev.rekindle.controller.restore.source.EtcdPassword;
-import dev.rekindle.controller.restore.source.SnapshotUser;
+import dev.rekindle.controller.restore.source.SnapshotSources;
+import dev.rekindle.controller.restore.source.SnapshotSources.SnapshotUser;
+import dev.rekindle.controller.restore.target.TargetFacts;
+import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.snapshot.AuthUser;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -25,6 +29,60 @@ final class LoginChecks {
     LoginChecks(SnapshotUser user, Findings findings) {
         this.user = user;
         this.findings = findings;
+    }
+
+    /**
+     * Runs the checks for whichever login the restore has.
+     *
+     * @param chosen empty if no snapshot was chosen; the Secrets are still checked
+     */
+    static void run(
+            LoginSecrets secrets,
+            SnapshotSources sources,
+            EtcdRestore restore,
+            Optional<ChosenSnapshot> chosen,
+            Optional<TargetFacts> target,
+            Instant now,
+            Findings findings)
+            throws ProblemException {
+        Optional<GivenLogin> read = secrets.read(restore, findings);
+        Optional<Boolean> authentication = chosen.map(found -> found.snapshot().authEnabled());
+        if (read.isEmpty() || chosen.isEmpty() || authentication.isEmpty()) {
+            return;
+        }
+        GivenLogin given = read.get();
+        boolean reset = Optional.ofNullable(restore.getSpec().target().auth())
+                .map(EtcdAuth::reset)
+                .orElse(false);
+        if (!authentication.get()) {
+            if (reset) {
+                findings.warn("authentication is off in the snapshot, so target.auth.reset changes nothing");
+            }
+            return;
+        }
+        findings.warn("authentication is on in the snapshot: its users and passwords are restored too");
+        if (given.password().isPresent()) {
+            Password password = given.password().get();
+            var checks = new LoginChecks(sources.user(restore, chosen.get(), password.user()), findings);
+            if (reset) {
+                checks.reset(password);
+            } else {
+                checks.password(password, chosen.get().takenAt());
+            }
+        } else if (given.certificate().isPresent()) {
+            Certificate certificate = given.certificate().get();
+            new LoginChecks(sources.user(restore, chosen.get(), certificate.commonName()), findings)
+                    .certificate(
+                            certificate,
+                            target.map(facts -> CertificateLogin.of(facts.shape(), facts.container()))
+                                    .orElse(CertificateLogin.UNKNOWN),
+                            now);
+        } else {
+            findings.add(
+                    chosen.get().object().key(),
+                    Reason.LOGIN_NEEDED,
+                    "authentication is on in the snapshot, so verifying the restored etcd requires a login; name a Secret with root's username and password in target.auth, or one with root's client certificate in target.tls");
+        }
     }
 
     /**
@@ -75,8 +133,8 @@ final class LoginChecks {
                             + " bytes, which etcd rejects; use a shorter one");
         }
         root(given.place(), "the user in " + given.place())
-                .ifPresent(root -> findings.warn(List.of("user " + root.name() + " gets the password in "
-                        + given.place() + "; do not change that Secret until the restore has finished")));
+                .ifPresent(root -> findings.warn("user " + root.name() + " gets the password in " + given.place()
+                        + "; do not change that Secret until the restore has finished"));
     }
 
     void certificate(Certificate given, CertificateLogin target, Instant now) {
@@ -98,9 +156,8 @@ final class LoginChecks {
                                 + " target.auth");
             case UNKNOWN ->
                 findings.warn(
-                        List.of(
-                                "the certificate in " + given.place()
-                                        + " is used as the login, which requires --client-cert-auth; the pod spec does not show whether that flag is set"));
+                        "the certificate in " + given.place()
+                                + " is used as the login, which requires --client-cert-auth; the pod spec does not show whether that flag is set");
         }
     }
 
@@ -132,11 +189,11 @@ final class LoginChecks {
     }
 
     private void refuse(String place, String message) {
-        findings.add(at(place, Reason.LOGIN_NEEDED, message));
+        findings.add(place, Reason.LOGIN_NEEDED, message);
     }
 
     private void unchecked(String place, String why) {
-        findings.warn(List.of("the login in " + place + " was not checked: " + why
-                + "; it must be the login of a user with the role root at the time of the backup"));
+        findings.warn("the login in " + place + " was not checked: " + why
+                + "; it must be the login of a user with the role root at the time of the backup");
     }
 }

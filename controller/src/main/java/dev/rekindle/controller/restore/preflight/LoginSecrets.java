@@ -1,18 +1,17 @@
 package dev.rekindle.controller.restore.preflight;
 
-import static dev.rekindle.controller.restore.preflight.Findings.at;
-
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.controller.kube.SecretValues;
 import dev.rekindle.controller.kube.Secrets;
-import dev.rekindle.controller.restore.preflight.GivenLogin.Certificate;
-import dev.rekindle.controller.restore.preflight.GivenLogin.Password;
+import dev.rekindle.controller.restore.preflight.LoginSecrets.GivenLogin.Certificate;
+import dev.rekindle.controller.restore.preflight.LoginSecrets.GivenLogin.Password;
 import dev.rekindle.controller.status.ProblemException;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.ByteArrayInputStream;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.Optional;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
@@ -57,7 +56,7 @@ final class LoginSecrets {
             command += " --dry-run=client -o yaml | kubectl apply -f -";
             return Optional.of(reading.read(place, secret));
         } catch (ProblemException e) {
-            findings.add(at(place, e.reason(), e.sentence() + ": " + command));
+            findings.add(place, e.reason(), e.sentence() + ": " + command);
             return Optional.empty();
         }
     }
@@ -93,5 +92,27 @@ final class LoginSecrets {
                         .map(Rdn::getValue)
                         .map(String::valueOf)
                         .reduce((first, second) -> second);
+    }
+
+    /**
+     * The credentials for the restored etcd, from the Secrets that a restore names. If both are given, etcd uses the
+     * password.
+     */
+    record GivenLogin(Optional<Password> password, Optional<Certificate> certificate) {
+
+        /**
+         * A user name and password. {@code toString} shows neither.
+         *
+         * @param place the Secret, such as {@code Secret/etcd-root}
+         */
+        record Password(String place, String user, String password) {
+            @Override
+            public String toString() {
+                return "Password[" + place + "]";
+            }
+        }
+
+        /** A client certificate. etcd uses its common name as the user name. */
+        record Certificate(String place, String commonName, Instant notAfter) {}
     }
 }

@@ -41,10 +41,10 @@ public final class Preflight {
     private final KubernetesClient client;
     private final SnapshotSources sources;
     private final Targets targets;
-    private final InjectionReady injection;
+    private final AdmissionProbe injection;
     private final TemplateChecks template;
     private final LivingEtcd living;
-    private final Logins logins;
+    private final LoginSecrets secrets;
     private final KeyComparison keys;
     private final InstantSource clock;
 
@@ -66,7 +66,7 @@ public final class Preflight {
         this.injection = new AdmissionProbe(client);
         this.template = new TemplateChecks(new TemplateTrial(client, images));
         this.living = living;
-        this.logins = new Logins(new LoginSecrets(client), sources);
+        this.secrets = new LoginSecrets(client);
         this.keys = new KeyComparison(client, living);
         this.clock = clock;
     }
@@ -95,13 +95,18 @@ public final class Preflight {
             if (notAdmitted.isPresent()) {
                 asked("target", findings, () -> byTemplate(restore, facts, notAdmitted.get(), findings));
             } else {
-                findings.warn(deadlock(facts));
+                deadlock(facts).ifPresent(findings::warn);
             }
         });
-        chosen.ifPresent(snapshot -> findings.warn(snapshot.warnings()));
+        chosen.ifPresent(snapshot -> snapshot.warnings().forEach(findings::warn));
         if (target.isPresent() && chosen.isPresent()) {
-            SnapshotChecks.look(
-                    restore.getSpec(), chosen.get(), target.get(), living.version(restore, target.get()), findings);
+            new SnapshotChecks(
+                            restore.getSpec(),
+                            chosen.get(),
+                            target.get(),
+                            living.version(restore, target.get()),
+                            findings)
+                    .run();
         }
         asked("login", findings, () -> login(restore, chosen, target, findings));
         if (replaced.isEmpty() && findings.isEmpty() && target.isPresent()) {
@@ -114,9 +119,9 @@ public final class Preflight {
                         OptionalInt.empty());
             }
             if (now.silent()) {
-                findings.warn(List.of("the running etcd does not report its revision, so the revision bump is based on"
+                findings.warn("the running etcd does not report its revision, so the revision bump is based on"
                         + " the EtcdBackups and EtcdRestores of this namespace; if they were deleted, restart"
-                        + " every client that watches"));
+                        + " every client that watches");
             }
         }
         return verdict(
@@ -129,12 +134,12 @@ public final class Preflight {
 
     /** Checks admission. Returns why the API server cannot mutate pods; empty if it can, or if the check failed. */
     private Optional<String> admission(EtcdRestore restore, Findings findings) {
-        Optional<InjectionReady.Answer> answer = asked(
+        Optional<AdmissionProbe.Answer> answer = asked(
                 "admission",
                 findings,
                 () -> injection.look(restore.getMetadata().getNamespace()));
-        answer.map(InjectionReady.Answer::obstacles).ifPresent(findings::addAll);
-        return answer.flatMap(InjectionReady.Answer::notAdmitted);
+        answer.map(AdmissionProbe.Answer::obstacles).ifPresent(findings::addAll);
+        return answer.flatMap(AdmissionProbe.Answer::notAdmitted);
     }
 
     private boolean byTemplate(EtcdRestore restore, TargetFacts target, String notAdmitted, Findings findings) {
@@ -145,7 +150,7 @@ public final class Preflight {
     private boolean login(
             EtcdRestore restore, Optional<ChosenSnapshot> chosen, Optional<TargetFacts> target, Findings findings)
             throws ProblemException {
-        logins.look(restore, chosen, target, clock.instant(), findings);
+        LoginChecks.run(secrets, sources, restore, chosen, target, clock.instant(), findings);
         return true;
     }
 
@@ -220,14 +225,14 @@ public final class Preflight {
     }
 
     /** Warns if the pods start in order and a probe needs a quorum, because they are then created twice. */
-    private static List<String> deadlock(TargetFacts target) {
+    private static Optional<String> deadlock(TargetFacts target) {
         long members = target.roles().stream()
                 .filter(role -> role.role() == Role.MEMBER)
                 .count();
         List<QuorumProbe> probes = target.deadlockedBy(members);
         return probes.isEmpty()
-                ? List.of()
-                : List.of("the pods of " + target.reference().text()
+                ? Optional.empty()
+                : Optional.of("the pods of " + target.reference().text()
                         + " start one at a time, and the first is never ready without the others ("
                         + probes.stream().map(QuorumProbe::text).collect(Collectors.joining(", "))
                         + "); they start without that probe and, once the restored members are verified, are recreated with it, one"

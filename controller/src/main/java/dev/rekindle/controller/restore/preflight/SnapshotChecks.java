@@ -1,27 +1,32 @@
 package dev.rekindle.controller.restore.preflight;
 
-import static dev.rekindle.controller.restore.preflight.Findings.at;
-
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.SnapshotReport;
 import dev.rekindle.api.restore.EtcdRestoreSpec;
 import dev.rekindle.api.restore.ForeignCluster;
 import dev.rekindle.api.restore.PodRole;
+import dev.rekindle.api.restore.RevisionBump;
+import dev.rekindle.api.restore.RevisionBump.Mode;
 import dev.rekindle.api.restore.Role;
 import dev.rekindle.controller.restore.source.ChosenSnapshot;
-import dev.rekindle.controller.restore.source.SnapshotOrigin;
+import dev.rekindle.controller.restore.source.ChosenSnapshot.SnapshotOrigin;
+import dev.rekindle.controller.restore.source.EtcdState;
 import dev.rekindle.controller.restore.target.DataVolume;
 import dev.rekindle.controller.restore.target.TargetFacts;
 import dev.rekindle.snapshot.EtcdMinor;
 import dev.rekindle.snapshot.VersionRules;
-import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/** Checks that the snapshot fits the target. Does no I/O. */
-final class SnapshotChecks {
+/**
+ * Checks that the snapshot fits the target. Does no I/O.
+ *
+ * @param etcd the version that will start; empty if unknown
+ */
+record SnapshotChecks(
+        EtcdRestoreSpec spec, ChosenSnapshot chosen, TargetFacts target, Optional<EtcdMinor> etcd, Findings findings) {
     /**
      * Required space as a multiple of the snapshot size: the database, growth and one defragmentation. The margin is
      * for the write-ahead log.
@@ -29,46 +34,17 @@ final class SnapshotChecks {
     private static final double SPACE = 2.2;
 
     private static final long MARGIN = 32L << 20;
+    /** An upper bound for the few pages that the restore and etcd's startup add to the database. */
+    private static final long RESTORE_OVERHEAD = 1L << 20;
 
-    private final EtcdRestoreSpec spec;
-    private final ChosenSnapshot chosen;
-    private final TargetFacts target;
-    private final Optional<EtcdMinor> etcd;
-    private final Findings findings;
+    private static final long GIBIBYTE = 1L << 30;
 
-    private SnapshotChecks(
-            EtcdRestoreSpec spec,
-            ChosenSnapshot chosen,
-            TargetFacts target,
-            Optional<EtcdMinor> etcd,
-            Findings findings) {
-        this.spec = spec;
-        this.chosen = chosen;
-        this.target = target;
-        this.etcd = etcd;
-        this.findings = findings;
-    }
-
-    /**
-     * Runs the checks.
-     *
-     * @param etcd the version that will start; empty if unknown
-     */
-    static void look(
-            EtcdRestoreSpec spec,
-            ChosenSnapshot chosen,
-            TargetFacts target,
-            Optional<EtcdMinor> etcd,
-            Findings findings) {
-        var checks = new SnapshotChecks(spec, chosen, target, etcd, findings);
-        checks.foreign();
-        checks.version();
-        checks.space();
-        findings.warn(Stream.of(
-                        QuotaWarning.of(chosen.snapshot().size(), target.etcd().quota()),
-                        RevisionWarning.of(spec.revisionBump(), chosen))
-                .flatMap(Optional::stream)
-                .toList());
+    void run() {
+        foreign();
+        version();
+        space();
+        quotaWarning(chosen.snapshot().size(), target.etcd().quota()).ifPresent(findings::warn);
+        revisionWarning(spec.revisionBump(), chosen).ifPresent(findings::warn);
     }
 
     /** Compares namespace and name, because the cluster ID changes with every restore. */
@@ -82,16 +58,16 @@ final class SnapshotChecks {
         if (of.equals(here)) {
             origin.flatMap(SnapshotOrigin::clusterUid)
                     .filter(uid -> target.uid().filter(now -> !now.equals(uid)).isPresent())
-                    .ifPresent(uid -> findings.warn(List.of("the snapshot is from an earlier "
-                            + target.reference().text() + " with the UID " + uid)));
+                    .ifPresent(uid -> findings.warn("the snapshot is from an earlier "
+                            + target.reference().text() + " with the UID " + uid));
             return;
         }
         String found = of.isEmpty() ? "an unknown etcd" : "etcd " + of;
         if (spec.foreignCluster() == ForeignCluster.ALLOW) {
-            findings.warn(List.of("the snapshot's origin is not " + here + " but " + found));
+            findings.warn("the snapshot's origin is not " + here + " but " + found);
             return;
         }
-        findings.add(at(
+        findings.add(
                 chosen.object().key(),
                 Reason.FOREIGN_CLUSTER,
                 (of.isEmpty()
@@ -99,7 +75,7 @@ final class SnapshotChecks {
                                 : "the snapshot is from etcd " + of + ", but the target is " + here)
                         + "; use another backup, or set foreignCluster: Allow",
                 "etcd " + here,
-                found));
+                found);
     }
 
     private void version() {
@@ -111,23 +87,23 @@ final class SnapshotChecks {
             return;
         }
         if (etcd.isEmpty()) {
-            findings.warn(List.of("cannot determine the etcd version from the image "
-                    + target.image().orElse("(not known yet)") + "; it must be " + needed.get() + " or newer"));
+            findings.warn("cannot determine the etcd version from the image "
+                    + target.image().orElse("(not known yet)") + "; it must be " + needed.get() + " or newer");
             return;
         }
         switch (versions.in(etcd.get())) {
             case FITS -> {}
             case GOES_BACK ->
-                findings.warn(List.of("the snapshot is from etcd " + needed.get() + ", and the target runs "
-                        + etcd.get() + "; this downgrade works, but etcd does not officially support it"));
+                findings.warn("the snapshot is from etcd " + needed.get() + ", and the target runs " + etcd.get()
+                        + "; this downgrade works, but etcd does not officially support it");
             case REFUSED ->
-                findings.add(at(
+                findings.add(
                         target.reference().text(),
                         Reason.VERSION_TOO_NEW,
                         "the target's etcd is older than the snapshot and cannot start from it; use etcd "
                                 + needed.get() + " or newer",
                         "etcd " + needed.get() + " or newer",
-                        "etcd " + etcd.get() + " (" + target.image().orElse("") + ")"));
+                        "etcd " + etcd.get() + " (" + target.image().orElse("") + ")");
         }
     }
 
@@ -142,7 +118,7 @@ final class SnapshotChecks {
                     && volume.capacity().isPresent()
                     && volume.capacity().getAsLong() < needed) {
                 String where = "PersistentVolumeClaim/" + volume.claim().orElse(volume.pod());
-                findings.add(at(
+                findings.add(
                         where,
                         Reason.NO_SPACE,
                         where + " is too small for a snapshot of "
@@ -150,8 +126,43 @@ final class SnapshotChecks {
                                 + needed
                                 + " bytes",
                         needed + " bytes",
-                        volume.capacity().getAsLong() + " bytes"));
+                        volume.capacity().getAsLong() + " bytes");
             }
         }
+    }
+
+    /**
+     * Warns if the snapshot fills the target's quota. etcd checks the database size, including free pages, before it
+     * writes a key or lease (server/storage/quota.go), and verifying a restore needs such a write.
+     */
+    static Optional<String> quotaWarning(long size, OptionalLong quota) {
+        return quota.isEmpty() || size + RESTORE_OVERHEAD < quota.getAsLong()
+                ? Optional.empty()
+                : Optional.of("the snapshot has " + size + " bytes, and the quota of this etcd is "
+                        + quota.getAsLong()
+                        + " bytes: the restored etcd will raise the alarm NOSPACE and reject its first write, so the restore"
+                        + " will fail verification; set --quota-backend-bytes to at least " + suggestedQuota(size)
+                        + " first, or restore a backup that was taken after a defragmentation");
+    }
+
+    /** Adds 25% for growth and rounds up to whole GiB. */
+    private static long suggestedQuota(long size) {
+        return Math.ceilDiv(size + size / 4, GIBIBYTE) * GIBIBYTE;
+    }
+
+    /**
+     * Warns if a fixed bump is too small, so that clients would see the revision decrease. This happens when the amount
+     * of an earlier restore is reused.
+     */
+    static Optional<String> revisionWarning(RevisionBump wanted, ChosenSnapshot chosen) {
+        long begins = EtcdState.revisionOf(chosen.snapshot()) + chosen.bump();
+        return wanted.mode() != Mode.FIXED
+                        || chosen.snapshot().revision() == 0
+                        || begins > chosen.lastSeenRevision().orElse(0)
+                ? Optional.empty()
+                : Optional.of("with a bump of " + chosen.bump() + ", the revision starts at " + begins
+                        + ", but clients may have seen "
+                        + chosen.lastSeenRevision().getAsLong()
+                        + "; set revisionBump.mode: Auto, or restart every client that watches");
     }
 }

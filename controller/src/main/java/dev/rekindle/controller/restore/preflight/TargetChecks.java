@@ -1,18 +1,15 @@
 package dev.rekindle.controller.restore.preflight;
 
-import static dev.rekindle.controller.restore.preflight.Findings.at;
-
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.Role;
-import dev.rekindle.controller.restore.preflight.Findings.Found;
 import dev.rekindle.controller.restore.target.DataMount;
 import dev.rekindle.controller.restore.target.OwnerLayout;
+import dev.rekindle.controller.restore.target.PodShape;
 import dev.rekindle.controller.restore.target.TargetFacts;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.SecurityContext;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -21,25 +18,23 @@ import java.util.stream.Collectors;
 final class TargetChecks {
     private final TargetFacts target;
     private final boolean usersAreAssigned;
-    private final List<Found> found = new ArrayList<>();
-    private final List<String> warnings = new ArrayList<>();
+    private final Findings findings;
 
-    private TargetChecks(TargetFacts target, boolean usersAreAssigned) {
+    private TargetChecks(TargetFacts target, boolean usersAreAssigned, Findings findings) {
+        this.findings = findings;
         this.usersAreAssigned = usersAreAssigned;
         this.target = target;
     }
 
     /** Checks the target's pod template, or an existing pod. */
     static void look(TargetFacts target, boolean usersAreAssigned, Findings findings) {
-        var checks = new TargetChecks(target, usersAreAssigned);
+        var checks = new TargetChecks(target, usersAreAssigned, findings);
         if (checks.hasPodsToLookAt()) {
             checks.container();
         } else {
-            checks.warnings.add("no pod of " + target.reference().text()
+            findings.warn("no pod of " + target.reference().text()
                     + " exists yet, so its container, user and volumes cannot be checked");
         }
-        findings.addAll(checks.found);
-        findings.warn(checks.warnings);
     }
 
     private boolean hasPodsToLookAt() {
@@ -49,9 +44,7 @@ final class TargetChecks {
 
     private boolean isMadeUp() {
         return DataMount.container(target.shape(), target.container())
-                .filter(etcd -> etcd.getCommand().isEmpty()
-                        && etcd.getArgs().isEmpty()
-                        && etcd.getVolumeMounts().isEmpty())
+                .filter(PodShape::isPlaceholder)
                 .isPresent();
     }
 
@@ -63,20 +56,18 @@ final class TargetChecks {
             String names = pod.getSpec().getContainers().stream()
                     .map(Container::getName)
                     .collect(Collectors.joining(", "));
-            found.add(at(
+            findings.add(
                     where,
                     Reason.TARGET_UNKNOWN,
                     "the pods have no container " + target.container() + "; name the container that runs etcd",
                     "container " + target.container(),
-                    names));
+                    names);
             return;
         }
         target.etcd()
                 .unreadable()
-                .ifPresent(why -> found.add(at(
-                        where,
-                        Reason.TARGET_UNKNOWN,
-                        "container " + target.container() + " is not supported: " + why)));
+                .ifPresent(why -> findings.add(
+                        where, Reason.TARGET_UNKNOWN, "container " + target.container() + " is not supported: " + why));
         user(where, pod, etcd.get());
         dataDirectory(where, pod);
         initialCluster(where);
@@ -95,41 +86,41 @@ final class TargetChecks {
             return;
         }
         if (common.map(PodSecurityContext::getFsGroup).isPresent()) {
-            warnings.add(
+            findings.warn(
                     "the pods set runAsNonRoot without runAsUser: etcd will access the restored data through fsGroup");
             return;
         }
-        found.add(at(
+        findings.add(
                 where,
                 Reason.NO_USER,
                 "the pods set runAsNonRoot without runAsUser, so etcd may be unable to access the restored data; set runAsUser to the user of the image, or set fsGroup",
                 "runAsUser or fsGroup",
-                "runAsNonRoot alone"));
+                "runAsNonRoot alone");
     }
 
     private void dataDirectory(String where, Pod pod) {
         Optional<String> directory = target.etcd().dataDir();
         if (directory.isEmpty()) {
-            warnings.add(
+            findings.warn(
                     "cannot determine etcd's data directory from the pod spec; restore-localize determines it inside the pod");
             return;
         }
         Optional<DataMount> mount = DataMount.of(pod, target.container(), directory.get());
         if (mount.isEmpty()) {
-            found.add(at(
+            findings.add(
                     where,
                     Reason.TARGET_UNKNOWN,
                     "etcd's data directory is not on a volume, so etcd would not see the restored data; mount a volume there",
                     "a volume mounted at or above " + directory.get(),
-                    "none"));
+                    "none");
         } else if (mount.get().readOnly()) {
-            found.add(at(
+            findings.add(
                     where,
                     Reason.READ_ONLY_VOLUME,
                     "the volume " + mount.get().mount().getName() + " with etcd's data directory " + directory.get()
-                            + " is mounted read-only; mount it writable"));
+                            + " is mounted read-only; mount it writable");
         } else if (mount.get().claim().isEmpty()) {
-            warnings.add("etcd's data is on the volume " + mount.get().mount().getName()
+            findings.warn("etcd's data is on the volume " + mount.get().mount().getName()
                     + ", which is not a PersistentVolumeClaim: the restored data is lost when the pod is deleted");
         }
     }
@@ -144,15 +135,15 @@ final class TargetChecks {
         }
         List<String> initial = target.etcd().initialMembers();
         if (initial.isEmpty()) {
-            warnings.add(
+            findings.warn(
                     "cannot determine the initial cluster from the pod spec; it must list all " + members + " members");
         } else if (members <= initial.size() / 2 || members > initial.size()) {
-            found.add(at(
+            findings.add(
                     where,
                     Reason.TARGET_UNKNOWN,
                     "the number of pods does not match the initial cluster, so they would have no quorum; correct replicas or --initial-cluster",
                     initial.size() + " members: " + String.join(", ", initial),
-                    members + " pods"));
+                    members + " pods");
         }
     }
 }

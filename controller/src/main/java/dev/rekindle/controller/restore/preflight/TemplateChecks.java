@@ -1,7 +1,5 @@
 package dev.rekindle.controller.restore.preflight;
 
-import static dev.rekindle.controller.restore.preflight.Findings.at;
-
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.Role;
@@ -39,43 +37,42 @@ final class TemplateChecks {
         String where = target.reference().text();
         if (target.layout() != OwnerLayout.PLAIN_STATEFUL_SET || target.set().isEmpty()) {
             findings.add(
-                    at(
-                            where,
-                            Reason.POLICY_MISSING,
-                            notAdmitted
-                                    + ", so only a StatefulSet without an owner can be restored; restore into one"
-                                    + " that runs the same etcd version, or use Kubernetes 1.36 or newer with mutating policies enabled"));
+                    where,
+                    Reason.POLICY_MISSING,
+                    notAdmitted
+                            + ", so only a StatefulSet without an owner can be restored; restore into one"
+                            + " that runs the same etcd version, or use Kubernetes 1.36 or newer with mutating policies enabled");
             return;
         }
         StatefulSet set = target.set().get();
         if (!trial.hasImages()) {
-            findings.add(at(
+            findings.add(
                     where,
                     Reason.TEMPLATE_UNFIT,
                     notAdmitted
                             + ", and no init container image is configured for the pod template; set REKINDLE_LOCALIZE_IMAGE and"
-                            + " REKINDLE_LOCALIZE_ROOT_IMAGE on the controller as in config/manager"));
+                            + " REKINDLE_LOCALIZE_ROOT_IMAGE on the controller as in config/manager");
         }
         partition(where, set, findings);
         probes(where, target, findings);
         roles(where, target, findings);
         boolean taken = initContainers(set).stream().anyMatch(one -> LOCALIZE.equals(one.getName()));
         if (taken) {
-            findings.add(at(
+            findings.add(
                     where,
                     Reason.TEMPLATE_UNFIT,
                     "the pod template already has an init container " + LOCALIZE
-                            + "; if an earlier restore left it behind, remove it and the volume rekindle-ticket"));
+                            + "; if an earlier restore left it behind, remove it and the volume rekindle-ticket");
         } else if (findings.isEmpty()) {
             trial.refusal(restore, target)
-                    .ifPresent(why -> findings.add(at(
+                    .ifPresent(why -> findings.add(
                             where,
                             Reason.TEMPLATE_UNFIT,
-                            "the API server rejects " + LOCALIZE + " in the pod template: " + why)));
+                            "the API server rejects " + LOCALIZE + " in the pod template: " + why));
         }
-        findings.warn(List.of(notAdmitted + ": " + LOCALIZE + " is added to the template of " + where
+        findings.warn(notAdmitted + ": " + LOCALIZE + " is added to the template of " + where
                 + " while the restore runs, and the pods are recreated once more when it is removed; pause GitOps or Helm for this"
-                + " StatefulSet during the restore"));
+                + " StatefulSet during the restore");
     }
 
     private static void partition(String where, StatefulSet set, Findings findings) {
@@ -84,13 +81,13 @@ final class TemplateChecks {
                 .map(RollingUpdateStatefulSetStrategy::getPartition)
                 .orElse(0);
         if (partition > 0) {
-            findings.add(at(
+            findings.add(
                     where,
                     Reason.TEMPLATE_UNFIT,
                     "pods below the partition keep the old template and would start without " + LOCALIZE
                             + "; set updateStrategy.rollingUpdate.partition: 0",
                     "partition: 0",
-                    "partition: " + partition));
+                    "partition: " + partition);
         }
     }
 
@@ -98,23 +95,23 @@ final class TemplateChecks {
     private static void probes(String where, TargetFacts target, Findings findings) {
         List<QuorumProbe> probes = target.deadlockedBy(target.roles().size());
         if (!probes.isEmpty()) {
-            findings.add(at(
+            findings.add(
                     where,
                     Reason.TEMPLATE_UNFIT,
                     "the pods start one at a time, the first is never ready without the others, and a restore by template cannot remove"
                             + " that probe; set podManagementPolicy: Parallel, or use a probe that needs no quorum, such as"
                             + " /health?serializable=true or /livez",
                     "a probe that needs no quorum",
-                    probes.stream().map(QuorumProbe::text).collect(Collectors.joining(", "))));
+                    probes.stream().map(QuorumProbe::text).collect(Collectors.joining(", ")));
         }
     }
 
     private static void roles(String where, TargetFacts target, Findings findings) {
         if (target.roles().stream().anyMatch(role -> role.role() != Role.MEMBER)) {
-            findings.add(at(
+            findings.add(
                     where,
                     Reason.TEMPLATE_UNFIT,
-                    "all pods of a template get the same role; remove target.roles, or give each pod the role Member"));
+                    "all pods of a template get the same role; remove target.roles, or give each pod the role Member");
         }
     }
 

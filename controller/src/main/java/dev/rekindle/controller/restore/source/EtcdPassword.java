@@ -1,9 +1,9 @@
 package dev.rekindle.controller.restore.source;
 
+import com.google.common.hash.Hashing;
 import dev.rekindle.snapshot.AuthUser;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -59,20 +59,16 @@ public final class EtcdPassword {
 
     /** Returns 22 characters in bcrypt's Base64, which differs from the standard only in its alphabet. */
     private static String salt(String token) {
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(token.getBytes(StandardCharsets.UTF_8));
-            byte[] salt = new byte[SALT_BYTES];
-            System.arraycopy(digest, 0, salt, 0, SALT_BYTES);
-            return Base64.getEncoder()
-                    .withoutPadding()
-                    .encodeToString(salt)
-                    .chars()
-                    .map(EtcdPassword::bcryptCharacter)
-                    .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
-                    .toString();
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is not available", e);
-        }
+        byte[] digest =
+                Hashing.sha256().hashString(token, StandardCharsets.UTF_8).asBytes();
+        byte[] salt = Arrays.copyOf(digest, SALT_BYTES);
+        return Base64.getEncoder()
+                .withoutPadding()
+                .encodeToString(salt)
+                .chars()
+                .map(EtcdPassword::bcryptCharacter)
+                .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
+                .toString();
     }
 
     /** Maps {@code A-Za-z0-9+/} to {@code ./A-Za-z0-9}. */

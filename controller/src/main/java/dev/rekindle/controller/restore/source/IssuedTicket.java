@@ -12,7 +12,7 @@ import java.util.TreeMap;
  * @param life how long the store accepts it from now, which may be less than requested
  */
 public record IssuedTicket(SortedMap<String, String> files, Duration life) {
-    /** The same with further files. */
+    /** Returns a copy with additional files. */
     public IssuedTicket with(Map<String, String> more) {
         var all = new TreeMap<>(files);
         all.putAll(more);

@@ -2,6 +2,8 @@ package dev.rekindle.controller.restore.source;
 
 import dev.rekindle.api.backup.SnapshotReport;
 import dev.rekindle.backup.manifest.Manifest;
+import dev.rekindle.controller.restore.source.ChosenSnapshot.SnapshotOrigin;
+import dev.rekindle.controller.restore.source.UnrecordedSnapshots.UnrecordedSnapshot;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.snapshot.SnapshotReport.Authentication;
 import java.util.List;

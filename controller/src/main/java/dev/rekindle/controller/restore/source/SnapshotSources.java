@@ -9,8 +9,13 @@ import dev.rekindle.controller.destination.DestinationExposure;
 import dev.rekindle.controller.destination.Destinations;
 import dev.rekindle.controller.destination.OpenDestination;
 import dev.rekindle.controller.kube.Install;
+import dev.rekindle.controller.restore.source.ChosenSnapshot.SnapshotOrigin;
+import dev.rekindle.controller.restore.source.Inspection.ChosenManifest;
+import dev.rekindle.controller.restore.source.Ticketing.Pinned;
+import dev.rekindle.controller.restore.source.UnrecordedSnapshots.UnrecordedSnapshot;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.status.Problems;
+import dev.rekindle.snapshot.AuthUser;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
@@ -27,8 +32,7 @@ public final class SnapshotSources {
     private final KubernetesClient client;
     private final Destinations destinations;
     private final SourceLookup lookup;
-    private final StoreAuthority authority;
-    private final PasswordReset passwords;
+    private final Ticketing tickets;
     private final SnapshotUsers users = new SnapshotUsers();
     private final UnrecordedSnapshots unrecorded = new UnrecordedSnapshots();
 
@@ -37,8 +41,7 @@ public final class SnapshotSources {
         this.client = client;
         this.destinations = destinations;
         this.lookup = new SourceLookup(client, destinations);
-        this.authority = new StoreAuthority(client, install.namespace());
-        this.passwords = new PasswordReset(client);
+        this.tickets = new Ticketing(client, install.namespace());
     }
 
     /**
@@ -121,9 +124,7 @@ public final class SnapshotSources {
         try (OpenDestination open = destinations.open(
                         pinned.object().destination(), restore.getMetadata().getNamespace());
                 var _ = destinations.enter(open)) {
-            return new Ticketing(open, pinned)
-                    .issue(life, authority.of(open.name()))
-                    .with(passwords.values(restore, pinned));
+            return tickets.issue(restore, pinned, open, life);
         } catch (IOException e) {
             throw Problems.of(e, Reason.OBJECT_NOT_FOUND);
         }
@@ -200,5 +201,22 @@ public final class SnapshotSources {
             case AUTO, FIXED -> {}
         }
         return List.copyOf(warnings);
+    }
+
+    /** The result of looking up an etcd user in a snapshot. */
+    public sealed interface SnapshotUser {
+
+        /** The user exists. */
+        record Known(AuthUser user) implements SnapshotUser {}
+
+        /** The user does not exist. */
+        record Missing() implements SnapshotUser {}
+
+        /**
+         * The lookup exceeded its time or memory limit.
+         *
+         * @param why a clause for the user
+         */
+        record Unread(String why) implements SnapshotUser {}
     }
 }

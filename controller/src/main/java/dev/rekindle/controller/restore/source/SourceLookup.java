@@ -28,6 +28,7 @@ import dev.rekindle.controller.destination.Destinations;
 import dev.rekindle.controller.destination.OpenDestination;
 import dev.rekindle.controller.kube.Pages;
 import dev.rekindle.controller.lineage.KnownRestores;
+import dev.rekindle.controller.restore.source.Wanted.Consent;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.objectstore.ObjectPrefix;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -110,9 +111,7 @@ final class SourceLookup {
         Optional<Wanted> stored = stored(backup);
         if (stored.isPresent()) {
             String from = reference.from();
-            return from == null || from.equals(stored.get().destination())
-                    ? stored.get()
-                    : new FurtherStores(backup).copy(from);
+            return from == null || from.equals(stored.get().destination()) ? stored.get() : Wanted.ofCopy(backup, from);
         }
         EtcdBackupStatus status = backup.getStatus();
         if (status != null && Boolean.TRUE.equals(status.terminal())) {
@@ -128,7 +127,7 @@ final class SourceLookup {
         return Optional.ofNullable(backup.getStatus())
                 .filter(status -> isReady(status.conditions()))
                 .flatMap(status -> Optional.ofNullable(status.object()))
-                .map(object -> Wanted.of(object, new FurtherStores(backup).hint()));
+                .map(object -> Wanted.of(object, Wanted.copyHint(backup)));
     }
 
     private static boolean isReady(List<Condition> conditions) {
@@ -151,7 +150,9 @@ final class SourceLookup {
         if (latest.schedule() == null) {
             SourceKind.requireNewestToFit(fitting.stream().map(SourceKind::of).toList(), target);
         }
-        requireNoDoubt(fitting, of, newest.stream().allMatch(Discovered::is), restored);
+        List<Taken> taken =
+                fitting.stream().flatMap(backup -> taken(backup).stream()).toList();
+        requireUnambiguous(taken, newest.stream().allMatch(Discovered::is), restored, "of " + of, "name the backup");
         return newest.flatMap(SourceLookup::stored)
                 .orElseThrow(() -> new ProblemException(
                         Reason.BACKUP_NOT_FOUND,
@@ -162,27 +163,29 @@ final class SourceLookup {
     }
 
     /**
-     * That nothing speaks against the newest. After the loss of everything a new and nearly empty etcd is backed up at once, and is the latest beside all that is
-     * found in the store. Whoever writes there, too, can have a person asked, and never choose for them.
+     * Fails if the newest backup may be the wrong one. After a total loss, a new and nearly empty etcd is backed up at
+     * once and becomes the latest. Someone who can write to the store can force the user to choose, but cannot choose
+     * for them.
+     *
+     * @param fromStore whether the newest backup was found in a store, to which another cluster may write too
+     * @param scope describes the backups for the message
      */
-    private static void requireNoDoubt(
-            List<EtcdBackup> newestFirst, String of, boolean isFound, RestoredClusters restored)
+    private static void requireUnambiguous(
+            List<Taken> newestFirst, boolean fromStore, RestoredClusters restored, String scope, String advice)
             throws ProblemException {
-        List<Taken> taken =
-                newestFirst.stream().flatMap(backup -> taken(backup).stream()).toList();
-        Optional<TwoClusters> two = isFound ? TwoClusters.ofNewest(taken) : Optional.empty();
+        String latest = "the latest backup " + scope;
+        Optional<TwoClusters> two = fromStore ? TwoClusters.ofNewest(newestFirst) : Optional.empty();
         if (two.isPresent()) {
             throw new ProblemException(
                     Reason.FOREIGN_CLUSTER,
-                    "which backup of " + of + " is the latest changes from day to day: "
-                            + two.get().explanation() + "; name the backup");
+                    latest + " is ambiguous: " + two.get().explanation() + "; " + advice);
         }
-        Optional<Setback> setback = restored.setback(taken);
+        Optional<Setback> setback = restored.setback(newestFirst);
         if (setback.isPresent()) {
             throw new ProblemException(
                     Reason.BAD_REQUEST,
-                    "the latest backup of " + of + " may not be the one that you mean: "
-                            + setback.get().explanation() + "; name the backup");
+                    latest + " may not be the one that you mean: "
+                            + setback.get().explanation() + "; " + advice);
         }
     }
 
@@ -245,22 +248,8 @@ final class SourceLookup {
                     .toList();
             SourceKind.requireNewestToFit(
                     fitting.stream().flatMap(SourceKind::of).toList(), target);
-            List<Taken> taken = CatalogueEntry.taken(fitting);
-            Optional<TwoClusters> two = TwoClusters.ofNewest(taken);
-            if (two.isPresent()) {
-                throw new ProblemException(
-                        Reason.FOREIGN_CLUSTER,
-                        "which backup is the latest below " + prefix + " of destination " + destination
-                                + " changes from day to day: " + two.get().explanation() + "; name the object");
-            }
-            Optional<Setback> setback = restored.setback(taken);
-            if (setback.isPresent()) {
-                throw new ProblemException(
-                        Reason.BAD_REQUEST,
-                        "the latest backup below " + prefix + " of destination " + destination
-                                + " may not be the one that you mean: "
-                                + setback.get().explanation() + "; name the object");
-            }
+            String scope = "below " + prefix + " of destination " + destination;
+            requireUnambiguous(CatalogueEntry.taken(fitting), true, restored, scope, "name the object");
             return fitting.stream()
                     .findFirst()
                     .map(entry -> new Wanted(

@@ -3,15 +3,26 @@ package dev.rekindle.controller.restore.source;
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import dev.rekindle.api.Reason;
+import dev.rekindle.bbolt.PositionalSource;
+import dev.rekindle.bbolt.SnapshotCorruptException;
 import dev.rekindle.controller.destination.OpenDestination;
+import dev.rekindle.controller.restore.source.SnapshotBytes.ObjectRanges;
+import dev.rekindle.controller.restore.source.SnapshotBytes.ReadLimit;
+import dev.rekindle.controller.restore.source.Wanted.Consent;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectVersion;
+import dev.rekindle.snapshot.Alarm;
+import dev.rekindle.snapshot.SnapshotFile;
+import dev.rekindle.snapshot.SnapshotReport.Authentication;
 import dev.rekindle.snapshot.packed.FileKind;
 import dev.rekindle.snapshot.packed.PackedFileException;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Reads the metadata of objects without a manifest. Results are cached, because a waiting restore asks every few
@@ -74,6 +85,99 @@ final class UnrecordedSnapshots {
                     "object " + version.key().value() + " of destination " + version.destination() + ": "
                             + e.sentence(),
                     e);
+        }
+    }
+
+    /**
+     * The metadata of a snapshot without a manifest, read from a few of its pages.
+     *
+     * @param size uncompressed
+     * @param revision at which etcd starts
+     * @param compactRevision empty if it was never compacted
+     */
+    record UnrecordedSnapshot(
+            long size,
+            long revision,
+            OptionalLong compactRevision,
+            Optional<String> storageVersion,
+            Optional<String> clusterVersion,
+            Authentication authentication,
+            List<String> alarms) {
+
+        UnrecordedSnapshot {
+            alarms = List.copyOf(alarms);
+        }
+
+        /**
+         * Reads the metadata and closes the source.
+         *
+         * @param object the uncompressed snapshot
+         * @param withoutHash whether the trailing SHA-256 may be missing
+         * @throws ProblemException if the object is not a restorable snapshot; the message is a clause about the object
+         */
+        static UnrecordedSnapshot read(PositionalSource object, boolean withoutHash)
+                throws ProblemException, IOException {
+            try (object) {
+                Optional<FileKind> other = FileKind.of(object.read(0, FileKind.BYTES));
+                if (other.isPresent()) {
+                    throw new ProblemException(
+                            Reason.SNAPSHOT_CORRUPT,
+                            "it is " + other.get().what() + "; " + other.get().advice() + ", and store the result");
+                }
+                return read(SnapshotFile.open(object), withoutHash);
+            } catch (SnapshotCorruptException e) {
+                throw new ProblemException(Reason.SNAPSHOT_CORRUPT, String.valueOf(e.getMessage()), e);
+            }
+        }
+
+        private static UnrecordedSnapshot read(SnapshotFile opened, boolean withoutHash)
+                throws ProblemException, IOException {
+            try (SnapshotFile snapshot = opened) {
+                requireEtcd(snapshot);
+                if (!withoutHash) {
+                    requireHash(snapshot);
+                }
+                if (snapshot.revision() <= 1) {
+                    throw new ProblemException(
+                            Reason.EMPTY_KEYSPACE,
+                            "no key was ever written to the etcd that it was taken from; restore another backup");
+                }
+                return new UnrecordedSnapshot(
+                        snapshot.bbolt().size(),
+                        snapshot.revision(),
+                        snapshot.compactRevision(),
+                        snapshot.storageVersion(),
+                        snapshot.clusterVersion(),
+                        snapshot.authentication(),
+                        snapshot.alarms().stream()
+                                .map(Alarm::type)
+                                .map(Enum::name)
+                                .distinct()
+                                .toList());
+            }
+        }
+
+        private static void requireEtcd(SnapshotFile snapshot) throws ProblemException, IOException {
+            for (String bucket : List.of("key", "meta")) {
+                if (snapshot.bbolt()
+                        .root()
+                        .bucket(bucket.getBytes(StandardCharsets.UTF_8))
+                        .isEmpty()) {
+                    throw new ProblemException(
+                            Reason.SNAPSHOT_CORRUPT,
+                            "it is a bbolt file, but not an etcd database: it has no bucket " + bucket
+                                    + "; name an etcd snapshot");
+                }
+            }
+        }
+
+        private static void requireHash(SnapshotFile snapshot) throws ProblemException {
+            if (snapshot.bbolt().size() != snapshot.bbolt().meta().length() + SnapshotBytes.TRAILER_BYTES) {
+                throw new ProblemException(
+                        Reason.SNAPSHOT_CORRUPT,
+                        "it lacks the SHA-256 that etcd appends to a snapshot, so it is a copy of a member's db file, or damaged;"
+                                + " set hashCheck: Skip if that member was stopped when the file was copied");
+            }
         }
     }
 }

@@ -1,7 +1,13 @@
 package dev.rekindle.controller.restore.source;
 
+import dev.rekindle.api.Reason;
+import dev.rekindle.api.backup.BackupPhase;
+import dev.rekindle.api.backup.CopyReport;
+import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.backup.StoredObjectReport;
 import dev.rekindle.api.restore.ManifestNeed;
+import dev.rekindle.controller.status.ProblemException;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -35,5 +41,54 @@ record Wanted(
                 Optional.of(stored),
                 copies,
                 Consent.NONE);
+    }
+
+    /** Returns the copy of a completed backup in a destination. */
+    static Wanted ofCopy(EtcdBackup backup, String destination) throws ProblemException {
+        Optional<CopyReport> found = backup.getStatus().copies().stream()
+                .filter(copy -> copy.destination().equals(destination))
+                .findFirst();
+        if (found.isPresent() && found.get().object() != null) {
+            return Wanted.of(found.get().object(), Optional.empty());
+        }
+        if (found.filter(copy -> copy.phase() != BackupPhase.FAILED).isPresent()) {
+            throw new ProblemException(
+                    Reason.RUNNING,
+                    name(backup) + " has not been copied to " + destination + " yet; waiting for the copy");
+        }
+        throw new ProblemException(
+                Reason.BACKUP_NOT_FOUND,
+                name(backup) + " has no copy in " + destination
+                        + copyHint(backup)
+                                .map(hint -> "; " + hint)
+                                .orElse(" or anywhere else; remove source.backup.from"));
+    }
+
+    /** Returns advice on restoring from a copy; empty if the backup has none. */
+    static Optional<String> copyHint(EtcdBackup backup) {
+        List<String> whole = backup.getStatus().copies().stream()
+                .filter(copy -> copy.object() != null)
+                .map(CopyReport::destination)
+                .toList();
+        return whole.isEmpty()
+                ? Optional.empty()
+                : Optional.of("a verified copy of " + name(backup) + " is in "
+                        + String.join(" and in ", whole)
+                        + ": cancel this EtcdRestore if it is waiting, and create another with source: {backup: {name: "
+                        + backup.getMetadata().getName() + ", from: " + whole.getFirst() + "}}");
+    }
+
+    private static String name(EtcdBackup backup) {
+        return "EtcdBackup/" + backup.getMetadata().getName();
+    }
+
+    /**
+     * What the user allows for a snapshot from another tool.
+     *
+     * @param withoutHash the trailing SHA-256 may be missing
+     * @param withoutIncrements later incremental snapshots of etcd-druid may be skipped
+     */
+    record Consent(boolean withoutHash, boolean withoutIncrements) {
+        static final Consent NONE = new Consent(false, false);
     }
 }

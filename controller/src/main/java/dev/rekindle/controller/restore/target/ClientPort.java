@@ -4,9 +4,4 @@ package dev.rekindle.controller.restore.target;
 public record ClientPort(String scheme, int port) {
     /** etcd's default. */
     public static final ClientPort USUAL = new ClientPort("http", 2379);
-
-    /** Whether clients need TLS. */
-    public boolean tls() {
-        return scheme.equals("https");
-    }
 }

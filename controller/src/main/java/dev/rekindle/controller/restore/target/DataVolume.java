@@ -1,7 +1,17 @@
 package dev.rekindle.controller.restore.target;
 
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Quantity;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The data volume of one member.
@@ -13,9 +23,77 @@ import java.util.OptionalLong;
  * @param exclusive whether only one pod at a time can use the claim
  */
 public record DataVolume(
-        String pod,
-        Optional<String> claim,
-        boolean exists,
-        boolean leaving,
-        OptionalLong capacity,
-        boolean exclusive) {}
+        String pod, Optional<String> claim, boolean exists, boolean leaving, OptionalLong capacity, boolean exclusive) {
+    private static final String STORAGE = "storage";
+
+    /**
+     * Returns one volume for each pod.
+     *
+     * @param claimOf gives the name of a pod's current or future claim
+     * @param wanted the bytes that a new claim will request
+     * @param leaving tests whether a claim's owner is already deleted
+     */
+    static List<DataVolume> of(
+            List<String> pods,
+            Function<String, Optional<String>> claimOf,
+            Map<String, PersistentVolumeClaim> claims,
+            OptionalLong wanted,
+            Predicate<PersistentVolumeClaim> leaving) {
+        return pods.stream()
+                .map(pod -> {
+                    Optional<String> name = claimOf.apply(pod);
+                    Optional<PersistentVolumeClaim> claim = name.map(claims::get);
+                    return new DataVolume(
+                            pod,
+                            name,
+                            claim.isPresent(),
+                            claim.filter(found ->
+                                            found.getMetadata().getDeletionTimestamp() != null || leaving.test(found))
+                                    .isPresent(),
+                            claim.map(DataVolume::capacityOf).orElse(wanted),
+                            claim.filter(DataVolume::isExclusive).isPresent());
+                })
+                .toList();
+    }
+
+    private static boolean isExclusive(PersistentVolumeClaim claim) {
+        return claim.getSpec() != null && claim.getSpec().getAccessModes().contains("ReadWriteOncePod");
+    }
+
+    /** Returns the pods that exist or have a claim. */
+    static Set<String> podsWithData(List<DataVolume> volumes, List<Pod> living) {
+        var pods = new HashSet<String>();
+        volumes.stream().filter(DataVolume::exists).forEach(volume -> pods.add(volume.pod()));
+        living.forEach(pod -> pods.add(pod.getMetadata().getName()));
+        return Set.copyOf(pods);
+    }
+
+    private static OptionalLong capacityOf(PersistentVolumeClaim claim) {
+        Map<String, Quantity> has =
+                claim.getStatus() == null || claim.getStatus().getCapacity() == null
+                        ? Map.of()
+                        : claim.getStatus().getCapacity();
+        return has.containsKey(STORAGE) ? bytes(has.get(STORAGE)) : requested(claim);
+    }
+
+    static OptionalLong requested(PersistentVolumeClaim claim) {
+        return claim.getSpec() == null
+                        || claim.getSpec().getResources() == null
+                        || claim.getSpec().getResources().getRequests() == null
+                ? OptionalLong.empty()
+                : bytes(claim.getSpec().getResources().getRequests().get(STORAGE));
+    }
+
+    /** Parses a quantity from an untyped spec; empty if it is invalid. */
+    static OptionalLong bytes(@Nullable Object quantity) {
+        try {
+            return quantity == null
+                    ? OptionalLong.empty()
+                    : OptionalLong.of(Quantity.getAmountInBytes(
+                                    quantity instanceof Quantity known ? known : Quantity.parse(quantity.toString()))
+                            .longValueExact());
+        } catch (IllegalArgumentException | ArithmeticException notAQuantity) {
+            return OptionalLong.empty();
+        }
+    }
+}

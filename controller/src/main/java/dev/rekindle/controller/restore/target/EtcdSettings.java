@@ -1,8 +1,10 @@
 package dev.rekindle.controller.restore.target;
 
+import dev.rekindle.controller.etcd.EtcdContainer;
+import dev.rekindle.snapshot.EtcdFlags;
 import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.Pod;
 import java.net.URI;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -41,25 +43,29 @@ public record EtcdSettings(
             OptionalLong.empty(),
             Optional.empty());
 
-    static EtcdSettings of(Container container, ContainerEnvironment environment) {
-        List<String> words = new ArrayList<>(container.getCommand());
-        words.addAll(container.getArgs());
-        var command = new EtcdCommand(words, environment.values());
+    static EtcdSettings of(EtcdContainer etcd) {
+        Container container = etcd.container();
+        EtcdFlags flags = etcd.flags();
         return new EtcdSettings(
-                dataDir(command, environment).flatMap(directory -> absolute(directory, container)),
-                command.get("wal-dir").flatMap(directory -> absolute(directory, container)),
-                command.get("initial-advertise-peer-urls")
+                dataDir(etcd).flatMap(directory -> absolute(directory, container)),
+                flags.get("wal-dir").flatMap(directory -> absolute(directory, container)),
+                flags.get("initial-advertise-peer-urls")
                         .flatMap(urls -> first(urls).map(URI::getScheme)),
-                command.get("initial-cluster").filter(cluster -> !Expansion.isOpen(cluster)),
-                command.get("initial-cluster-state"),
-                client(command),
-                command.unreadable().isPresent() ? OptionalLong.empty() : quota(command, environment),
-                command.unreadable());
+                flags.get("initial-cluster").filter(EtcdSettings::isResolved),
+                flags.get("initial-cluster-state"),
+                client(flags),
+                flags.whyUnreliable().isPresent() ? OptionalLong.empty() : quota(etcd),
+                flags.whyUnreliable());
     }
 
     EtcdSettings served(ClientPort port) {
         return new EtcdSettings(
                 dataDir, walDir, peerScheme, initialCluster, initialClusterState, port, quota, unreadable);
+    }
+
+    /** Returns the mount of the data directory in a pod. */
+    Optional<DataMount> dataMount(Pod pod, String container) {
+        return dataDir.flatMap(directory -> DataMount.of(pod, container, directory));
     }
 
     /** Returns the member names of the initial cluster in order; empty if unknown. */
@@ -73,18 +79,18 @@ public record EtcdSettings(
     }
 
     /** etcd's own default is a directory named after the member. */
-    private static Optional<String> dataDir(EtcdCommand command, ContainerEnvironment environment) {
-        Optional<String> given = command.get("data-dir");
-        return given.isPresent() || !environment.whole()
+    private static Optional<String> dataDir(EtcdContainer etcd) {
+        Optional<String> given = etcd.flags().get("data-dir");
+        return given.isPresent() || etcd.hasUnknownVariables()
                 ? given
-                : Optional.of(command.get("name").orElse("default") + ".etcd");
+                : Optional.of(etcd.flags().get("name").orElse("default") + ".etcd");
     }
 
     /** A negative value disables the quota. */
-    private static OptionalLong quota(EtcdCommand command, ContainerEnvironment environment) {
-        Optional<String> given = command.get("quota-backend-bytes");
+    private static OptionalLong quota(EtcdContainer etcd) {
+        Optional<String> given = etcd.flags().get("quota-backend-bytes");
         if (given.isEmpty()) {
-            return environment.whole() ? OptionalLong.of(USUAL_QUOTA) : OptionalLong.empty();
+            return etcd.hasUnknownVariables() ? OptionalLong.empty() : OptionalLong.of(USUAL_QUOTA);
         }
         try {
             long bytes = Long.decode(given.get());
@@ -98,19 +104,19 @@ public record EtcdSettings(
         String directory = container.getWorkingDir();
         String whole = path.startsWith("/") || directory == null ? path : directory + "/" + path;
         return Optional.of(whole)
-                .filter(text -> text.startsWith("/") && !Expansion.isOpen(text))
+                .filter(text -> text.startsWith("/") && isResolved(text))
                 .map(text -> text.replaceAll("/+", "/"));
     }
 
     /** Prefers the first listen URL that is reachable from outside the pod. */
-    private static ClientPort client(EtcdCommand command) {
-        return command.get("listen-client-urls").stream()
+    private static ClientPort client(EtcdFlags flags) {
+        return flags.get("listen-client-urls").stream()
                 .flatMap(urls -> Arrays.stream(urls.split(",", -1)))
                 .flatMap(url -> first(url).stream())
                 .filter(url -> url.getPort() > 0 && !isLoopback(url))
                 .map(url -> new ClientPort(url.getScheme(), url.getPort()))
                 .findFirst()
-                .or(() -> command.get("advertise-client-urls")
+                .or(() -> flags.get("advertise-client-urls")
                         .flatMap(EtcdSettings::first)
                         .filter(url -> url.getPort() > 0)
                         .map(url -> new ClientPort(url.getScheme(), url.getPort())))
@@ -130,5 +136,10 @@ public record EtcdSettings(
         } catch (IllegalArgumentException notAUrl) {
             return Optional.empty();
         }
+    }
+
+    /** Returns false if the text refers to a variable that is known only inside the pod. */
+    private static boolean isResolved(String text) {
+        return !text.contains("$(");
     }
 }

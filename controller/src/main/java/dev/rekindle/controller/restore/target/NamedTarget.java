@@ -3,6 +3,8 @@ package dev.rekindle.controller.restore.target;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.internal.PodOwner;
 import dev.rekindle.api.restore.PodRole;
+import dev.rekindle.controller.restore.target.OperatorTarget.MemberLayout;
+import dev.rekindle.controller.restore.target.TargetReads.Surroundings;
 import dev.rekindle.controller.status.NoAnswer;
 import dev.rekindle.controller.status.ProblemException;
 import io.fabric8.kubernetes.api.model.Container;
@@ -16,24 +18,14 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Observes a {@code target.owner} of any kind, using only the restore's spec and the owner's pods. */
-final class NamedTarget {
+record NamedTarget(TargetReads reads, TargetReference reference, String container) {
     private static final String STATEFUL_SET = "StatefulSet";
-
-    private final TargetReads reads;
-    private final TargetReference reference;
-    private final String container;
-
-    NamedTarget(TargetReads reads, TargetReference reference, String container) {
-        this.reads = reads;
-        this.reference = reference;
-        this.container = container;
-    }
 
     TargetFacts observe(List<PodRole> roles) throws ProblemException {
         GenericKubernetesResource owner = owner();
         Surroundings around = Surroundings.of(reads, reference.namespace());
         List<String> names = roles.stream().map(PodRole::pod).toList();
-        List<Pod> pods = around.members(names, pod -> isOfTheOwner(pod, owner));
+        List<Pod> pods = around.members(names, pod -> pod.hasOwnerReferenceFor(owner));
         MemberLayout.refuseOwned(reference, pods.stream());
         PodOwner podOwner = podOwner(owner, pods);
         Optional<StatefulSet> set = podOwner.kind().equals(STATEFUL_SET)
@@ -51,10 +43,8 @@ final class NamedTarget {
                         "etcd:awaited"));
         Optional<Container> etcd =
                 pods.isEmpty() && set.isEmpty() ? Optional.empty() : DataMount.container(shape, container);
-        EtcdSettings settings = etcd.map(one ->
-                        EtcdSettings.of(one, ContainerEnvironment.of(one, shape.getMetadata(), around.configMaps())))
-                .orElse(EtcdSettings.UNKNOWN);
-        List<DataVolume> volumes = Volumes.of(
+        EtcdSettings settings = etcd.isPresent() ? around.settings(shape, container) : EtcdSettings.UNKNOWN;
+        List<DataVolume> volumes = DataVolume.of(
                 names, pod -> claim(around, settings, pod), around.claims(), OptionalLong.empty(), _ -> false);
         return new TargetFacts(
                 reference,
@@ -92,11 +82,6 @@ final class NamedTarget {
                             + "; allow Rekindle's controller to get and patch this kind, and check apiVersion and kind",
                     e);
         }
-    }
-
-    private static boolean isOfTheOwner(Pod pod, GenericKubernetesResource owner) {
-        return pod.getMetadata().getOwnerReferences().stream()
-                .anyMatch(one -> one.getUid().equals(owner.getMetadata().getUid()));
     }
 
     /** Returns the pods' controller: the owner itself, or a StatefulSet that it owns. */
@@ -142,8 +127,7 @@ final class NamedTarget {
 
     private Optional<String> claim(Surroundings around, EtcdSettings settings, String pod) {
         return around.pod(pod)
-                .flatMap(living -> settings.dataDir()
-                        .flatMap(directory -> DataMount.of(living, container, directory))
-                        .flatMap(DataMount::claim));
+                .flatMap(found -> settings.dataMount(found, container))
+                .flatMap(DataMount::claim);
     }
 }

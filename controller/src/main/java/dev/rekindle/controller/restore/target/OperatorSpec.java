@@ -2,6 +2,7 @@ package dev.rekindle.controller.restore.target;
 
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.EtcdClusterTemplate;
+import dev.rekindle.controller.restore.target.TargetReads.Surroundings;
 import dev.rekindle.controller.status.ProblemException;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -13,7 +14,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * @param storage the bytes requested for each volume
  */
 record OperatorSpec(int size, Optional<String> version, Optional<String> registry, OptionalLong storage, boolean tls) {
+    /** Both layouts name a claim {@code etcd-data-POD}. */
+    static final String CLAIM_PREFIX = "etcd-data-";
+
     private static final String UPSTREAM = "gcr.io/etcd-development/etcd";
 
     /** Reads the existing cluster, else the template that it will be created from. */
@@ -38,7 +41,7 @@ record OperatorSpec(int size, Optional<String> version, Optional<String> registr
                 spec.get("size") instanceof Number size ? Math.max(0, size.intValue()) : 0,
                 text(spec.get("version")),
                 text(spec.get("imageRegistry")),
-                Volumes.bytes(storage),
+                DataVolume.bytes(storage),
                 spec.get("tls") != null);
     }
 
@@ -62,7 +65,7 @@ record OperatorSpec(int size, Optional<String> version, Optional<String> registr
         }
         var ordinals = new TreeSet<>(Set.of(0));
         around.claims().keySet().stream()
-                .map(claim -> Surroundings.ordinal(OperatorClaims.STEM + cluster, claim))
+                .map(claim -> Surroundings.ordinal(CLAIM_PREFIX + cluster, claim))
                 .filter(ordinal -> ordinal >= 0)
                 .forEach(ordinals::add);
         return ordinals.stream()
@@ -84,17 +87,11 @@ record OperatorSpec(int size, Optional<String> version, Optional<String> registr
     /** Returns the container's settings, or the operator's known defaults if no pod exists yet. */
     EtcdSettings settings(Pod shape, String container, Surroundings around, OwnerLayout layout) {
         Optional<Container> etcd = DataMount.container(shape, container);
-        if (etcd.isPresent() && !isAwaited(etcd.get())) {
-            return EtcdSettings.of(
-                    etcd.get(), ContainerEnvironment.of(etcd.get(), shape.getMetadata(), around.configMaps()));
+        if (etcd.isPresent() && !PodShape.isPlaceholder(etcd.get())) {
+            return around.settings(shape, container);
         }
         boolean secured = tls && layout == OwnerLayout.OPERATOR_BARE_PODS;
         return EtcdSettings.UNKNOWN.served(new ClientPort(secured ? "https" : "http", ClientPort.USUAL.port()));
-    }
-
-    private static boolean isAwaited(Container container) {
-        return Stream.of(container.getCommand(), container.getArgs(), container.getVolumeMounts())
-                .allMatch(List::isEmpty);
     }
 
     /** Returns the image for a pod that does not exist yet. */
@@ -105,7 +102,7 @@ record OperatorSpec(int size, Optional<String> version, Optional<String> registr
     /** Returns the etcd image of the pods, else the one from the spec; empty if neither is known. */
     Optional<String> image(Pod shape, String container) {
         return DataMount.container(shape, container)
-                .filter(etcd -> !isAwaited(etcd))
+                .filter(etcd -> !PodShape.isPlaceholder(etcd))
                 .map(Container::getImage)
                 .or(() -> version.map(_ -> imageName()));
     }

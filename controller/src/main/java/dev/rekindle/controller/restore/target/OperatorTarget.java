@@ -5,30 +5,25 @@ import dev.rekindle.api.internal.PodOwner;
 import dev.rekindle.api.restore.PodRole;
 import dev.rekindle.api.restore.RestoreTarget.EtcdClusterTarget;
 import dev.rekindle.api.restore.TargetMode;
+import dev.rekindle.controller.restore.target.TargetReads.Surroundings;
 import dev.rekindle.controller.status.ProblemException;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Observes an {@code EtcdCluster} of etcd-operator, in either layout. The cluster need not exist yet. */
-final class OperatorTarget {
+record OperatorTarget(TargetReads reads, TargetReference reference, EtcdClusterTarget target) {
     private static final String CONTAINER = "etcd";
     private static final String STATEFUL_SET = "StatefulSet";
-
-    private final TargetReads reads;
-    private final TargetReference reference;
-    private final EtcdClusterTarget target;
-
-    OperatorTarget(TargetReads reads, TargetReference reference, EtcdClusterTarget target) {
-        this.reads = reads;
-        this.reference = reference;
-        this.target = target;
-    }
 
     TargetFacts observe(List<PodRole> chosen) throws ProblemException {
         Optional<GenericKubernetesResource> cluster = reads.etcdCluster(reference.namespace(), reference.name());
@@ -43,14 +38,14 @@ final class OperatorTarget {
         // get into a RestoreInjection.
         Optional<StatefulSet> set = cluster.map(found -> found.getMetadata().getUid())
                 .flatMap(uid -> reads.statefulSet(reference.namespace(), reference.name())
-                        .filter(found -> hasOwner(found, uid)));
+                        .filter(found -> found.hasOwnerReferenceFor(uid)));
         Surroundings around = Surroundings.of(reads, reference.namespace());
         MemberLayout.refuseOwned(reference, Stream.concat(around.pods().stream(), around.claims().values().stream()));
         Optional<OwnerLayout> seen = seen(cluster, set, around);
         if (seen.isEmpty()) {
             MemberLayout.refuseIfServed(reference, reads);
         }
-        OwnerLayout layout = seen.orElseGet(() -> new LayoutGuess(reads, reference.namespace()).layout());
+        OwnerLayout layout = seen.orElseGet(this::guessLayout);
         Evidence evidence = seen.isPresent() ? Evidence.SEEN : Evidence.GUESSED;
         return facts(cluster, set, around, layout, evidence, chosen);
     }
@@ -84,14 +79,25 @@ final class OperatorTarget {
         if (set.isPresent()) {
             return Optional.of(OwnerLayout.OPERATOR_STATEFUL_SET);
         }
-        boolean bare = around.pods().stream().anyMatch(pod -> hasOwner(pod, uid))
-                || around.claims().values().stream().anyMatch(claim -> hasOwner(claim, uid));
+        boolean bare = around.pods().stream().anyMatch(pod -> pod.hasOwnerReferenceFor(uid))
+                || around.claims().values().stream().anyMatch(claim -> claim.hasOwnerReferenceFor(uid));
         return bare ? Optional.of(OwnerLayout.OPERATOR_BARE_PODS) : Optional.empty();
     }
 
-    private static boolean hasOwner(HasMetadata object, String uid) {
-        return object.getMetadata().getOwnerReferences().stream()
-                .anyMatch(owner -> owner.getUid().equals(uid));
+    /** Assumes the layout of the other clusters in the namespace, else that of etcd-operator's releases. */
+    private OwnerLayout guessLayout() {
+        return reads.someEtcdClusters(reference.namespace()).stream()
+                .flatMap(cluster -> layoutOf(cluster.getMetadata().getName()).stream())
+                .findFirst()
+                .orElse(OwnerLayout.OPERATOR_STATEFUL_SET);
+    }
+
+    private Optional<OwnerLayout> layoutOf(String cluster) {
+        Predicate<HasMetadata> owned = object -> TargetReads.isOf(object, TargetReads.ETCD_CLUSTER, cluster);
+        if (reads.statefulSet(reference.namespace(), cluster).filter(owned).isPresent()) {
+            return Optional.of(OwnerLayout.OPERATOR_STATEFUL_SET);
+        }
+        return reads.pod(reference.namespace(), cluster + "-0").filter(owned).map(_ -> OwnerLayout.OPERATOR_BARE_PODS);
     }
 
     private TargetFacts facts(
@@ -110,12 +116,19 @@ final class OperatorTarget {
         List<Pod> pods = around.members(names, this::isMember);
         Pod shape = shape(set, pods, names.getFirst(), owner, spec);
         EtcdSettings etcd = spec.settings(shape, CONTAINER, around, layout);
-        var claims = new OperatorClaims(set, shape, etcd.dataDir(), CONTAINER);
-        List<DataVolume> volumes =
-                claims.volumes(names, around.claims(), spec.storage(), claim -> isOfAnEarlierCluster(claim, cluster));
+        OptionalLong requested = set.flatMap(found ->
+                        found.getSpec().getVolumeClaimTemplates().stream().findFirst())
+                .map(DataVolume::requested)
+                .orElse(spec.storage());
+        List<DataVolume> volumes = DataVolume.of(
+                names,
+                pod -> claimName(pod, shape, etcd),
+                around.claims(),
+                requested,
+                claim -> isOfAnEarlierCluster(claim, cluster));
         Set<String> initial = OperatorSpec.initial(set, etcd, reference.name());
         List<PodRole> roles =
-                chosen.isEmpty() ? roles(layout, names, initial, Volumes.podsWithData(volumes, pods)) : chosen;
+                chosen.isEmpty() ? roles(layout, names, initial, DataVolume.podsWithData(volumes, pods)) : chosen;
         return new TargetFacts(
                 reference,
                 cluster.map(found -> found.getMetadata().getUid()),
@@ -136,9 +149,24 @@ final class OperatorTarget {
                 cluster.flatMap(TargetReads::lock));
     }
 
+    /** Derives a pod's claim name from the expected pod, if possible. Empty if the data is not on a claim. */
+    private static Optional<String> claimName(String pod, Pod shape, EtcdSettings etcd) {
+        Optional<DataMount> mount = etcd.dataMount(shape, CONTAINER);
+        if (mount.isEmpty()) {
+            return Optional.of(OperatorSpec.CLAIM_PREFIX + pod);
+        }
+        String sample = shape.getMetadata().getName();
+        return mount.get()
+                .claim()
+                .map(claim -> claim.endsWith("-" + sample)
+                        ? claim.substring(0, claim.length() - sample.length()) + pod
+                        : claim);
+    }
+
     private boolean isOfAnEarlierCluster(HasMetadata object, Optional<GenericKubernetesResource> cluster) {
         return TargetReads.isOf(object, TargetReads.ETCD_CLUSTER, reference.name())
-                && cluster.filter(alive -> hasOwner(object, alive.getMetadata().getUid()))
+                && cluster.filter(alive ->
+                                object.hasOwnerReferenceFor(alive.getMetadata().getUid()))
                         .isEmpty();
     }
 
@@ -191,5 +219,42 @@ final class OperatorTarget {
             return Situation.NEW;
         }
         return pods.isEmpty() && initial.isEmpty() ? Situation.VOLUMES_SURVIVE : Situation.IN_PLACE;
+    }
+
+    /** Rejects the etcd-operator layout in which an EtcdMember owns each pod and claim. Restores do not support it. */
+    static final class MemberLayout {
+        private static final String KIND = "EtcdMember";
+
+        private MemberLayout() {}
+
+        /** Fails if one of the pods or claims belongs to an EtcdMember of the target. */
+        static void refuseOwned(TargetReference target, Stream<? extends HasMetadata> objects) throws ProblemException {
+            if (objects.flatMap(object -> TargetReads.controller(object).stream())
+                    .anyMatch(owner -> isMemberOf(target, owner))) {
+                throw refusal(target);
+            }
+        }
+
+        /** Fails for a cluster without pods if the EtcdMember CRD is installed. The cluster would start empty. */
+        static void refuseIfServed(TargetReference target, TargetReads reads) throws ProblemException {
+            if (reads.operatorKnows(KIND)) {
+                throw refusal(target);
+            }
+        }
+
+        private static boolean isMemberOf(TargetReference target, OwnerReference owner) {
+            return owner.getKind().equals(KIND)
+                    && owner.getApiVersion().startsWith("operator.etcd.io/")
+                    && owner.getName().matches(Pattern.quote(target.name()) + "(-[0-9]+)?");
+        }
+
+        private static ProblemException refusal(TargetReference target) {
+            return new ProblemException(
+                    Reason.TARGET_UNKNOWN,
+                    "this etcd-operator manages " + target.text()
+                            + " through EtcdMembers and may delete the volume of a member that is being restored;"
+                            + " restore into a new cluster: create an empty etcd as a plain StatefulSet, name it in target.statefulSet,"
+                            + " and set foreignCluster: Allow (docs/how-to/distributions.md)");
+        }
     }
 }

@@ -3,6 +3,7 @@ package dev.rekindle.controller.restore.target;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.internal.PodOwner;
 import dev.rekindle.api.restore.PodRole;
+import dev.rekindle.controller.restore.target.TargetReads.Surroundings;
 import dev.rekindle.controller.status.ProblemException;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.OwnerReference;
@@ -14,16 +15,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Observes a StatefulSet without an owner, whose members all start from one initial cluster. */
-final class PlainTarget {
-    private final TargetReads reads;
-    private final TargetReference reference;
-    private final String container;
-
-    PlainTarget(TargetReads reads, TargetReference reference, String container) {
-        this.reads = reads;
-        this.reference = reference;
-        this.container = container;
-    }
+record PlainTarget(TargetReads reads, TargetReference reference, String container) {
 
     TargetFacts observe(List<PodRole> chosen) throws ProblemException {
         StatefulSet set = reads.statefulSet(reference.namespace(), reference.name())
@@ -34,16 +26,12 @@ final class PlainTarget {
         refuseIfOwned(set);
         Surroundings around = Surroundings.of(reads, reference.namespace());
         Pod shape = PodShape.of(set, first(set));
-        EtcdSettings etcd = DataMount.container(shape, container)
-                .map(one ->
-                        EtcdSettings.of(one, ContainerEnvironment.of(one, shape.getMetadata(), around.configMaps())))
-                .orElse(EtcdSettings.UNKNOWN);
+        EtcdSettings etcd = around.settings(shape, container);
         List<String> names = chosen.isEmpty()
                 ? names(set)
                 : chosen.stream().map(PodRole::pod).toList();
         List<Pod> pods = around.members(names, this::isMember);
-        List<DataVolume> volumes = Volumes.of(
-                names, pod -> claim(set, shape, etcd, pod), around.claims(), wanted(set, shape, etcd), _ -> false);
+        List<DataVolume> volumes = volumes(set, names, etcd.dataMount(shape, container), around);
         boolean data = !pods.isEmpty() || volumes.stream().anyMatch(DataVolume::exists);
         return new TargetFacts(
                 reference,
@@ -116,26 +104,19 @@ final class PlainTarget {
                 .isPresent();
     }
 
-    private Optional<PersistentVolumeClaim> template(StatefulSet set, Pod shape, EtcdSettings etcd) {
-        Optional<String> volume = etcd.dataDir()
-                .flatMap(directory -> DataMount.of(shape, container, directory))
-                .map(mount -> mount.mount().getName());
-        return set.getSpec().getVolumeClaimTemplates().stream()
+    private static List<DataVolume> volumes(
+            StatefulSet set, List<String> pods, Optional<DataMount> mount, Surroundings around) {
+        Optional<String> volume = mount.map(data -> data.mount().getName());
+        Optional<PersistentVolumeClaim> template = set.getSpec().getVolumeClaimTemplates().stream()
                 .filter(claim ->
                         volume.isEmpty() || claim.getMetadata().getName().equals(volume.get()))
                 .findFirst();
-    }
-
-    private Optional<String> claim(StatefulSet set, Pod shape, EtcdSettings etcd, String pod) {
-        return template(set, shape, etcd)
-                .map(claim -> claim.getMetadata().getName() + "-" + pod)
-                .or(() -> etcd.dataDir()
-                        .flatMap(directory -> DataMount.of(shape, container, directory))
-                        .flatMap(DataMount::claim));
-    }
-
-    private OptionalLong wanted(StatefulSet set, Pod shape, EtcdSettings etcd) {
-        Optional<PersistentVolumeClaim> template = template(set, shape, etcd);
-        return template.isPresent() ? Volumes.requested(template.get()) : OptionalLong.empty();
+        return DataVolume.of(
+                pods,
+                pod -> template.map(claim -> claim.getMetadata().getName() + "-" + pod)
+                        .or(() -> mount.flatMap(DataMount::claim)),
+                around.claims(),
+                template.map(DataVolume::requested).orElseGet(OptionalLong::empty),
+                _ -> false);
     }
 }

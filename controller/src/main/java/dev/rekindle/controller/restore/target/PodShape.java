@@ -1,6 +1,8 @@
 package dev.rekindle.controller.restore.target;
 
 import dev.rekindle.api.internal.PodOwner;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
@@ -10,6 +12,8 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** Builds the pod that a target's owner would create, for checks and dry runs. */
 public final class PodShape {
@@ -27,12 +31,7 @@ public final class PodShape {
 
     /** Returns a StatefulSet's pod without what a restore has added to the template. */
     static Pod of(StatefulSet set, int ordinal) {
-        return new PodBuilder(templated(set, ordinal))
-                .editSpec()
-                .removeMatchingFromInitContainers(one -> LOCALIZE.equals(one.getName()))
-                .removeMatchingFromVolumes(one -> TICKET.equals(one.getName()))
-                .endSpec()
-                .build();
+        return withoutInjection(templated(set, ordinal));
     }
 
     /**
@@ -79,10 +78,8 @@ public final class PodShape {
         var spec = new PodSpecBuilder(living.getSpec())
                 .withNodeName(null)
                 .withEphemeralContainers()
-                .removeMatchingFromInitContainers(one -> LOCALIZE.equals(one.getName()))
-                .removeMatchingFromVolumes(one -> TICKET.equals(one.getName()))
                 .build();
-        return new PodBuilder()
+        return withoutInjection(new PodBuilder()
                 .withMetadata(new ObjectMetaBuilder()
                         .withName(living.getMetadata().getName())
                         .withNamespace(living.getMetadata().getNamespace())
@@ -92,6 +89,15 @@ public final class PodShape {
                         .withOwnerReferences(living.getMetadata().getOwnerReferences())
                         .build())
                 .withSpec(spec)
+                .build());
+    }
+
+    private static Pod withoutInjection(Pod pod) {
+        return pod.edit()
+                .editSpec()
+                .removeMatchingFromInitContainers(one -> LOCALIZE.equals(one.getName()))
+                .removeMatchingFromVolumes(one -> TICKET.equals(one.getName()))
+                .endSpec()
                 .build();
     }
 
@@ -108,8 +114,15 @@ public final class PodShape {
                 .withOwnerReferences(owner(apiVersion, owner))
                 .endMetadata()
                 .withNewSpec()
-                .addNewContainer()
-                .withName(container)
+                .withContainers(placeholderContainer(container, image))
+                .endSpec()
+                .build();
+    }
+
+    /** Returns a container that passes every Pod Security level. It sets no user, which OpenShift would reject. */
+    public static Container placeholderContainer(String name, String image) {
+        return new ContainerBuilder()
+                .withName(name)
                 .withImage(image)
                 .withNewSecurityContext()
                 .withAllowPrivilegeEscalation(false)
@@ -119,9 +132,13 @@ public final class PodShape {
                 .endCapabilities()
                 .withNewSeccompProfile(null, "RuntimeDefault")
                 .endSecurityContext()
-                .endContainer()
-                .endSpec()
                 .build();
+    }
+
+    /** Returns true for a container without command, arguments and mounts. */
+    public static boolean isPlaceholder(Container container) {
+        return Stream.of(container.getCommand(), container.getArgs(), container.getVolumeMounts())
+                .allMatch(List::isEmpty);
     }
 
     private static OwnerReference owner(String apiVersion, PodOwner owner) {

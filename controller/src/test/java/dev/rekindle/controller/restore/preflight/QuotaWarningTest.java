@@ -51,19 +51,21 @@ class QuotaWarningTest {
                 assertThat(takesALease(etcd)).isEqualTo(!isFull);
             }
         }
-        assertThat(QuotaWarning.of(Files.size(snapshot), OptionalLong.of(quota)).isPresent())
+        assertThat(SnapshotChecks.quotaWarning(Files.size(snapshot), OptionalLong.of(quota))
+                        .isPresent())
                 .isEqualTo(isFull);
     }
 
     @Test
     void suggestsQuota() {
-        assertThat(QuotaWarning.of(3000 * MEBIBYTE, OptionalLong.of(2048 * MEBIBYTE)))
+        assertThat(SnapshotChecks.quotaWarning(3000 * MEBIBYTE, OptionalLong.of(2048 * MEBIBYTE)))
                 .hasValueSatisfying(warning -> assertThat(warning)
                         .contains(
                                 "3145728000 bytes",
                                 "2147483648 bytes",
                                 "--quota-backend-bytes to at least 4294967296"));
-        assertThat(QuotaWarning.of(3000 * MEBIBYTE, OptionalLong.empty())).isEmpty();
+        assertThat(SnapshotChecks.quotaWarning(3000 * MEBIBYTE, OptionalLong.empty()))
+                .isEmpty();
     }
 
     private void restore(Path snapshot, ClusterPlan plan) throws Exception {

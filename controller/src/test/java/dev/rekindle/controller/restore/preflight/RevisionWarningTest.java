@@ -18,16 +18,16 @@ class RevisionWarningTest {
 
     @Test
     void warnsIfFixedBumpIsTooSmall() {
-        assertThat(RevisionWarning.of(AMOUNT, chosen(90, 90))).isEmpty();
-        assertThat(RevisionWarning.of(AMOUNT, chosen(90, 1095)))
+        assertThat(SnapshotChecks.revisionWarning(AMOUNT, chosen(90, 90))).isEmpty();
+        assertThat(SnapshotChecks.revisionWarning(AMOUNT, chosen(90, 1095)))
                 .hasValueSatisfying(
                         warning -> assertThat(warning).contains("starts at 1090", "may have seen 1095", "mode: Auto"));
     }
 
     @Test
     void doesNotWarnForUnknownRevisionOrAutoBump() {
-        assertThat(RevisionWarning.of(AMOUNT, chosen(0, 1095))).isEmpty();
-        assertThat(RevisionWarning.of(new RevisionBump(Mode.AUTO, null), chosen(90, 1095)))
+        assertThat(SnapshotChecks.revisionWarning(AMOUNT, chosen(0, 1095))).isEmpty();
+        assertThat(SnapshotChecks.revisionWarning(new RevisionBump(Mode.AUTO, null), chosen(90, 1095)))
                 .isEmpty();
     }
 

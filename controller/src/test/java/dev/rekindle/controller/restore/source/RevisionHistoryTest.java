@@ -8,6 +8,8 @@ import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.RevisionBump;
+import dev.rekindle.controller.restore.source.ChosenSnapshot.SnapshotOrigin;
+import dev.rekindle.controller.restore.source.RevisionHistory.SeenEtcd;
 import dev.rekindle.controller.status.ProblemException;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;

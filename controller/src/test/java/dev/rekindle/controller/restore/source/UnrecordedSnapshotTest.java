@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.rekindle.api.Reason;
 import dev.rekindle.bbolt.PositionalSource;
+import dev.rekindle.controller.restore.source.UnrecordedSnapshots.UnrecordedSnapshot;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.snapshot.SnapshotReport.Authentication;
 import dev.rekindle.testing.EtcdVersion;

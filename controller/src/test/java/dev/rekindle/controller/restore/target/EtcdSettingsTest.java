@@ -2,10 +2,12 @@ package dev.rekindle.controller.restore.target;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rekindle.controller.etcd.EtcdContainer;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.PodBuilder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -171,7 +173,9 @@ class EtcdSettingsTest {
     }
 
     private static EtcdSettings read(Container container) {
-        return EtcdSettings.of(
-                container, ContainerEnvironment.of(container, POD, name -> Optional.ofNullable(CONFIG_MAPS.get(name))));
+        return EtcdSettings.of(new EtcdContainer(
+                new PodBuilder().withMetadata(POD).build(),
+                container,
+                name -> Optional.ofNullable(CONFIG_MAPS.get(name))));
     }
 }
