@@ -1,24 +1,23 @@
 package dev.rekindle.controller.restore.preflight;
 
-import static dev.rekindle.controller.restore.preflight.Findings.at;
-
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.controller.kube.SecretValues;
 import dev.rekindle.controller.kube.Secrets;
-import dev.rekindle.controller.restore.preflight.GivenLogin.Certificate;
-import dev.rekindle.controller.restore.preflight.GivenLogin.Password;
+import dev.rekindle.controller.restore.preflight.LoginSecrets.GivenLogin.Certificate;
+import dev.rekindle.controller.restore.preflight.LoginSecrets.GivenLogin.Password;
 import dev.rekindle.controller.status.ProblemException;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.ByteArrayInputStream;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.Optional;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
 
-/** Reads the Secrets of {@code target.auth} and {@code target.tls}, and says how to make one that is missing. */
+/** Reads the Secrets of {@code target.auth} and {@code target.tls}. Errors include the command that creates them. */
 final class LoginSecrets {
     private static final String LOGIN = "--from-literal=username=root --from-literal=password=PASSWORD";
     private static final String TLS = "--from-file=ca.crt --from-file=tls.crt --from-file=tls.key";
@@ -29,12 +28,11 @@ final class LoginSecrets {
         this.secrets = new Secrets(client);
     }
 
-    /** What is read of a Secret that is there. */
     private interface Reading<T> {
         T read(String place, SecretValues values) throws ProblemException;
     }
 
-    /** Reads both. What is missing is an obstacle, and then nothing is returned. */
+    /** Reads both Secrets. If anything is missing, records an obstacle and returns empty. */
     Optional<GivenLogin> read(EtcdRestore restore, Findings findings) {
         String namespace = restore.getMetadata().getNamespace();
         Optional<String> auth = Optional.ofNullable(restore.getSpec().target().auth())
@@ -58,7 +56,7 @@ final class LoginSecrets {
             command += " --dry-run=client -o yaml | kubectl apply -f -";
             return Optional.of(reading.read(place, secret));
         } catch (ProblemException e) {
-            findings.add(at(place, e.reason(), e.sentence() + ": " + command));
+            findings.add(place, e.reason(), e.sentence() + ": " + command);
             return Optional.empty();
         }
     }
@@ -67,7 +65,7 @@ final class LoginSecrets {
         return new Password(place, values.text("username"), values.password("password"));
     }
 
-    /** Empty where there is none, or where it cannot be read, which matters only if it is the login. */
+    /** Returns empty if the certificate is absent or unparsable, which matters only if it is the login. */
     private static Optional<Certificate> certificate(String place, SecretValues values) throws ProblemException {
         values.bytes("ca.crt");
         if (values.optional("tls.crt").isEmpty() && values.optional("tls.key").isEmpty()) {
@@ -86,7 +84,7 @@ final class LoginSecrets {
         }
     }
 
-    /** Of several the last, as Go takes it; the names are listed from the end. */
+    /** Returns the last common name, as Go does. {@link LdapName} lists names from right to left. */
     private static Optional<String> commonName(X509Certificate certificate) throws InvalidNameException {
         return new LdapName(certificate.getSubjectX500Principal().getName())
                 .getRdns().stream()
@@ -94,5 +92,27 @@ final class LoginSecrets {
                         .map(Rdn::getValue)
                         .map(String::valueOf)
                         .reduce((first, second) -> second);
+    }
+
+    /**
+     * The credentials for the restored etcd, from the Secrets that a restore names. If both are given, etcd uses the
+     * password.
+     */
+    record GivenLogin(Optional<Password> password, Optional<Certificate> certificate) {
+
+        /**
+         * A user name and password. {@code toString} shows neither.
+         *
+         * @param place the Secret, such as {@code Secret/etcd-root}
+         */
+        record Password(String place, String user, String password) {
+            @Override
+            public String toString() {
+                return "Password[" + place + "]";
+            }
+        }
+
+        /** A client certificate. etcd uses its common name as the user name. */
+        record Certificate(String place, String commonName, Instant notAfter) {}
     }
 }

@@ -1,48 +1,42 @@
 package dev.rekindle.controller.restore.preflight;
 
-import static dev.rekindle.controller.restore.preflight.Findings.at;
-
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.Role;
-import dev.rekindle.controller.restore.preflight.Findings.Found;
 import dev.rekindle.controller.restore.target.DataMount;
 import dev.rekindle.controller.restore.target.OwnerLayout;
+import dev.rekindle.controller.restore.target.PodShape;
 import dev.rekindle.controller.restore.target.TargetFacts;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.SecurityContext;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** What of the pods themselves would keep a restore from working. A pure function of what was observed. */
+/** Checks that the target's pod spec allows a restore. Does no I/O. */
 final class TargetChecks {
     private final TargetFacts target;
     private final boolean usersAreAssigned;
-    private final List<Found> found = new ArrayList<>();
-    private final List<String> warnings = new ArrayList<>();
+    private final Findings findings;
 
-    private TargetChecks(TargetFacts target, boolean usersAreAssigned) {
+    private TargetChecks(TargetFacts target, boolean usersAreAssigned, Findings findings) {
+        this.findings = findings;
         this.usersAreAssigned = usersAreAssigned;
         this.target = target;
     }
 
-    /** Looks at the pods of a target, living or by their template. */
+    /** Checks the target's pod template, or an existing pod. */
     static void look(TargetFacts target, boolean usersAreAssigned, Findings findings) {
-        var checks = new TargetChecks(target, usersAreAssigned);
+        var checks = new TargetChecks(target, usersAreAssigned, findings);
         if (checks.hasPodsToLookAt()) {
             checks.container();
         } else {
-            checks.warnings.add("no pod of " + target.reference().text()
-                    + " is there yet: its container, user and volumes can be looked at only when it comes");
+            findings.warn("no pod of " + target.reference().text()
+                    + " exists yet, so its container, user and volumes cannot be checked");
         }
-        findings.addAll(checks.found);
-        findings.warn(checks.warnings);
     }
 
-    /** A shape that was made up has neither command nor mounts. */
     private boolean hasPodsToLookAt() {
         return target.layout() == OwnerLayout.PLAIN_STATEFUL_SET
                 || (target.image().isPresent() && !isMadeUp());
@@ -50,9 +44,7 @@ final class TargetChecks {
 
     private boolean isMadeUp() {
         return DataMount.container(target.shape(), target.container())
-                .filter(etcd -> etcd.getCommand().isEmpty()
-                        && etcd.getArgs().isEmpty()
-                        && etcd.getVolumeMounts().isEmpty())
+                .filter(PodShape::isPlaceholder)
                 .isPresent();
     }
 
@@ -64,24 +56,24 @@ final class TargetChecks {
             String names = pod.getSpec().getContainers().stream()
                     .map(Container::getName)
                     .collect(Collectors.joining(", "));
-            found.add(at(
+            findings.add(
                     where,
                     Reason.TARGET_UNKNOWN,
-                    "its pods have no container " + target.container() + "; name the one that etcd runs in",
+                    "the pods have no container " + target.container() + "; name the container that runs etcd",
                     "container " + target.container(),
-                    names));
+                    names);
             return;
         }
         target.etcd()
                 .unreadable()
-                .ifPresent(why -> found.add(at(
-                        where, Reason.TARGET_UNKNOWN, "container " + target.container() + " cannot be read: " + why)));
+                .ifPresent(why -> findings.add(
+                        where, Reason.TARGET_UNKNOWN, "container " + target.container() + " is not supported: " + why));
         user(where, pod, etcd.get());
         dataDirectory(where, pod);
         initialCluster(where);
     }
 
-    /** Decision 0008: without a user of its own, the init container runs as one that etcd's image need not have. */
+    /** Checks file ownership. Without runAsUser, the init container's user may differ from etcd's (decision 0008). */
     private void user(String where, Pod pod, Container etcd) {
         Optional<SecurityContext> own = Optional.ofNullable(etcd.getSecurityContext());
         Optional<PodSecurityContext> common = Optional.ofNullable(pod.getSpec().getSecurityContext());
@@ -94,45 +86,46 @@ final class TargetChecks {
             return;
         }
         if (common.map(PodSecurityContext::getFsGroup).isPresent()) {
-            warnings.add(
-                    "the pods demand runAsNonRoot and name no user: etcd will reach the restored data through fsGroup");
+            findings.warn(
+                    "the pods set runAsNonRoot without runAsUser: etcd will access the restored data through fsGroup");
             return;
         }
-        found.add(at(
+        findings.add(
                 where,
                 Reason.NO_USER,
-                "its pods demand runAsNonRoot and name no user, so what is restored could not be given to etcd's; set runAsUser to the user of the image, or fsGroup",
+                "the pods set runAsNonRoot without runAsUser, so etcd may be unable to access the restored data; set runAsUser to the user of the image, or set fsGroup",
                 "runAsUser or fsGroup",
-                "runAsNonRoot alone"));
+                "runAsNonRoot alone");
     }
 
     private void dataDirectory(String where, Pod pod) {
         Optional<String> directory = target.etcd().dataDir();
         if (directory.isEmpty()) {
-            warnings.add("where etcd keeps its data cannot be told from outside its pods; restore-localize will tell");
+            findings.warn(
+                    "cannot determine etcd's data directory from the pod spec; restore-localize determines it inside the pod");
             return;
         }
         Optional<DataMount> mount = DataMount.of(pod, target.container(), directory.get());
         if (mount.isEmpty()) {
-            found.add(at(
+            findings.add(
                     where,
                     Reason.TARGET_UNKNOWN,
-                    "etcd's data directory lies on no volume, so nothing that is restored would reach it; mount one there",
+                    "etcd's data directory is not on a volume, so etcd would not see the restored data; mount a volume there",
                     "a volume mounted at or above " + directory.get(),
-                    "none"));
+                    "none");
         } else if (mount.get().readOnly()) {
-            found.add(at(
+            findings.add(
                     where,
                     Reason.READ_ONLY_VOLUME,
                     "the volume " + mount.get().mount().getName() + " with etcd's data directory " + directory.get()
-                            + " is mounted read-only; mount it writable"));
+                            + " is mounted read-only; mount it writable");
         } else if (mount.get().claim().isEmpty()) {
-            warnings.add("etcd's data lies on the volume " + mount.get().mount().getName()
-                    + ", which is no PersistentVolumeClaim: it goes with the pod, the restored data too");
+            findings.warn("etcd's data is on the volume " + mount.get().mount().getName()
+                    + ", which is not a PersistentVolumeClaim: the restored data is lost when the pod is deleted");
         }
     }
 
-    /** Members of one cluster that do not name each other would be several clusters. */
+    /** Checks that the members list each other. Otherwise they would form separate clusters. */
     private void initialCluster(String where) {
         long members = target.roles().stream()
                 .filter(role -> role.role() == Role.MEMBER)
@@ -142,15 +135,15 @@ final class TargetChecks {
         }
         List<String> initial = target.etcd().initialMembers();
         if (initial.isEmpty()) {
-            warnings.add("the initial cluster cannot be told from outside the pods; it has to name all " + members
-                    + " members");
+            findings.warn(
+                    "cannot determine the initial cluster from the pod spec; it must list all " + members + " members");
         } else if (members <= initial.size() / 2 || members > initial.size()) {
-            found.add(at(
+            findings.add(
                     where,
                     Reason.TARGET_UNKNOWN,
-                    "its pods and its initial cluster do not fit: together they would have no quorum; correct replicas or --initial-cluster",
+                    "the number of pods does not match the initial cluster, so they would have no quorum; correct replicas or --initial-cluster",
                     initial.size() + " members: " + String.join(", ", initial),
-                    members + " pods"));
+                    members + " pods");
         }
     }
 }

@@ -28,6 +28,7 @@ import dev.rekindle.controller.destination.Destinations;
 import dev.rekindle.controller.destination.OpenDestination;
 import dev.rekindle.controller.kube.Pages;
 import dev.rekindle.controller.lineage.KnownRestores;
+import dev.rekindle.controller.restore.source.Wanted.Consent;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.objectstore.ObjectPrefix;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -39,13 +40,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Which object a source means: by the EtcdBackups of a namespace, or by a destination's catalogue below that namespace's name. */
+/** Resolves a restore source to a stored object, through a namespace's EtcdBackups or a destination's catalogue. */
 final class SourceLookup {
-    /** Which schedule has made an EtcdBackup. */
+    /** The label with the schedule that created an EtcdBackup. */
     private static final String SCHEDULE = "rekindle.dev/schedule";
 
     private static final String OF_ANOTHER =
-            "; a backup of another namespace is restored with latest.namespace or source.object";
+            "; for a backup of another namespace, use latest.namespace or source.object";
 
     private static final Comparator<EtcdBackup> NEWEST_FIRST = Comparator.comparing(SourceLookup::completion)
             .thenComparing(backup -> backup.getMetadata().getName())
@@ -72,7 +73,7 @@ final class SourceLookup {
         }
         AdmissionPolicies.requireForRestoreByKey(client);
         RestoreSource.ObjectReference object = Optional.ofNullable(source.object())
-                .orElseThrow(() -> new IllegalArgumentException("a source is a backup, the latest or an object"));
+                .orElseThrow(() -> new IllegalArgumentException("source must set backup, latest or object"));
         return new Wanted(
                 object.destination().name(),
                 object.key(),
@@ -110,26 +111,23 @@ final class SourceLookup {
         Optional<Wanted> stored = stored(backup);
         if (stored.isPresent()) {
             String from = reference.from();
-            return from == null || from.equals(stored.get().destination())
-                    ? stored.get()
-                    : new FurtherStores(backup).copy(from);
+            return from == null || from.equals(stored.get().destination()) ? stored.get() : Wanted.ofCopy(backup, from);
         }
         EtcdBackupStatus status = backup.getStatus();
         if (status != null && Boolean.TRUE.equals(status.terminal())) {
             throw new ProblemException(
                     Reason.BACKUP_NOT_FOUND,
-                    "EtcdBackup/" + name + " has stored nothing, so name another; it says: " + status.message());
+                    "EtcdBackup/" + name + " has stored nothing; use another backup. Its status: " + status.message());
         }
-        throw new ProblemException(
-                Reason.RUNNING, "EtcdBackup/" + name + " is not complete yet; the restore goes on when it is");
+        throw new ProblemException(Reason.RUNNING, "EtcdBackup/" + name + " is not complete yet; waiting for it");
     }
 
-    /** The object of a backup that is complete and proved. */
+    /** Returns the object of a completed and verified backup. */
     private static Optional<Wanted> stored(EtcdBackup backup) {
         return Optional.ofNullable(backup.getStatus())
                 .filter(status -> isReady(status.conditions()))
                 .flatMap(status -> Optional.ofNullable(status.object()))
-                .map(object -> Wanted.of(object, new FurtherStores(backup).hint()));
+                .map(object -> Wanted.of(object, Wanted.copyHint(backup)));
     }
 
     private static boolean isReady(List<Condition> conditions) {
@@ -143,7 +141,7 @@ final class SourceLookup {
         String of =
                 latest.schedule() == null ? "cluster " + latest.cluster() : "EtcdBackupSchedule/" + latest.schedule();
         if (latest.schedule() == null) {
-            pending.require(namespace); // what is yet to be found may speak against the newest
+            pending.require(namespace); // undiscovered backups may make the latest ambiguous
         }
         RestoredClusters restored = KnownRestores.in(client, namespace);
         List<EtcdBackup> fitting =
@@ -152,42 +150,46 @@ final class SourceLookup {
         if (latest.schedule() == null) {
             SourceKind.requireNewestToFit(fitting.stream().map(SourceKind::of).toList(), target);
         }
-        requireNoDoubt(fitting, of, newest.stream().allMatch(Discovered::is), restored);
+        List<Taken> taken =
+                fitting.stream().flatMap(backup -> taken(backup).stream()).toList();
+        requireUnambiguous(taken, newest.stream().allMatch(Discovered::is), restored, "of " + of, "name the backup");
         return newest.flatMap(SourceLookup::stored)
                 .orElseThrow(() -> new ProblemException(
                         Reason.BACKUP_NOT_FOUND,
                         "no EtcdBackup of " + of + " in namespace " + namespace + " is complete"
                                 + before(latest.before())
-                                + "; name a backup or an object, or give latest.destination if the EtcdBackups are lost"
+                                + "; name a backup or an object, or set latest.destination if the EtcdBackups are lost"
                                 + OF_ANOTHER));
     }
 
     /**
-     * That nothing speaks against the newest. After the loss of everything a new and nearly empty etcd is backed up at once, and is the latest beside all that is
-     * found in the store. Whoever writes there, too, can have a person asked, and never choose for them.
+     * Fails if the newest backup may be the wrong one. After a total loss, a new and nearly empty etcd is backed up at
+     * once and becomes the latest. Someone who can write to the store can force the user to choose, but cannot choose
+     * for them.
+     *
+     * @param fromStore whether the newest backup was found in a store, to which another cluster may write too
+     * @param scope describes the backups for the message
      */
-    private static void requireNoDoubt(
-            List<EtcdBackup> newestFirst, String of, boolean isFound, RestoredClusters restored)
+    private static void requireUnambiguous(
+            List<Taken> newestFirst, boolean fromStore, RestoredClusters restored, String scope, String advice)
             throws ProblemException {
-        List<Taken> taken =
-                newestFirst.stream().flatMap(backup -> taken(backup).stream()).toList();
-        Optional<TwoClusters> two = isFound ? TwoClusters.ofNewest(taken) : Optional.empty();
+        String latest = "the latest backup " + scope;
+        Optional<TwoClusters> two = fromStore ? TwoClusters.ofNewest(newestFirst) : Optional.empty();
         if (two.isPresent()) {
             throw new ProblemException(
                     Reason.FOREIGN_CLUSTER,
-                    "which backup of " + of + " is the latest changes from day to day: "
-                            + two.get().explanation() + "; name the backup");
+                    latest + " is ambiguous: " + two.get().explanation() + "; " + advice);
         }
-        Optional<Setback> setback = restored.setback(taken);
+        Optional<Setback> setback = restored.setback(newestFirst);
         if (setback.isPresent()) {
             throw new ProblemException(
                     Reason.BAD_REQUEST,
-                    "the latest backup of " + of + " may not be the one that you mean: "
-                            + setback.get().explanation() + "; name the backup");
+                    latest + " may not be the one that you mean: "
+                            + setback.get().explanation() + "; " + advice);
         }
     }
 
-    /** Empty for one whose status does not say of which cluster it is. */
+    /** Returns empty if the status lacks the cluster or the completion time. */
     private static Optional<Taken> taken(EtcdBackup backup) {
         EtcdBackupStatus status = backup.getStatus();
         return status.source() == null || status.completionTime() == null
@@ -200,7 +202,7 @@ final class SourceLookup {
                         status.completionTime()));
     }
 
-    /** One that was taken of a restore which was rolled back later is no state of the etcd that serves. */
+    /** Returns the usable backups. Backups of a restore that was later rolled back are not part of etcd's history. */
     private Stream<EtcdBackup> fitting(String namespace, RestoreSource.Latest latest, RestoredClusters restored) {
         return candidates(namespace, latest)
                 .filter(backup -> stored(backup).isPresent() && !isOfSurvivor(backup))
@@ -208,7 +210,7 @@ final class SourceLookup {
                 .filter(backup -> isBefore(completion(backup), latest.before()));
     }
 
-    /** Nobody could confirm that such a backup has the newest data, so a person has to name it. */
+    /** A backup without a quorum may lack the newest data, so the user must name it explicitly. */
     private static boolean isOfSurvivor(EtcdBackup backup) {
         SourceReport source = backup.getStatus().source();
         return source != null && Boolean.TRUE.equals(source.withoutQuorum());
@@ -246,22 +248,8 @@ final class SourceLookup {
                     .toList();
             SourceKind.requireNewestToFit(
                     fitting.stream().flatMap(SourceKind::of).toList(), target);
-            List<Taken> taken = CatalogueEntry.taken(fitting);
-            Optional<TwoClusters> two = TwoClusters.ofNewest(taken);
-            if (two.isPresent()) {
-                throw new ProblemException(
-                        Reason.FOREIGN_CLUSTER,
-                        "which backup is the latest below " + prefix + " of destination " + destination
-                                + " changes from day to day: " + two.get().explanation() + "; name the object");
-            }
-            Optional<Setback> setback = restored.setback(taken);
-            if (setback.isPresent()) {
-                throw new ProblemException(
-                        Reason.BAD_REQUEST,
-                        "the latest backup below " + prefix + " of destination " + destination
-                                + " may not be the one that you mean: "
-                                + setback.get().explanation() + "; name the object");
-            }
+            String scope = "below " + prefix + " of destination " + destination;
+            requireUnambiguous(CatalogueEntry.taken(fitting), true, restored, scope, "name the object");
             return fitting.stream()
                     .findFirst()
                     .map(entry -> new Wanted(
@@ -278,7 +266,7 @@ final class SourceLookup {
                             "destination " + destination + " has no complete and trusted backup below " + prefix
                                     + before(latest.before()) + " ("
                                     + catalogue.entries().size()
-                                    + " other things lie there)" + OF_ANOTHER));
+                                    + " other entries found)" + OF_ANOTHER));
         }
     }
 

@@ -1,20 +1,24 @@
 package dev.rekindle.controller.restore.source;
 
+import dev.rekindle.api.Reason;
+import dev.rekindle.api.backup.BackupPhase;
+import dev.rekindle.api.backup.CopyReport;
+import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.backup.StoredObjectReport;
 import dev.rekindle.api.restore.ManifestNeed;
+import dev.rekindle.controller.status.ProblemException;
+import java.util.List;
 import java.util.Optional;
 
 /**
- * Which object a source comes to, before anybody has looked at it.
+ * The object that a restore source refers to, before it is inspected.
  *
- * @param destination name of an EtcdBackupDestination
- * @param key below the destination's prefix
- * @param version exactly this one; empty for the one that the manifest names
- * @param sha256 of the stored bytes, as somebody knows it from elsewhere
- * @param need whether it needs a manifest
- * @param recorded what an EtcdBackup says of it
- * @param copies what to do where this store cannot be read, as a clause for people; empty where there is no copy
- * @param consent to what an object without manifest may lack
+ * @param destination the name of an EtcdBackupDestination
+ * @param key relative to the destination's prefix
+ * @param version empty for the version in the manifest
+ * @param sha256 the expected digest of the stored bytes
+ * @param recorded the object as its EtcdBackup describes it
+ * @param copies advice for the user if this store is unreadable; empty if there is no copy
  */
 record Wanted(
         String destination,
@@ -26,7 +30,7 @@ record Wanted(
         Optional<String> copies,
         Consent consent) {
 
-    /** What an EtcdBackup has stored. */
+    /** Returns the object that an EtcdBackup has stored. */
     static Wanted of(StoredObjectReport stored, Optional<String> copies) {
         return new Wanted(
                 stored.destination(),
@@ -37,5 +41,54 @@ record Wanted(
                 Optional.of(stored),
                 copies,
                 Consent.NONE);
+    }
+
+    /** Returns the copy of a completed backup in a destination. */
+    static Wanted ofCopy(EtcdBackup backup, String destination) throws ProblemException {
+        Optional<CopyReport> found = backup.getStatus().copies().stream()
+                .filter(copy -> copy.destination().equals(destination))
+                .findFirst();
+        if (found.isPresent() && found.get().object() != null) {
+            return Wanted.of(found.get().object(), Optional.empty());
+        }
+        if (found.filter(copy -> copy.phase() != BackupPhase.FAILED).isPresent()) {
+            throw new ProblemException(
+                    Reason.RUNNING,
+                    name(backup) + " has not been copied to " + destination + " yet; waiting for the copy");
+        }
+        throw new ProblemException(
+                Reason.BACKUP_NOT_FOUND,
+                name(backup) + " has no copy in " + destination
+                        + copyHint(backup)
+                                .map(hint -> "; " + hint)
+                                .orElse(" or anywhere else; remove source.backup.from"));
+    }
+
+    /** Returns advice on restoring from a copy; empty if the backup has none. */
+    static Optional<String> copyHint(EtcdBackup backup) {
+        List<String> whole = backup.getStatus().copies().stream()
+                .filter(copy -> copy.object() != null)
+                .map(CopyReport::destination)
+                .toList();
+        return whole.isEmpty()
+                ? Optional.empty()
+                : Optional.of("a verified copy of " + name(backup) + " is in "
+                        + String.join(" and in ", whole)
+                        + ": cancel this EtcdRestore if it is waiting, and create another with source: {backup: {name: "
+                        + backup.getMetadata().getName() + ", from: " + whole.getFirst() + "}}");
+    }
+
+    private static String name(EtcdBackup backup) {
+        return "EtcdBackup/" + backup.getMetadata().getName();
+    }
+
+    /**
+     * What the user allows for a snapshot from another tool.
+     *
+     * @param withoutHash the trailing SHA-256 may be missing
+     * @param withoutIncrements later incremental snapshots of etcd-druid may be skipped
+     */
+    record Consent(boolean withoutHash, boolean withoutIncrements) {
+        static final Consent NONE = new Consent(false, false);
     }
 }

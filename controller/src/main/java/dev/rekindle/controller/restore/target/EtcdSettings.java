@@ -1,24 +1,23 @@
 package dev.rekindle.controller.restore.target;
 
+import dev.rekindle.controller.etcd.EtcdContainer;
+import dev.rekindle.snapshot.EtcdFlags;
 import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.Pod;
 import java.net.URI;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What the etcd container of a member says about it, by flags and variables; empty where it says nothing that can be read.
+ * The settings of a member's etcd container. A value is empty if the pod spec does not show it.
  *
  * @param dataDir absolute
- * @param walDir absolute, where it is given
- * @param peerScheme {@code http} or {@code https}
- * @param initialCluster as written, variables expanded
- * @param initialClusterState {@code new} or {@code existing}
- * @param client where clients are served
- * @param quota bytes that its database may have; empty where that is unknown, or unlimited
- * @param unreadable why {@code restore-localize} would refuse these settings, as a sentence that says what to do; empty where it would not
+ * @param walDir absolute
+ * @param initialCluster with variables expanded
+ * @param quota the maximum database size in bytes; empty if unknown or unlimited
+ * @param unreadable why {@code restore-localize} would reject these settings, and what to do
  */
 public record EtcdSettings(
         Optional<String> dataDir,
@@ -30,7 +29,7 @@ public record EtcdSettings(
         OptionalLong quota,
         Optional<String> unreadable) {
 
-    /** Where none is given, or 0 (etcd server/storage/quota.go, {@code DefaultQuotaBytes}). */
+    /** Applies if the flag is absent or 0 (etcd server/storage/quota.go, {@code DefaultQuotaBytes}). */
     private static final long USUAL_QUOTA = 2L << 30;
 
     /** Nothing is known. */
@@ -44,30 +43,32 @@ public record EtcdSettings(
             OptionalLong.empty(),
             Optional.empty());
 
-    /** Reads a container and what is known of its variables. */
-    static EtcdSettings of(Container container, ContainerEnvironment environment) {
-        List<String> words = new ArrayList<>(container.getCommand());
-        words.addAll(container.getArgs());
-        var command = new EtcdCommand(words, environment.values());
+    static EtcdSettings of(EtcdContainer etcd) {
+        Container container = etcd.container();
+        EtcdFlags flags = etcd.flags();
         return new EtcdSettings(
-                dataDir(command, environment).flatMap(directory -> absolute(directory, container)),
-                command.get("wal-dir").flatMap(directory -> absolute(directory, container)),
-                command.get("initial-advertise-peer-urls")
+                dataDir(etcd).flatMap(directory -> absolute(directory, container)),
+                flags.get("wal-dir").flatMap(directory -> absolute(directory, container)),
+                flags.get("initial-advertise-peer-urls")
                         .flatMap(urls -> first(urls).map(URI::getScheme)),
-                command.get("initial-cluster").filter(cluster -> !Expansion.isOpen(cluster)),
-                command.get("initial-cluster-state"),
-                client(command),
-                command.unreadable().isPresent() ? OptionalLong.empty() : quota(command, environment),
-                command.unreadable());
+                flags.get("initial-cluster").filter(EtcdSettings::isResolved),
+                flags.get("initial-cluster-state"),
+                client(flags),
+                flags.whyUnreliable().isPresent() ? OptionalLong.empty() : quota(etcd),
+                flags.whyUnreliable());
     }
 
-    /** The same where clients are served elsewhere. */
     EtcdSettings served(ClientPort port) {
         return new EtcdSettings(
                 dataDir, walDir, peerScheme, initialCluster, initialClusterState, port, quota, unreadable);
     }
 
-    /** The names in the initial cluster, in its order; empty where it is not known. */
+    /** Returns the mount of the data directory in a pod. */
+    Optional<DataMount> dataMount(Pod pod, String container) {
+        return dataDir.flatMap(directory -> DataMount.of(pod, container, directory));
+    }
+
+    /** Returns the member names of the initial cluster in order; empty if unknown. */
     public List<String> initialMembers() {
         return initialCluster.stream()
                 .flatMap(cluster -> Arrays.stream(cluster.split(",", -1)))
@@ -78,18 +79,18 @@ public record EtcdSettings(
     }
 
     /** etcd's own default is a directory named after the member. */
-    private static Optional<String> dataDir(EtcdCommand command, ContainerEnvironment environment) {
-        Optional<String> given = command.get("data-dir");
-        return given.isPresent() || !environment.whole()
+    private static Optional<String> dataDir(EtcdContainer etcd) {
+        Optional<String> given = etcd.flags().get("data-dir");
+        return given.isPresent() || etcd.hasUnknownVariables()
                 ? given
-                : Optional.of(command.get("name").orElse("default") + ".etcd");
+                : Optional.of(etcd.flags().get("name").orElse("default") + ".etcd");
     }
 
-    /** A negative one is none. */
-    private static OptionalLong quota(EtcdCommand command, ContainerEnvironment environment) {
-        Optional<String> given = command.get("quota-backend-bytes");
+    /** A negative value disables the quota. */
+    private static OptionalLong quota(EtcdContainer etcd) {
+        Optional<String> given = etcd.flags().get("quota-backend-bytes");
         if (given.isEmpty()) {
-            return environment.whole() ? OptionalLong.of(USUAL_QUOTA) : OptionalLong.empty();
+            return etcd.hasUnknownVariables() ? OptionalLong.empty() : OptionalLong.of(USUAL_QUOTA);
         }
         try {
             long bytes = Long.decode(given.get());
@@ -103,19 +104,19 @@ public record EtcdSettings(
         String directory = container.getWorkingDir();
         String whole = path.startsWith("/") || directory == null ? path : directory + "/" + path;
         return Optional.of(whole)
-                .filter(text -> text.startsWith("/") && !Expansion.isOpen(text))
+                .filter(text -> text.startsWith("/") && isResolved(text))
                 .map(text -> text.replaceAll("/+", "/"));
     }
 
-    /** The first URL that others than the pod itself can reach. */
-    private static ClientPort client(EtcdCommand command) {
-        return command.get("listen-client-urls").stream()
+    /** Prefers the first listen URL that is reachable from outside the pod. */
+    private static ClientPort client(EtcdFlags flags) {
+        return flags.get("listen-client-urls").stream()
                 .flatMap(urls -> Arrays.stream(urls.split(",", -1)))
                 .flatMap(url -> first(url).stream())
                 .filter(url -> url.getPort() > 0 && !isLoopback(url))
                 .map(url -> new ClientPort(url.getScheme(), url.getPort()))
                 .findFirst()
-                .or(() -> command.get("advertise-client-urls")
+                .or(() -> flags.get("advertise-client-urls")
                         .flatMap(EtcdSettings::first)
                         .filter(url -> url.getPort() > 0)
                         .map(url -> new ClientPort(url.getScheme(), url.getPort())))
@@ -127,7 +128,7 @@ public record EtcdSettings(
         return host != null && (host.startsWith("127.") || host.equals("localhost") || host.equals("[::1]"));
     }
 
-    /** The first of several URLs with what only the pod knows left out of its host. */
+    /** Parses the first URL of a list, with a placeholder for unresolved variables. */
     private static Optional<URI> first(String urls) {
         String url = urls.split(",", 2)[0].strip().replaceAll("\\$\\([^)]*\\)", "x");
         try {
@@ -135,5 +136,10 @@ public record EtcdSettings(
         } catch (IllegalArgumentException notAUrl) {
             return Optional.empty();
         }
+    }
+
+    /** Returns false if the text refers to a variable that is known only inside the pod. */
+    private static boolean isResolved(String text) {
+        return !text.contains("$(");
     }
 }

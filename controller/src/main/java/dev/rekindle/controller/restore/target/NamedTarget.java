@@ -3,6 +3,8 @@ package dev.rekindle.controller.restore.target;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.internal.PodOwner;
 import dev.rekindle.api.restore.PodRole;
+import dev.rekindle.controller.restore.target.OperatorTarget.MemberLayout;
+import dev.rekindle.controller.restore.target.TargetReads.Surroundings;
 import dev.rekindle.controller.status.NoAnswer;
 import dev.rekindle.controller.status.ProblemException;
 import io.fabric8.kubernetes.api.model.Container;
@@ -15,31 +17,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Pods of an owner that is only known by what the spec says of it and by what its pods show. */
-final class NamedTarget {
+/** Observes a {@code target.owner} of any kind, using only the restore's spec and the owner's pods. */
+record NamedTarget(TargetReads reads, TargetReference reference, String container) {
     private static final String STATEFUL_SET = "StatefulSet";
-
-    private final TargetReads reads;
-    private final TargetReference reference;
-    private final String container;
-
-    NamedTarget(TargetReads reads, TargetReference reference, String container) {
-        this.reads = reads;
-        this.reference = reference;
-        this.container = container;
-    }
 
     TargetFacts observe(List<PodRole> roles) throws ProblemException {
         GenericKubernetesResource owner = owner();
         Surroundings around = Surroundings.of(reads, reference.namespace());
         List<String> names = roles.stream().map(PodRole::pod).toList();
-        List<Pod> pods = around.members(names, pod -> isOfTheOwner(pod, owner));
+        List<Pod> pods = around.members(names, pod -> pod.hasOwnerReferenceFor(owner));
         MemberLayout.refuseOwned(reference, pods.stream());
         PodOwner podOwner = podOwner(owner, pods);
         Optional<StatefulSet> set = podOwner.kind().equals(STATEFUL_SET)
                 ? reads.statefulSet(reference.namespace(), podOwner.name())
                 : Optional.empty();
-        // A living pod may be one of this very restore, without the probes of its template.
+        // Prefer the template: this restore may have removed probes from an existing pod.
         Pod shape = set.map(found -> PodShape.of(found, 0))
                 .or(() -> pods.stream().findFirst().map(PodShape::of))
                 .orElseGet(() -> PodShape.awaited(
@@ -51,10 +43,8 @@ final class NamedTarget {
                         "etcd:awaited"));
         Optional<Container> etcd =
                 pods.isEmpty() && set.isEmpty() ? Optional.empty() : DataMount.container(shape, container);
-        EtcdSettings settings = etcd.map(one ->
-                        EtcdSettings.of(one, ContainerEnvironment.of(one, shape.getMetadata(), around.configMaps())))
-                .orElse(EtcdSettings.UNKNOWN);
-        List<DataVolume> volumes = Volumes.of(
+        EtcdSettings settings = etcd.isPresent() ? around.settings(shape, container) : EtcdSettings.UNKNOWN;
+        List<DataVolume> volumes = DataVolume.of(
                 names, pod -> claim(around, settings, pod), around.claims(), OptionalLong.empty(), _ -> false);
         return new TargetFacts(
                 reference,
@@ -84,22 +74,17 @@ final class NamedTarget {
                             "there is no " + reference.text() + " (" + reference.apiVersion() + ") in namespace "
                                     + reference.namespace() + "; create it, or correct target.owner"));
         } catch (KubernetesClientException e) {
-            // 403: an administrator grants rights on kinds that we cannot know. Anything else: the kind is not served.
+            // 403: an administrator must grant access to custom kinds. Anything else: the kind is not served.
             throw new ProblemException(
                     Reason.TARGET_UNKNOWN,
                     reference.text() + " (" + reference.apiVersion() + ") cannot be read"
-                            + (NoAnswer.is(e) ? "" : ", the API server answers " + e.getCode())
-                            + "; let Rekindle's controller get and patch this kind, and check apiVersion and kind",
+                            + (NoAnswer.is(e) ? "" : ": HTTP " + e.getCode())
+                            + "; allow Rekindle's controller to get and patch this kind, and check apiVersion and kind",
                     e);
         }
     }
 
-    private static boolean isOfTheOwner(Pod pod, GenericKubernetesResource owner) {
-        return pod.getMetadata().getOwnerReferences().stream()
-                .anyMatch(one -> one.getUid().equals(owner.getMetadata().getUid()));
-    }
-
-    /** What the pods name as their controller: the owner itself, or a StatefulSet that belongs to it. */
+    /** Returns the pods' controller: the owner itself, or a StatefulSet that it owns. */
     private PodOwner podOwner(GenericKubernetesResource owner, List<Pod> pods) throws ProblemException {
         if (pods.isEmpty()) {
             return new PodOwner(
@@ -115,7 +100,7 @@ final class NamedTarget {
                     Reason.TARGET_UNKNOWN,
                     "the pods of target.roles do not all belong to " + reference.text() + ": "
                             + pods.stream().map(this::belonging).toList()
-                            + "; name the owner that their metadata.ownerReferences lead to");
+                            + "; set target.owner to the owner in their metadata.ownerReferences");
         }
         return new PodOwner(controller.getKind(), controller.getName(), controller.getUid());
     }
@@ -124,7 +109,7 @@ final class NamedTarget {
         return pod.getMetadata().getName() + " to "
                 + TargetReads.controller(pod)
                         .map(owner -> owner.getKind() + "/" + owner.getName())
-                        .orElse("nobody");
+                        .orElse("no owner");
     }
 
     private boolean leadsTo(GenericKubernetesResource owner, OwnerReference controller) {
@@ -142,8 +127,7 @@ final class NamedTarget {
 
     private Optional<String> claim(Surroundings around, EtcdSettings settings, String pod) {
         return around.pod(pod)
-                .flatMap(living -> settings.dataDir()
-                        .flatMap(directory -> DataMount.of(living, container, directory))
-                        .flatMap(DataMount::claim));
+                .flatMap(found -> settings.dataMount(found, container))
+                .flatMap(DataMount::claim);
     }
 }

@@ -2,6 +2,7 @@ package dev.rekindle.controller.restore.target;
 
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.EtcdClusterTemplate;
+import dev.rekindle.controller.restore.target.TargetReads.Surroundings;
 import dev.rekindle.controller.status.ProblemException;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -13,22 +14,23 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an {@code EtcdCluster} asks for, as far as a restore has to know; fields are those of the upstream operator, and any of them may be missing.
+ * The fields of an {@code EtcdCluster} spec that a restore needs. Any of them may be missing.
  *
- * @param size wanted members; 0 where nobody says yet
- * @param version to the letter, such as {@code v3.6.16}
- * @param registry image without its tag
- * @param storage bytes that each volume asks for
- * @param tls whether it asks for TLS
+ * @param size the desired number of members; 0 if unknown
+ * @param version verbatim, such as {@code v3.6.16}
+ * @param registry the image without its tag
+ * @param storage the bytes requested for each volume
  */
 record OperatorSpec(int size, Optional<String> version, Optional<String> registry, OptionalLong storage, boolean tls) {
+    /** Both layouts name a claim {@code etcd-data-POD}. */
+    static final String CLAIM_PREFIX = "etcd-data-";
+
     private static final String UPSTREAM = "gcr.io/etcd-development/etcd";
 
-    /** Of a cluster that is there, else of the template that it will be made from, else of nobody. */
+    /** Reads the existing cluster, else the template that it will be created from. */
     static OperatorSpec of(Optional<GenericKubernetesResource> cluster, @Nullable EtcdClusterTemplate template) {
         Map<?, ?> spec = cluster.map(found -> found.getAdditionalProperties().get("spec"))
                 .filter(Map.class::isInstance)
@@ -39,7 +41,7 @@ record OperatorSpec(int size, Optional<String> version, Optional<String> registr
                 spec.get("size") instanceof Number size ? Math.max(0, size.intValue()) : 0,
                 text(spec.get("version")),
                 text(spec.get("imageRegistry")),
-                Volumes.bytes(storage),
+                DataVolume.bytes(storage),
                 spec.get("tls") != null);
     }
 
@@ -47,20 +49,23 @@ record OperatorSpec(int size, Optional<String> version, Optional<String> registr
         return Optional.ofNullable(value).map(Object::toString).filter(text -> !text.isBlank());
     }
 
-    /** All members by ordinal; while nobody has said how many, the first and those whose volumes survive. */
+    /**
+     * Returns the pod names by ordinal. If the size is unknown, returns the first pod and those with a leftover volume.
+     */
     List<String> podNames(String cluster, Surroundings around) throws ProblemException {
         if (size > Surroundings.MOST_MEMBERS) {
             throw new ProblemException(
                     Reason.BAD_REQUEST,
-                    "EtcdCluster/" + cluster + " wants " + size + " members, and a restore knows how to make at most "
-                            + Surroundings.MOST_MEMBERS + "; restore into a smaller one, and let it grow afterwards");
+                    "EtcdCluster/" + cluster + " has " + size + " members, but a restore supports at most "
+                            + Surroundings.MOST_MEMBERS
+                            + "; restore into a smaller cluster and scale it up afterwards");
         }
         if (size > 0) {
             return Surroundings.ordinals(cluster, 0, size);
         }
         var ordinals = new TreeSet<>(Set.of(0));
         around.claims().keySet().stream()
-                .map(claim -> Surroundings.ordinal(OperatorClaims.STEM + cluster, claim))
+                .map(claim -> Surroundings.ordinal(CLAIM_PREFIX + cluster, claim))
                 .filter(ordinal -> ordinal >= 0)
                 .forEach(ordinals::add);
         return ordinals.stream()
@@ -69,7 +74,7 @@ record OperatorSpec(int size, Optional<String> version, Optional<String> registr
                 .toList();
     }
 
-    /** Who is in the initial cluster that the operator writes into its ConfigMap; nobody before there is a replica. */
+    /** Returns the initial cluster from the operator's ConfigMap; empty while the StatefulSet has no replicas. */
     static Set<String> initial(Optional<StatefulSet> set, EtcdSettings etcd, String cluster) {
         int replicas = set.map(found -> found.getSpec().getReplicas()).orElse(0);
         if (replicas == 0) {
@@ -79,31 +84,25 @@ record OperatorSpec(int size, Optional<String> version, Optional<String> registr
         return Set.copyOf(members.isEmpty() ? Surroundings.ordinals(cluster, 0, replicas) : members);
     }
 
-    /** What its container says; of one that is not there yet, what the operator is known to make in this layout. */
+    /** Returns the container's settings, or the operator's known defaults if no pod exists yet. */
     EtcdSettings settings(Pod shape, String container, Surroundings around, OwnerLayout layout) {
         Optional<Container> etcd = DataMount.container(shape, container);
-        if (etcd.isPresent() && !isAwaited(etcd.get())) {
-            return EtcdSettings.of(
-                    etcd.get(), ContainerEnvironment.of(etcd.get(), shape.getMetadata(), around.configMaps()));
+        if (etcd.isPresent() && !PodShape.isPlaceholder(etcd.get())) {
+            return around.settings(shape, container);
         }
         boolean secured = tls && layout == OwnerLayout.OPERATOR_BARE_PODS;
         return EtcdSettings.UNKNOWN.served(new ClientPort(secured ? "https" : "http", ClientPort.USUAL.port()));
     }
 
-    private static boolean isAwaited(Container container) {
-        return Stream.of(container.getCommand(), container.getArgs(), container.getVolumeMounts())
-                .allMatch(List::isEmpty);
-    }
-
-    /** An image for a pod that is not there yet. */
+    /** Returns the image for a pod that does not exist yet. */
     String imageName() {
         return registry.orElse(UPSTREAM) + ":" + version.orElse("awaited");
     }
 
-    /** The image of etcd as its pods have it, or as it is asked for; empty where nobody has asked yet. */
+    /** Returns the etcd image of the pods, else the one from the spec; empty if neither is known. */
     Optional<String> image(Pod shape, String container) {
         return DataMount.container(shape, container)
-                .filter(etcd -> !isAwaited(etcd))
+                .filter(etcd -> !PodShape.isPlaceholder(etcd))
                 .map(Container::getImage)
                 .or(() -> version.map(_ -> imageName()));
     }

@@ -3,6 +3,7 @@ package dev.rekindle.controller.restore.target;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.internal.PodOwner;
 import dev.rekindle.api.restore.PodRole;
+import dev.rekindle.controller.restore.target.TargetReads.Surroundings;
 import dev.rekindle.controller.status.ProblemException;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.OwnerReference;
@@ -13,37 +14,24 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** A StatefulSet that belongs to nobody else: all its members start at once from one initial cluster. */
-final class PlainTarget {
-    private final TargetReads reads;
-    private final TargetReference reference;
-    private final String container;
-
-    PlainTarget(TargetReads reads, TargetReference reference, String container) {
-        this.reads = reads;
-        this.reference = reference;
-        this.container = container;
-    }
+/** Observes a StatefulSet without an owner, whose members all start from one initial cluster. */
+record PlainTarget(TargetReads reads, TargetReference reference, String container) {
 
     TargetFacts observe(List<PodRole> chosen) throws ProblemException {
         StatefulSet set = reads.statefulSet(reference.namespace(), reference.name())
                 .orElseThrow(() -> new ProblemException(
                         Reason.TARGET_NOT_FOUND,
                         "there is no " + reference.text() + " in namespace " + reference.namespace()
-                                + "; create it, empty, before the restore"));
+                                + "; create it with an empty etcd before the restore"));
         refuseIfOwned(set);
         Surroundings around = Surroundings.of(reads, reference.namespace());
         Pod shape = PodShape.of(set, first(set));
-        EtcdSettings etcd = DataMount.container(shape, container)
-                .map(one ->
-                        EtcdSettings.of(one, ContainerEnvironment.of(one, shape.getMetadata(), around.configMaps())))
-                .orElse(EtcdSettings.UNKNOWN);
+        EtcdSettings etcd = around.settings(shape, container);
         List<String> names = chosen.isEmpty()
                 ? names(set)
                 : chosen.stream().map(PodRole::pod).toList();
         List<Pod> pods = around.members(names, this::isMember);
-        List<DataVolume> volumes = Volumes.of(
-                names, pod -> claim(set, shape, etcd, pod), around.claims(), wanted(set, shape, etcd), _ -> false);
+        List<DataVolume> volumes = volumes(set, names, etcd.dataMount(shape, container), around);
         boolean data = !pods.isEmpty() || volumes.stream().anyMatch(DataVolume::exists);
         return new TargetFacts(
                 reference,
@@ -75,7 +63,7 @@ final class PlainTarget {
             throw new ProblemException(
                     Reason.BAD_REQUEST,
                     reference.text() + " belongs to " + found.getKind() + "/" + found.getName()
-                            + ", which decides how its pods start; name that as target."
+                            + ", which controls how its pods start; name that owner in target."
                             + (known ? "etcdCluster" : "owner, with the role of each pod"));
         }
     }
@@ -86,12 +74,12 @@ final class PlainTarget {
             throw new ProblemException(
                     Reason.BAD_REQUEST,
                     reference.text()
-                            + " wants no pods (replicas: 0), so none would come to be restored; give target.roles, which say who its members will be, or scale it up");
+                            + " has replicas: 0, so there are no pods to restore; list its future members in target.roles, or scale it up");
         }
         if (replicas > Surroundings.MOST_MEMBERS) {
             throw new ProblemException(
                     Reason.BAD_REQUEST,
-                    reference.text() + " has " + replicas + " replicas, and a restore knows how to make at most "
+                    reference.text() + " has " + replicas + " replicas, but a restore supports at most "
                             + Surroundings.MOST_MEMBERS);
         }
         return Surroundings.ordinals(reference.name(), first(set), replicas);
@@ -116,26 +104,19 @@ final class PlainTarget {
                 .isPresent();
     }
 
-    private Optional<PersistentVolumeClaim> template(StatefulSet set, Pod shape, EtcdSettings etcd) {
-        Optional<String> volume = etcd.dataDir()
-                .flatMap(directory -> DataMount.of(shape, container, directory))
-                .map(mount -> mount.mount().getName());
-        return set.getSpec().getVolumeClaimTemplates().stream()
+    private static List<DataVolume> volumes(
+            StatefulSet set, List<String> pods, Optional<DataMount> mount, Surroundings around) {
+        Optional<String> volume = mount.map(data -> data.mount().getName());
+        Optional<PersistentVolumeClaim> template = set.getSpec().getVolumeClaimTemplates().stream()
                 .filter(claim ->
                         volume.isEmpty() || claim.getMetadata().getName().equals(volume.get()))
                 .findFirst();
-    }
-
-    private Optional<String> claim(StatefulSet set, Pod shape, EtcdSettings etcd, String pod) {
-        return template(set, shape, etcd)
-                .map(claim -> claim.getMetadata().getName() + "-" + pod)
-                .or(() -> etcd.dataDir()
-                        .flatMap(directory -> DataMount.of(shape, container, directory))
-                        .flatMap(DataMount::claim));
-    }
-
-    private OptionalLong wanted(StatefulSet set, Pod shape, EtcdSettings etcd) {
-        Optional<PersistentVolumeClaim> template = template(set, shape, etcd);
-        return template.isPresent() ? Volumes.requested(template.get()) : OptionalLong.empty();
+        return DataVolume.of(
+                pods,
+                pod -> template.map(claim -> claim.getMetadata().getName() + "-" + pod)
+                        .or(() -> mount.flatMap(DataMount::claim)),
+                around.claims(),
+                template.map(DataVolume::requested).orElseGet(OptionalLong::empty),
+                _ -> false);
     }
 }

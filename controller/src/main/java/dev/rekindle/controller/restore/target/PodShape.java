@@ -1,6 +1,8 @@
 package dev.rekindle.controller.restore.target;
 
 import dev.rekindle.api.internal.PodOwner;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
@@ -10,30 +12,32 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.util.List;
+import java.util.stream.Stream;
 
-/** A pod of a target as its owner creates it, so that the API server can be asked what becomes of one without making it. */
+/** Builds the pod that a target's owner would create, for checks and dry runs. */
 public final class PodShape {
     /** The init container that the admission policy adds, and the volume with its ticket (config/policy). */
     private static final String LOCALIZE = "restore-localize";
 
     private static final String TICKET = "rekindle-ticket";
 
-    /** Stands for an owner that does not exist yet; the API server takes no reference without a uid. */
+    /**
+     * The placeholder for an owner that does not exist yet. The API server rejects an owner reference without a UID.
+     */
     private static final String NO_UID = "00000000-0000-0000-0000-000000000000";
 
     private PodShape() {}
 
-    /** What the StatefulSet controller makes of its template for the pod with this ordinal, and without what a restore has put into that. */
+    /** Returns a StatefulSet's pod without what a restore has added to the template. */
     static Pod of(StatefulSet set, int ordinal) {
-        return new PodBuilder(templated(set, ordinal))
-                .editSpec()
-                .removeMatchingFromInitContainers(one -> LOCALIZE.equals(one.getName()))
-                .removeMatchingFromVolumes(one -> TICKET.equals(one.getName()))
-                .endSpec()
-                .build();
+        return withoutInjection(templated(set, ordinal));
     }
 
-    /** What the StatefulSet controller makes of its template for the pod with this ordinal (kubernetes pkg/controller/statefulset, {@code newVersionedStatefulSetPod}). */
+    /**
+     * Returns the pod that the StatefulSet controller creates for an ordinal (kubernetes pkg/controller/statefulset,
+     * {@code newVersionedStatefulSetPod}).
+     */
     public static Pod templated(StatefulSet set, int ordinal) {
         String name = set.getMetadata().getName() + "-" + ordinal;
         return new PodBuilder()
@@ -69,15 +73,13 @@ public final class PodShape {
         return spec.build();
     }
 
-    /** What a living pod was created from, as far as it shows, and without what an earlier restore added to it. */
+    /** Reconstructs an existing pod as it was submitted, without what an earlier restore has added. */
     static Pod of(Pod living) {
         var spec = new PodSpecBuilder(living.getSpec())
                 .withNodeName(null)
                 .withEphemeralContainers()
-                .removeMatchingFromInitContainers(one -> LOCALIZE.equals(one.getName()))
-                .removeMatchingFromVolumes(one -> TICKET.equals(one.getName()))
                 .build();
-        return new PodBuilder()
+        return withoutInjection(new PodBuilder()
                 .withMetadata(new ObjectMetaBuilder()
                         .withName(living.getMetadata().getName())
                         .withNamespace(living.getMetadata().getNamespace())
@@ -87,13 +89,21 @@ public final class PodShape {
                         .withOwnerReferences(living.getMetadata().getOwnerReferences())
                         .build())
                 .withSpec(spec)
+                .build());
+    }
+
+    private static Pod withoutInjection(Pod pod) {
+        return pod.edit()
+                .editSpec()
+                .removeMatchingFromInitContainers(one -> LOCALIZE.equals(one.getName()))
+                .removeMatchingFromVolumes(one -> TICKET.equals(one.getName()))
+                .endSpec()
                 .build();
     }
 
     /**
-     * A pod of an owner that has made none yet. Only what an order looks at is as it will be: name, owner and container.
-     *
-     * @param image of etcd; anything will do, since it is never pulled
+     * Returns a placeholder for a pod that does not exist yet. Only the fields that an injection matches are real:
+     * name, owner and container name. The image is never pulled.
      */
     static Pod awaited(
             String namespace, String name, String apiVersion, PodOwner owner, String container, String image) {
@@ -104,8 +114,15 @@ public final class PodShape {
                 .withOwnerReferences(owner(apiVersion, owner))
                 .endMetadata()
                 .withNewSpec()
-                .addNewContainer()
-                .withName(container)
+                .withContainers(placeholderContainer(container, image))
+                .endSpec()
+                .build();
+    }
+
+    /** Returns a container that passes every Pod Security level. It sets no user, which OpenShift would reject. */
+    public static Container placeholderContainer(String name, String image) {
+        return new ContainerBuilder()
+                .withName(name)
                 .withImage(image)
                 .withNewSecurityContext()
                 .withAllowPrivilegeEscalation(false)
@@ -115,9 +132,13 @@ public final class PodShape {
                 .endCapabilities()
                 .withNewSeccompProfile(null, "RuntimeDefault")
                 .endSecurityContext()
-                .endContainer()
-                .endSpec()
                 .build();
+    }
+
+    /** Returns true for a container without command, arguments and mounts. */
+    public static boolean isPlaceholder(Container container) {
+        return Stream.of(container.getCommand(), container.getArgs(), container.getVolumeMounts())
+                .allMatch(List::isEmpty);
     }
 
     private static OwnerReference owner(String apiVersion, PodOwner owner) {

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A snapshot beside the quota of the etcd that it is restored into, against what a real etcd makes of it. */
+/** Compares the quota warning with the behaviour of a real etcd. */
 class QuotaWarningTest {
     private static final long MEBIBYTE = 1L << 20;
 
@@ -37,7 +37,7 @@ class QuotaWarningTest {
 
     @ParameterizedTest
     @CsvSource({"-1, true", "4096, true", "1048577, false"})
-    void isGivenWhereTheRestoredEtcdTakesNoWrite(long above, boolean isFull) throws Exception {
+    void warnsIfRestoredEtcdRejectsWrites(long above, boolean isFull) throws Exception {
         Path snapshot = SnapshotShape.LARGE_VALUES.of(EtcdVersion.V3_6).file();
         long quota = Files.size(snapshot) + above;
         try (var plan = ClusterPlan.loopback(1)) {
@@ -51,19 +51,21 @@ class QuotaWarningTest {
                 assertThat(takesALease(etcd)).isEqualTo(!isFull);
             }
         }
-        assertThat(QuotaWarning.of(Files.size(snapshot), OptionalLong.of(quota)).isPresent())
+        assertThat(SnapshotChecks.quotaWarning(Files.size(snapshot), OptionalLong.of(quota))
+                        .isPresent())
                 .isEqualTo(isFull);
     }
 
     @Test
-    void saysWhatToSet() {
-        assertThat(QuotaWarning.of(3000 * MEBIBYTE, OptionalLong.of(2048 * MEBIBYTE)))
+    void suggestsQuota() {
+        assertThat(SnapshotChecks.quotaWarning(3000 * MEBIBYTE, OptionalLong.of(2048 * MEBIBYTE)))
                 .hasValueSatisfying(warning -> assertThat(warning)
                         .contains(
                                 "3145728000 bytes",
                                 "2147483648 bytes",
                                 "--quota-backend-bytes to at least 4294967296"));
-        assertThat(QuotaWarning.of(3000 * MEBIBYTE, OptionalLong.empty())).isEmpty();
+        assertThat(SnapshotChecks.quotaWarning(3000 * MEBIBYTE, OptionalLong.empty()))
+                .isEmpty();
     }
 
     private void restore(Path snapshot, ClusterPlan plan) throws Exception {
@@ -80,7 +82,7 @@ class QuotaWarningTest {
                 Progress.SILENT);
     }
 
-    /** As the proof of a restore asks for one. */
+    /** Requests a lease, as the verification of a restore does. */
     private static boolean takesALease(EtcdProcess etcd) {
         try {
             etcd.api().leases().grant(Duration.ofMinutes(1));

@@ -2,10 +2,12 @@ package dev.rekindle.controller.restore.target;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rekindle.controller.etcd.EtcdContainer;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.PodBuilder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +30,7 @@ class EtcdSettingsTest {
                     "/var/lib/etcd"));
 
     @Test
-    void aFlagBeatsItsVariableAndTheLastOfTwoFlagsWins() {
+    void prefersFlagToVariableAndLastFlagToFirst() {
         Container etcd =
                 etcd("--data-dir=/one", "--data-dir", "/two").withEnv(List.of()).build();
         Container both = new ContainerBuilder(etcd)
@@ -43,7 +45,7 @@ class EtcdSettingsTest {
     }
 
     @Test
-    void readsWhatComesFromAConfigMap() {
+    void readsVariablesFromConfigMap() {
         Container etcd = etcd("--name=$(POD)")
                 .addNewEnvFrom()
                 .withNewConfigMapRef("prod-state", null)
@@ -57,7 +59,7 @@ class EtcdSettingsTest {
     }
 
     @Test
-    void expandsVariablesInTheOrderOfTheKubelet() {
+    void expandsVariablesInKubeletOrder() {
         Container etcd = etcd("--data-dir=$(DIR)/data", "--initial-cluster=$(POD)=http://$(HOST):2380")
                 .addNewEnv()
                 .withName("POD")
@@ -80,7 +82,7 @@ class EtcdSettingsTest {
     }
 
     @Test
-    void aRelativeDirectoryIsOneOfTheWorkingDirectory() {
+    void resolvesDataDirAgainstWorkingDir() {
         Container etcd = etcd("--data-dir=etcd").withWorkingDir("/data").build();
 
         assertThat(read(etcd).dataDir()).contains("/data/etcd");
@@ -88,7 +90,7 @@ class EtcdSettingsTest {
     }
 
     @Test
-    void guessesNothingWhereASecretMaySayIt() {
+    void dataDirIsUnknownIfSecretMaySetIt() {
         Container etcd = etcd("--name=prod-1")
                 .withWorkingDir("/data")
                 .addNewEnvFrom()
@@ -102,7 +104,7 @@ class EtcdSettingsTest {
     }
 
     @Test
-    void servesClientsWhereItListensForOthers() {
+    void prefersNonLoopbackClientUrl() {
         assertThat(read(etcd().build()).client()).isEqualTo(new ClientPort("http", 2379));
         assertThat(read(etcd("--listen-client-urls=http://127.0.0.1:2379,https://0.0.0.0:12379")
                                 .build())
@@ -115,7 +117,7 @@ class EtcdSettingsTest {
     }
 
     @Test
-    void saysWhyASettingCannotBeBelieved() {
+    void reportsWhySettingsAreUnreliable() {
         Container shell = new ContainerBuilder()
                 .withName("etcd")
                 .withCommand("/bin/sh", "-c", "exec etcd --data-dir=/x")
@@ -128,7 +130,7 @@ class EtcdSettingsTest {
         assertThat(read(etcd("--data-dir=/x").build()).unreadable()).isEmpty();
     }
 
-    /** As etcd makes of it (server/storage/quota.go). */
+    /** Follows etcd's server/storage/quota.go. */
     @ParameterizedTest
     @CsvSource({
         "--name=a, 2147483648",
@@ -139,13 +141,13 @@ class EtcdSettingsTest {
         "--quota-backend-bytes=$(UNKNOWN), ",
         "--config-file=/etc/etcd.yaml, ",
     })
-    void knowsTheQuotaWhereItIsToldOrUsual(String argument, @Nullable Long quota) {
+    void readsQuotaOrUsesDefault(String argument, @Nullable Long quota) {
         assertThat(read(etcd(argument).build()).quota())
                 .isEqualTo(quota == null ? OptionalLong.empty() : OptionalLong.of(quota));
     }
 
     @Test
-    void readsTheQuotaOfAVariableAndGuessesNoneWhereASecretMaySayIt() {
+    void readsQuotaFromVariableButNotFromSecret() {
         Container variable = etcd().addNewEnv()
                 .withName("ETCD_QUOTA_BACKEND_BYTES")
                 .withValue("4294967296")
@@ -171,7 +173,9 @@ class EtcdSettingsTest {
     }
 
     private static EtcdSettings read(Container container) {
-        return EtcdSettings.of(
-                container, ContainerEnvironment.of(container, POD, name -> Optional.ofNullable(CONFIG_MAPS.get(name))));
+        return EtcdSettings.of(new EtcdContainer(
+                new PodBuilder().withMetadata(POD).build(),
+                container,
+                name -> Optional.ofNullable(CONFIG_MAPS.get(name))));
     }
 }
