@@ -5,6 +5,7 @@ import dev.rekindle.api.ConditionStatus;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.destination.EtcdBackupDestination;
 import dev.rekindle.api.destination.EtcdBackupDestinationStatus;
+import dev.rekindle.controller.destination.EtcdBackupDestinationStatusBuilder;
 import dev.rekindle.controller.kube.Watched;
 import dev.rekindle.controller.status.Conditions;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -75,15 +76,9 @@ public final class AdmissionMonitor implements AutoCloseable {
                             old.conditions().stream().filter(one -> !one.type().equals(Condition.POLICIES_ENFORCED)),
                             Stream.of(condition(live, defects)))
                     .toList();
-            live.setStatus(new EtcdBackupDestinationStatus(
-                    old.observedGeneration(),
-                    conditions,
-                    old.message(),
-                    old.location(),
-                    old.lastProbeTime(),
-                    old.clockSkewMilliseconds(),
-                    old.findings(),
-                    old.discovery()));
+            live.setStatus(EtcdBackupDestinationStatusBuilder.builder(old)
+                    .conditions(conditions)
+                    .build());
             client.resource(live).updateStatus();
         } catch (KubernetesClientException e) {
             LOG.debug(

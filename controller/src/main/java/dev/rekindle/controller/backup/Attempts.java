@@ -2,12 +2,14 @@ package dev.rekindle.controller.backup;
 
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.BackupAttempt;
+import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.backup.EtcdBackupSpec;
 import dev.rekindle.api.backup.EtcdBackupStatus;
 import dev.rekindle.api.schema.DurationText;
 import dev.rekindle.controller.status.Recorded;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -32,6 +34,27 @@ final class Attempts {
     static Optional<BackupAttempt> last(EtcdBackupStatus status) {
         List<BackupAttempt> attempts = status.attempts();
         return attempts.isEmpty() ? Optional.empty() : Optional.of(attempts.getLast());
+    }
+
+    static int lastNumber(EtcdBackup backup) {
+        return last(BackupStatuses.of(backup)).map(BackupAttempt::number).orElse(0);
+    }
+
+    /** Returns the latest attempt if it has not ended. */
+    static Optional<BackupAttempt> open(EtcdBackup backup) {
+        return last(BackupStatuses.of(backup)).filter(last -> last.endTime() == null);
+    }
+
+    static boolean isOpen(EtcdBackup backup, int number) {
+        return open(backup).filter(open -> open.number() == number).isPresent();
+    }
+
+    /** Adds an attempt or replaces the one with its number, and keeps the latest {@value #KEPT}. */
+    static List<BackupAttempt> put(List<BackupAttempt> attempts, BackupAttempt latest) {
+        var all = new ArrayList<>(attempts);
+        all.removeIf(attempt -> attempt.number() == latest.number());
+        all.add(latest);
+        return all.subList(Math.max(0, all.size() - KEPT), all.size());
     }
 
     /** How many have failed by themselves. An attempt that was ended from outside, as by a node's drain, is not held against the backup. */
@@ -85,18 +108,5 @@ final class Attempts {
             delay = delay.multipliedBy(2);
         }
         return delay.compareTo(pace.longestRetry()) < 0 ? delay : pace.longestRetry();
-    }
-
-    /** The same attempt, ended. */
-    static BackupAttempt ended(BackupAttempt attempt, Instant end, Reason reason, String message) {
-        return new BackupAttempt(
-                attempt.number(),
-                attempt.id(),
-                attempt.key(),
-                attempt.member(),
-                attempt.startTime(),
-                end,
-                reason.toString(),
-                message);
     }
 }

@@ -57,13 +57,11 @@ final class BackupJobs {
     /** Sees to the attempt that comes next; when to look again. Until then the status says what it waits for. */
     Duration see(EtcdBackup live) {
         BackupId id = BackupId.of(live);
-        Optional<Duration> busy = Attempts.last(BackupReconciler.status(live))
-                .filter(last -> last.endTime() == null)
-                .flatMap(open -> seeOpen(live, open));
+        Optional<Duration> busy = Attempts.open(live).flatMap(open -> seeOpen(live, open));
         if (busy.isPresent()) {
             return busy.get();
         }
-        BackupJob wanted = job(live, number(live) + 1);
+        BackupJob wanted = job(live, Attempts.lastNumber(live) + 1);
         try {
             Job job = resource(wanted).get();
             if (job == null) {
@@ -102,7 +100,12 @@ final class BackupJobs {
         if (job != null && has(job, "Failed")) {
             ProblemException problem = problem(begun, job, "ended in the middle of the attempt");
             LOG.atWarn().addKeyValue("backup", BackupId.of(live)).log("{}", problem.sentence());
-            tools.statuses().write(BackupId.of(live), now -> isOpen(now, begun) ? ended(now, problem) : now);
+            tools.statuses()
+                    .write(
+                            BackupId.of(live),
+                            now -> Attempts.isOpen(now, begun.attempt())
+                                    ? tools.transitions(now).retryingOrFailed(problem, tools.pace())
+                                    : now);
             return Optional.of(SOON);
         }
         return Optional.of(LATER).filter(_ -> job != null && !has(job, "Complete") && isRecent(live, open));
@@ -113,15 +116,7 @@ final class BackupJobs {
      * long as Kubernetes says that it runs; a long one tells of a node that is gone.
      */
     private boolean isRecent(EtcdBackup live, BackupAttempt open) {
-        return !NextStep.heard(BackupReconciler.status(live), open)
-                .plus(LOST_NODE)
-                .isBefore(tools.clock().instant());
-    }
-
-    private static boolean isOpen(EtcdBackup now, BackupJob begun) {
-        return Attempts.last(BackupReconciler.status(now))
-                .filter(last -> last.number() == begun.attempt() && last.endTime() == null)
-                .isPresent();
+        return !NextStep.heard(BackupStatuses.of(live), open).plus(LOST_NODE).isBefore(tools.now());
     }
 
     private static boolean has(Job job, String condition) {
@@ -133,7 +128,7 @@ final class BackupJobs {
     /** Takes away what has not begun; what runs ends by itself when it sees that its backup goes. */
     void end(EtcdBackup live) {
         try {
-            resource(job(live, number(live) + 1))
+            resource(job(live, Attempts.lastNumber(live) + 1))
                     .withPropagationPolicy(DeletionPropagation.BACKGROUND)
                     .delete();
         } catch (KubernetesClientException e) {
@@ -145,12 +140,6 @@ final class BackupJobs {
 
     private BackupJob job(EtcdBackup live, int attempt) {
         return new BackupJob(live, attempt, install, install.pods().environment());
-    }
-
-    private static int number(EtcdBackup live) {
-        return Attempts.last(BackupReconciler.status(live))
-                .map(BackupAttempt::number)
-                .orElse(0);
     }
 
     private Duration createInTurn(EtcdBackup live, BackupJob wanted) throws ProblemException {
@@ -168,9 +157,7 @@ final class BackupJobs {
         tools.statuses()
                 .write(
                         BackupId.of(live),
-                        now -> isStillNext(now, wanted)
-                                ? new Story(now, tools.clock().instant()).queuedBehindJobs(PER_NAMESPACE)
-                                : now);
+                        now -> isStillNext(now, wanted) ? tools.transitions(now).queuedBehindJobs(PER_NAMESPACE) : now);
         return LATER;
     }
 
@@ -186,8 +173,8 @@ final class BackupJobs {
                 .orElse(JobSettings.USUAL);
         EtcdBackup told = say(live, "Job " + install.namespace() + "/" + wanted.name() + " is asked for")
                 .orElse(live);
-        Instant now = tools.clock().instant();
-        Duration left = Duration.between(now, Attempts.limit(told.getSpec(), BackupReconciler.status(told), now));
+        Instant now = tools.now();
+        Duration left = Duration.between(now, Attempts.limit(told.getSpec(), BackupStatuses.of(told), now));
         try {
             client.resource(wanted.object(settings, image, left)).create();
             LOG.atInfo().addKeyValue("backup", id).log("Job {} is asked for", wanted.name());
@@ -209,45 +196,24 @@ final class BackupJobs {
         return tools.statuses()
                 .write(
                         BackupId.of(live),
-                        now -> number(now) != number(live)
-                                        || message.equals(
-                                                BackupReconciler.status(now).message())
+                        now -> Attempts.lastNumber(now) != Attempts.lastNumber(live)
+                                        || message.equals(BackupStatuses.of(now).message())
                                 ? now
-                                : new Story(now, tools.clock().instant()).awaited(message));
+                                : tools.transitions(now).awaited(message));
     }
 
     /** As an attempt of its own, so that they are counted, and the next Job has another name. */
     private EtcdBackup failed(EtcdBackup now, ProblemException problem) {
-        return ended(new Story(now, tools.clock().instant()).begun(), problem);
-    }
-
-    /** The attempt that is open has failed; another follows where attempts and time are left. */
-    private EtcdBackup ended(EtcdBackup begun, ProblemException problem) {
-        Instant time = tools.clock().instant();
-        EtcdBackup retrying = new Story(begun, time).retrying(problem);
-        NextStep next = NextStep.of(
-                begun.getSpec(),
-                BackupReconciler.status(retrying),
-                tools.settings().pace(),
-                time);
-        return next instanceof NextStep.Fail(Reason reason, String message)
-                ? new Story(begun, time).failedWith(problem, reason, message)
-                : retrying;
+        return tools.transitions(tools.transitions(now).begun()).retryingOrFailed(problem, tools.pace());
     }
 
     private boolean isStillNext(EtcdBackup now, BackupJob wanted) {
-        return number(now) + 1 == wanted.attempt()
-                && NextStep.of(
-                                now.getSpec(),
-                                BackupReconciler.status(now),
-                                tools.settings().pace(),
-                                tools.clock().instant())
-                        instanceof NextStep.Attempt;
+        return Attempts.lastNumber(now) + 1 == wanted.attempt() && tools.nextStep(now) instanceof NextStep.Attempt;
     }
 
     private boolean isNew(Job job) {
         return Instant.parse(job.getMetadata().getCreationTimestamp())
-                .isAfter(tools.clock().instant().minus(STARTS_WITHIN));
+                .isAfter(tools.now().minus(STARTS_WITHIN));
     }
 
     /** Of a Job that has failed. */

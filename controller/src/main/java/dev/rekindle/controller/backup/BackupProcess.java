@@ -2,7 +2,6 @@ package dev.rekindle.controller.backup;
 
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.controller.destination.Destinations;
-import dev.rekindle.controller.etcd.EtcdSources;
 import dev.rekindle.controller.kube.Install;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -42,14 +41,8 @@ public final class BackupProcess {
      */
     public static BackupProcess of(
             KubernetesClient client, Install install, BackupSettings settings, Map<String, String> environment) {
-        InstantSource clock = InstantSource.system();
-        var tools = new BackupTools(
-                new BackupStatuses(client),
-                new Destinations(client, install),
-                new EtcdSources(client, install.denied()),
-                install.directories().work(),
-                settings,
-                clock);
+        var tools =
+                BackupTools.of(client, new Destinations(client, install), install, settings, InstantSource.system());
         var id =
                 new BackupId(required(environment, NAMESPACE), required(environment, NAME), required(environment, UID));
         return new BackupProcess(new BackupRun(id, tools));

@@ -2,11 +2,8 @@ package dev.rekindle.controller.backup;
 
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.EtcdBackup;
-import dev.rekindle.api.backup.EtcdBackupStatus;
 import dev.rekindle.api.backup.Execution;
-import dev.rekindle.controller.backup.BackupStatuses.Hold;
 import dev.rekindle.controller.destination.Destinations;
-import dev.rekindle.controller.etcd.EtcdSources;
 import dev.rekindle.controller.kube.Install;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
@@ -16,7 +13,6 @@ import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.inbound.SimpleInboundEventSource;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -60,13 +56,7 @@ public final class BackupReconciler implements Reconciler<EtcdBackup>, AutoClose
             InstantSource clock,
             Consumer<EtcdBackup> listener) {
         this.listener = listener;
-        this.tools = new BackupTools(
-                new BackupStatuses(client),
-                destinations,
-                new EtcdSources(client, install.denied()),
-                install.directories().work(),
-                settings,
-                clock);
+        this.tools = BackupTools.of(client, destinations, install, settings, clock);
         this.deletion = new Deletion(tools);
         this.jobs = new BackupJobs(client, install, tools);
         this.runs = new Runs(settings.concurrency(), id -> ended.propagateEvent(id.resource()));
@@ -104,18 +94,12 @@ public final class BackupReconciler implements Reconciler<EtcdBackup>, AutoClose
         return again(next(id, live.get()));
     }
 
-    /** The status, or an empty one where there is none yet. */
-    static EtcdBackupStatus status(EtcdBackup backup) {
-        return Optional.ofNullable(backup.getStatus()).orElseGet(() -> new StatusDraft(Optional.empty()).status());
-    }
-
     private Optional<Duration> next(BackupId id, EtcdBackup live) {
-        return switch (NextStep.of(
-                live.getSpec(), status(live), tools.settings().pace(), now())) {
+        return switch (tools.nextStep(live)) {
             case NextStep.Nothing() -> {
                 Optional<Duration> copies = copying.see(live);
-                boolean needed = copies.isPresent() || Removal.isNeeded(live);
-                tools.statuses().hold(live, needed ? Hold.HELD : Hold.FREE);
+                boolean needed = copies.isPresent() || Deletion.isNeeded(live);
+                tools.statuses().hold(live, needed);
                 yield copies;
             }
             case NextStep.Attempt() -> attempt(id, live);
@@ -125,7 +109,8 @@ public final class BackupReconciler implements Reconciler<EtcdBackup>, AutoClose
                         .addKeyValue("backup", id)
                         .addKeyValue("reason", reason)
                         .log("the backup failed: {}", message);
-                tools.statuses().write(id, now -> isOver(now) ? new Story(now, now()).failed(reason, message) : now);
+                tools.statuses()
+                        .write(id, now -> isOver(now) ? tools.transitions(now).failed(reason, message) : now);
                 yield Optional.of(SOON);
             }
         };
@@ -133,7 +118,7 @@ public final class BackupReconciler implements Reconciler<EtcdBackup>, AutoClose
 
     /** Not, where an attempt that was silent has been heard of meanwhile. */
     private boolean isOver(EtcdBackup live) {
-        return NextStep.of(live.getSpec(), status(live), tools.settings().pace(), now()) instanceof NextStep.Fail;
+        return tools.nextStep(live) instanceof NextStep.Fail;
     }
 
     private Optional<Duration> attempt(BackupId id, EtcdBackup live) {
@@ -155,10 +140,10 @@ public final class BackupReconciler implements Reconciler<EtcdBackup>, AutoClose
                 .write(
                         id,
                         now -> runs.position(id)
-                                .filter(position -> !position.equals(status(now).queuePosition()))
-                                .filter(_ ->
-                                        Attempts.last(status(now)).stream().allMatch(last -> last.endTime() != null))
-                                .map(position -> new Story(now, now()).queued(position))
+                                .filter(position ->
+                                        !position.equals(BackupStatuses.of(now).queuePosition()))
+                                .filter(_ -> Attempts.open(now).isEmpty())
+                                .map(position -> tools.transitions(now).queued(position))
                                 .orElse(now));
         return Optional.of(QUEUE_LOOK);
     }
@@ -187,15 +172,7 @@ public final class BackupReconciler implements Reconciler<EtcdBackup>, AutoClose
 
     /** By a Job, which hears of the deletion itself. One that does not, because it is dead, is silent. */
     private boolean isWorkedOn(EtcdBackup live) {
-        boolean open = Attempts.last(status(live))
-                .filter(last -> last.endTime() == null)
-                .isPresent();
-        return open
-                && NextStep.of(live.getSpec(), status(live), tools.settings().pace(), now()) instanceof NextStep.Wait;
-    }
-
-    private Instant now() {
-        return tools.clock().instant();
+        return Attempts.open(live).isPresent() && tools.nextStep(live) instanceof NextStep.Wait;
     }
 
     private static UpdateControl<EtcdBackup> again(Optional<Duration> after) {

@@ -3,186 +3,149 @@ package dev.rekindle.controller.backup;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.BackupAttempt;
 import dev.rekindle.api.backup.EtcdBackup;
-import dev.rekindle.api.backup.EtcdBackupSpec;
 import dev.rekindle.api.backup.EtcdBackupStatus;
+import dev.rekindle.backup.BackupKeys;
+import dev.rekindle.backup.BackupOptions;
+import dev.rekindle.backup.BackupPipeline;
+import dev.rekindle.backup.BackupRequest;
+import dev.rekindle.backup.encoding.ObjectEncoding;
+import dev.rekindle.backup.etcd.EtcdException;
+import dev.rekindle.backup.etcd.StreamLimits;
+import dev.rekindle.backup.manifest.Manifest;
+import dev.rekindle.backup.spool.Spool;
+import dev.rekindle.controller.destination.OpenDestination;
+import dev.rekindle.controller.etcd.EtcdSources;
+import dev.rekindle.controller.etcd.FoundEtcd;
+import dev.rekindle.controller.etcd.SourceProblems;
+import dev.rekindle.controller.kube.PrivateFiles;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.status.Problems;
 import dev.rekindle.controller.status.Refusal;
+import dev.rekindle.objectstore.ObjectKey;
+import dev.rekindle.objectstore.ObjectPrefix;
+import dev.rekindle.objectstore.ObjectStoreException;
+import dev.rekindle.objectstore.StoredObject;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One attempt, from its beginning in the status to its end there. Belongs to one thread; {@link #cancel} may be called by any. */
-final class BackupRun implements Run {
+/** One attempt at a backup: adopts or deletes what earlier attempts left in the store, then runs the {@link BackupPipeline} if needed. */
+final class BackupRun extends AttemptTask {
     private static final Logger LOG = LoggerFactory.getLogger(BackupRun.class);
-    private static final Duration STATUS_PAUSE = Duration.ofSeconds(2);
+    private static final Duration STATUS_RETRY_DELAY = Duration.ofSeconds(2);
 
-    private final BackupId id;
-    private final BackupTools tools;
-    private final Instant submitted;
-    private final Cancellation cancellation = new Cancellation();
+    private final Course course;
 
     BackupRun(BackupId id, BackupTools tools) {
-        this.id = id;
-        this.tools = tools;
-        this.submitted = tools.clock().instant();
+        super(id, tools);
+        this.course = new Course(tools.clock());
     }
 
     @Override
-    public BackupId id() {
-        return id;
+    boolean isDue(EtcdBackup live) {
+        return tools.nextStep(live) instanceof NextStep.Attempt;
     }
 
     @Override
-    public void cancel(Cancel why) {
-        cancellation.cancel(why);
+    int lastAttempt(EtcdBackup live) {
+        return Attempts.lastNumber(live);
     }
 
     @Override
-    public Store run() {
-        Optional<EtcdBackup> begun = begin();
-        if (begun.isEmpty()) {
-            return Store.UNKNOWN;
-        }
-        var store = Store.THERE;
-        BackupAttempt attempt = Attempts.last(begun.get().getStatus()).orElseThrow();
-        LOG.atInfo()
-                .addKeyValue("backup", id)
-                .addKeyValue("attempt", attempt.number())
-                .log("an attempt begins");
-        var course = new Course(tools.clock());
-        Duration queued = Duration.between(submitted, tools.clock().instant());
-        UnaryOperator<EtcdBackup> ending;
-        try (var _ = new Heartbeat(this, begun.get(), course, tools)) {
-            cancellation.attach();
-            Proof proof = new Pipeline(tools, begun.get(), course).run();
-            ending = live -> story(live).completed(proof, course.timings(queued));
-        } catch (Exception e) {
-            ProblemException problem = Problems.of(e, Reason.BUCKET_NOT_FOUND);
-            log(problem);
-            store = problem.reason() == Reason.STORE_UNAVAILABLE ? Store.AWAY : Store.UNKNOWN;
-            ending = live -> failure(live, problem);
-        } finally {
-            cancellation.detach();
-        }
-        end(attempt, ending);
-        return store;
+    boolean isRunning(EtcdBackup live, int attempt) {
+        return Attempts.isOpen(live, attempt);
     }
 
-    private Optional<EtcdBackup> begin() {
-        Optional<EtcdBackup> live = tools.statuses().live(id);
-        if (live.isEmpty() || cancellation.isAsked() || !wantsAnAttempt(live.get())) {
-            return Optional.empty();
-        }
-        tools.statuses().hold(live.get(), BackupStatuses.Hold.HELD);
-        int before = number(live.get());
-        return tools.statuses()
-                .claim(
-                        id,
-                        now -> number(now) == before && wantsAnAttempt(now),
-                        now -> story(now).begun());
+    @Override
+    EtcdBackup withNewAttempt(EtcdBackup live) {
+        return tools.transitions(live).begun();
     }
 
-    private boolean wantsAnAttempt(EtcdBackup live) {
-        return live.getMetadata().getDeletionTimestamp() == null
-                && NextStep.of(
-                                live.getSpec(),
-                                BackupReconciler.status(live),
-                                tools.settings().pace(),
-                                tools.clock().instant())
-                        instanceof NextStep.Attempt;
+    @Override
+    EtcdBackup withProgress(EtcdBackup live) {
+        return tools.transitions(live).progressed(course.progress(), course.member());
     }
 
-    private EtcdBackup failure(EtcdBackup live, ProblemException problem) {
-        EtcdBackupSpec spec = live.getSpec();
-        if (cancellation.isFor(Cancel.DELETED)) {
-            return story(live).retrying(new ProblemException(Reason.CANCELLED, "the backup was deleted while it ran"));
+    @Override
+    EtcdBackup withFailure(EtcdBackup live, ProblemException problem) {
+        Story transitions = tools.transitions(live);
+        if (isCancelledFor(Cancel.DELETED)) {
+            return transitions.retrying(new ProblemException(Reason.CANCELLED, "the backup was deleted while it ran"));
         }
-        if (cancellation.isFor(Cancel.SHUTDOWN) && problem.reason() == Reason.INTERRUPTED) {
-            return story(live)
-                    .retrying(new ProblemException(
-                            Reason.INTERRUPTED, "the controller ended; nothing half-done is left"));
+        if (isCancelledFor(Cancel.SHUTDOWN) && problem.reason() == Reason.INTERRUPTED) {
+            return transitions.retrying(
+                    new ProblemException(Reason.INTERRUPTED, "the controller ended; nothing half-done is left"));
         }
-        if (cancellation.isFor(Cancel.DEADLINE)) {
+        if (isCancelledFor(Cancel.DEADLINE)) {
             var exceeded = new ProblemException(Reason.DEADLINE_EXCEEDED, problem.sentence());
-            return story(live)
-                    .failedWith(exceeded, Reason.DEADLINE_EXCEEDED, "took longer than spec.timeout, " + spec.timeout());
+            return transitions.failedWith(exceeded, Reason.DEADLINE_EXCEEDED, NextStep.timedOut(live.getSpec()));
         }
-        if (!mayHeal(problem.reason())) {
-            return story(live).failedWith(problem, problem.reason(), problem.sentence());
-        }
-        EtcdBackup retrying = story(live).retrying(problem);
-        NextStep next = NextStep.of(
-                spec,
-                BackupReconciler.status(retrying),
-                tools.settings().pace(),
-                tools.clock().instant());
-        return next instanceof NextStep.Fail(Reason reason, String message)
-                ? story(live).failedWith(problem, reason, message)
-                : retrying;
+        // RBAC for the namespace may arrive just after the backup if both are applied together.
+        boolean retryable = problem.reason().meaning() != Reason.Meaning.FAILURE
+                || problem.reason() == Reason.NAMESPACE_NOT_ENABLED;
+        return retryable
+                ? transitions.retryingOrFailed(problem, tools.pace())
+                : transitions.failedWith(problem, problem.reason(), problem.sentence());
     }
 
-    /** The rights in a namespace may come a moment after the backup, if both are applied together. */
-    private static boolean mayHeal(Reason reason) {
-        return reason.meaning() != Reason.Meaning.FAILURE || reason == Reason.NAMESPACE_NOT_ENABLED;
+    private boolean isCancelledFor(Cancel reason) {
+        return cancellation().equals(Optional.of(reason));
     }
 
-    /**
-     * Writes the end, however long the API server is away; a controller that is told to end leaves it to the next one, who finds what is stored. An end that the
-     * API server refuses is a failure, and says so. Where the controller has no right to write it, the next attempt finds what is stored, too.
-     */
-    private void end(BackupAttempt attempt, UnaryOperator<EtcdBackup> ending) {
+    @Override
+    Optional<Instant> cancelAt(EtcdBackup claimed) {
+        return Optional.of(Attempts.limit(claimed.getSpec(), claimed.getStatus(), tools.now()));
+    }
+
+    @Override
+    ProblemException diagnose(Exception failure) {
+        ProblemException problem = Problems.of(failure, Reason.BUCKET_NOT_FOUND);
+        warning(problem).log("the attempt failed: {}", problem.sentence());
+        return problem;
+    }
+
+    /** Retries while the API server is unavailable. Gives up on shutdown or without permission; the next attempt then adopts what is stored. */
+    @Override
+    void finish(int attempt, UnaryOperator<EtcdBackup> outcome) {
         while (true) {
             try {
-                write(attempt, ending);
+                writeOutcome(attempt, outcome);
                 return;
             } catch (KubernetesClientException e) {
                 if (Refusal.is(e)) {
-                    endRefused(attempt, e);
+                    failAfterRejection(attempt, e);
                     return;
                 }
-                LOG.atWarn()
-                        .addKeyValue("backup", id)
+                warning()
                         .log(
                                 "the end of an attempt cannot be written yet: {}",
                                 e.getClass().getSimpleName());
-                if (cancellation.isFor(Cancel.SHUTDOWN) || Refusal.isForAPerson(e) || !pause()) {
+                if (isCancelledFor(Cancel.SHUTDOWN) || Refusal.isForAPerson(e) || !Runs.sleep(STATUS_RETRY_DELAY)) {
                     return;
                 }
             }
         }
     }
 
-    private void write(BackupAttempt attempt, UnaryOperator<EtcdBackup> ending) {
-        var open = new AtomicBoolean(true);
-        tools.statuses().write(id, live -> {
-            open.set(isOpen(live, attempt));
-            return open.get() ? ending.apply(live) : live;
-        });
-        if (!open.get()) {
-            LOG.atWarn()
-                    .addKeyValue("backup", id)
-                    .addKeyValue("attempt", attempt.number())
-                    .log("another controller has taken this attempt over, so nothing is said of its end");
-        }
-    }
-
-    /** With nothing but the refusal, on top of a status that was taken before. Whatever comes of that, others get their turn. */
-    private void endRefused(BackupAttempt attempt, KubernetesClientException refusal) {
+    /** Adds only the error to the last accepted status. Tries once, so that the slot is freed in any case. */
+    private void failAfterRejection(int attempt, KubernetesClientException rejection) {
         var problem = new ProblemException(
                 Reason.INTERNAL,
                 "the API server does not take the status of this attempt's end, so the backup counts as failed; report it: "
-                        + Refusal.said(refusal),
-                refusal);
-        log(problem);
+                        + Refusal.said(rejection),
+                rejection);
+        warning(problem).log("the attempt failed: {}", problem.sentence());
         try {
-            write(attempt, live -> story(live).failedWith(problem, Reason.INTERNAL, problem.sentence()));
+            writeOutcome(
+                    attempt, live -> tools.transitions(live).failedWith(problem, Reason.INTERNAL, problem.sentence()));
         } catch (KubernetesClientException e) {
             LOG.atError()
                     .addKeyValue("backup", id)
@@ -190,36 +153,166 @@ final class BackupRun implements Run {
         }
     }
 
-    private static boolean isOpen(EtcdBackup live, BackupAttempt attempt) {
-        return Attempts.last(BackupReconciler.status(live))
-                .filter(last -> last.number() == attempt.number() && last.endTime() == null)
-                .isPresent();
+    @Override
+    UnaryOperator<EtcdBackup> execute(EtcdBackup claimed) throws ProblemException, IOException {
+        LOG.atInfo()
+                .addKeyValue("backup", id)
+                .addKeyValue("attempt", lastAttempt(claimed))
+                .log("an attempt begins");
+        course.start();
+        Proof verified = takeBackup(claimed);
+        return live -> tools.transitions(live).completed(verified, course.timings());
     }
 
-    private boolean pause() {
+    /** Returns what lies in the store now, complete and read back. Fails as {@link BackupPipeline#run} does, or with a problem. */
+    private Proof takeBackup(EtcdBackup backup) throws ProblemException, IOException {
+        try (OpenDestination destination = tools.destinations()
+                        .openToWrite(backup.getSpec().destination().name(), id.namespace());
+                PrivateFiles files = PrivateFiles.below(tools.work())) {
+            var remains = Remains.ofOriginal(destination, backup);
+            Settled settled = settled(backup, remains, keys(backup, destination.encoding()));
+            if (settled.whole().isPresent()) {
+                Proof there = settled.whole().get();
+                LOG.atInfo()
+                        .addKeyValue("backup", id)
+                        .addKeyValue("key", there.stored().key())
+                        .log("found complete in the store");
+                return there;
+            }
+            BackupKeys keys = settled.isInTheWay()
+                    ? keysBeside(backup, destination.encoding())
+                    : keys(backup, destination.encoding());
+            if (!tools.now().isBefore(deadline(backup))) {
+                throw new ProblemException(
+                        Reason.DEADLINE_EXCEEDED,
+                        NextStep.timedOut(backup.getSpec()) + "; an attempt was cut off, and has left nothing whole");
+            }
+            tools.statuses()
+                    .write(
+                            id,
+                            live -> tools.transitions(live).keyed(keys.object().value()));
+            Optional<String> survivor = Optional.ofNullable(backup.getSpec().survivor());
+            FoundEtcd etcd = tools.sources().find(backup.getSpec().source(), id.namespace(), survivor, files);
+            try {
+                new BackupPipeline(destination.store(), destination.signer(), course, tools.clock())
+                        .run(request(backup, etcd, keys, destination.encoding()));
+            } catch (ObjectStoreException e) {
+                return remains.taken(e, keys.object());
+            } catch (EtcdException e) {
+                throw SourceProblems.of(backup.getSpec().source(), e);
+            }
+            return remains.readBack(keys.object());
+        }
+    }
+
+    /**
+     * All attempts of a backup write to one key, which follows from what has stood in the status since before the first of them; unless an earlier one has left
+     * something there that the store does not let go.
+     */
+    private static BackupKeys keys(EtcdBackup backup, ObjectEncoding encoding) {
+        return keys(backup, Objects.requireNonNull(backup.getStatus().startTime(), "an attempt has begun"), encoding);
+    }
+
+    /** Those of this attempt alone. */
+    private static BackupKeys keysBeside(EtcdBackup backup, ObjectEncoding encoding) {
+        return keys(backup, Attempts.last(backup.getStatus()).orElseThrow().startTime(), encoding);
+    }
+
+    private static BackupKeys keys(EtcdBackup backup, Instant begun, ObjectEncoding encoding) {
+        return BackupKeys.of(
+                        ObjectPrefix.ROOT,
+                        backup.getMetadata().getNamespace(),
+                        EtcdSources.name(backup.getSpec().source()),
+                        backup.getMetadata().getName(),
+                        begun)
+                .encoded(encoding);
+    }
+
+    /** The keys that attempts have written to or may write to now; more than one where the destination's encoding was changed in between. */
+    private static List<ObjectKey> objects(EtcdBackupStatus status, BackupKeys keys) {
+        return Stream.concat(
+                        Stream.of(keys.object()),
+                        status.attempts().stream()
+                                .map(BackupAttempt::key)
+                                .filter(Objects::nonNull)
+                                .map(ObjectKey::new))
+                .distinct()
+                .toList();
+    }
+
+    /**
+     * What became of what earlier attempts have left.
+     *
+     * @param whole a backup that one has finished without telling
+     * @param isInTheWay whether something stays at the usual key
+     */
+    private record Settled(Optional<Proof> whole, boolean isInTheWay) {}
+
+    private Settled settled(EtcdBackup backup, Remains remains, BackupKeys keys) throws IOException, ProblemException {
+        boolean isInTheWay = false;
+        for (ObjectKey key : objects(backup.getStatus(), keys)) {
+            switch (remains.look(key)) {
+                case Remains.Found.Nothing() -> {}
+                case Remains.Found.Whole(Proof proof) -> {
+                    return new Settled(Optional.of(proof), false);
+                }
+                case Remains.Found.Unfinished(var object) ->
+                    isInTheWay |= !isRemoved(remains, object) && key.equals(keys.object());
+                case Remains.Found.Foreign(String what) ->
+                    throw new ProblemException(
+                            Reason.KEY_TAKEN, key + " is taken by another object: " + what + "; it was not touched");
+            }
+        }
+        return new Settled(Optional.empty(), isInTheWay);
+    }
+
+    /** Not, where the store refuses it, as for an object that it locks. With {@code deletionPolicy: Delete} it goes with the backup. */
+    private boolean isRemoved(Remains remains, StoredObject left) throws IOException {
+        var line = LOG.atInfo().addKeyValue("backup", id).addKeyValue("key", left.key());
         try {
-            TimeUnit.NANOSECONDS.sleep(STATUS_PAUSE.toNanos());
+            remains.remove(left);
+            line.log("removed what an earlier attempt left");
             return true;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        } catch (ObjectStoreException e) {
+            if (e.kind() != ObjectStoreException.Kind.DENIED) {
+                throw e;
+            }
+            line.log("an earlier attempt has left something that stays: {}", e.getMessage());
             return false;
         }
     }
 
-    private Story story(EtcdBackup live) {
-        return new Story(live, tools.clock().instant());
+    private Instant deadline(EtcdBackup backup) {
+        return Attempts.deadline(backup.getSpec(), backup.getStatus(), tools.now())
+                .orElseThrow();
     }
 
-    private static int number(EtcdBackup live) {
-        EtcdBackupStatus status = BackupReconciler.status(live);
-        return Attempts.last(status).map(BackupAttempt::number).orElse(0);
-    }
-
-    private void log(ProblemException problem) {
-        var line = LOG.atWarn().addKeyValue("backup", id).addKeyValue("reason", problem.reason());
-        if (problem.reason() == Reason.INTERNAL) {
-            line = line.setCause(problem);
-        }
-        line.log("the attempt failed: {}", problem.sentence());
+    private BackupRequest request(EtcdBackup backup, FoundEtcd etcd, BackupKeys keys, ObjectEncoding encoding) {
+        Duration left = Duration.between(tools.now(), deadline(backup));
+        BackupOptions.Comparison comparison = switch (backup.getSpec().memberComparison()) {
+            case COMPARE -> BackupOptions.Comparison.COMPARE;
+            case SKIP -> BackupOptions.Comparison.SKIP;
+        };
+        StreamLimits usual = StreamLimits.DEFAULTS;
+        BackupOptions options = BackupOptions.DEFAULTS
+                .withStream(new StreamLimits(
+                        left.isPositive() ? left : Duration.ofMillis(1), usual.noProgress(), usual.messagesAhead()))
+                .withComparison(comparison)
+                .withDiscovery(etcd.discovery())
+                .withEncoding(encoding)
+                .withSpool(tools.settings().spoolDirectory().map(directory -> new Spool(directory, Spool.USUAL_FLOOR)));
+        var subject = new Manifest.Subject(
+                Optional.of(id.name()),
+                Optional.of(id.namespace()),
+                Optional.of(id.uid()),
+                Optional.of(etcd.cluster()),
+                etcd.uid());
+        return new BackupRequest(
+                etcd.endpoints(),
+                etcd.connection(),
+                keys,
+                backup.getSpec().survivor() != null ? options.ofSurvivor() : options,
+                subject,
+                new Manifest.Tool("rekindle-controller", tools.settings().version()));
     }
 }

@@ -2,6 +2,7 @@ package dev.rekindle.controller.backup;
 
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.backup.EtcdBackupStatus;
+import dev.rekindle.controller.status.Conditions;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
@@ -9,9 +10,11 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.net.HttpURLConnection;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
@@ -23,11 +26,38 @@ final class BackupStatuses {
     static final String FINALIZER = "rekindle.dev/backup";
 
     private static final int TRIES = 5;
+    private static final EtcdBackupStatus EMPTY =
+            EtcdBackupStatusBuilder.builder().terminal(false).build();
 
     private final KubernetesClient client;
 
     BackupStatuses(KubernetesClient client) {
         this.client = client;
+    }
+
+    /** Returns the status, or an empty one if none is written yet. */
+    static EtcdBackupStatus of(EtcdBackup backup) {
+        return Objects.requireNonNullElse(backup.getStatus(), EMPTY);
+    }
+
+    /** Starts the next status from the current one. */
+    static EtcdBackupStatusBuilder edit(EtcdBackup backup) {
+        return EtcdBackupStatusBuilder.builder(of(backup))
+                .observedGeneration(backup.getMetadata().getGeneration())
+                .terminal(Boolean.TRUE.equals(of(backup).terminal()));
+    }
+
+    static Conditions conditions(EtcdBackup backup, Instant now) {
+        return new Conditions(of(backup).conditions(), backup.getMetadata().getGeneration(), now);
+    }
+
+    /** Returns a copy of the backup with this status. */
+    static EtcdBackup with(EtcdBackup backup, EtcdBackupStatusBuilder status) {
+        var copy = new EtcdBackup();
+        copy.setMetadata(backup.getMetadata());
+        copy.setSpec(backup.getSpec());
+        copy.setStatus(status.build());
+        return copy;
     }
 
     /** The object as it is now; empty where it is gone, or another has its name. */
@@ -83,12 +113,12 @@ final class BackupStatuses {
     }
 
     /** Adds our finalizer or takes it away, and changes nothing else. Who is already as wanted, or gone, is not written. */
-    void hold(EtcdBackup read, Hold hold) {
+    void hold(EtcdBackup read, boolean present) {
         BackupId id = BackupId.of(read);
         Optional<EtcdBackup> live = Optional.of(read);
-        for (int i = 1; live.isPresent() && !isHeld(live.get(), hold); i++) {
+        for (int i = 1; live.isPresent() && live.get().hasFinalizer(FINALIZER) != present; i++) {
             try {
-                change(live.get(), hold);
+                change(live.get(), present);
                 return;
             } catch (KubernetesClientException e) {
                 // Gone: it is held by nobody any more.
@@ -103,19 +133,12 @@ final class BackupStatuses {
         }
     }
 
-    private static boolean isHeld(EtcdBackup live, Hold hold) {
-        boolean held = live.getMetadata().getFinalizers().contains(FINALIZER);
-        return switch (hold) {
-            case HELD -> held;
-            case FREE -> !held;
-        };
-    }
-
-    private void change(EtcdBackup live, Hold hold) {
+    private void change(EtcdBackup live, boolean present) {
         var finalizers = new ArrayList<>(live.getMetadata().getFinalizers());
-        switch (hold) {
-            case HELD -> finalizers.add(FINALIZER);
-            case FREE -> finalizers.removeIf(FINALIZER::equals);
+        if (present) {
+            finalizers.add(FINALIZER);
+        } else {
+            finalizers.removeIf(FINALIZER::equals);
         }
         String patch = Serialization.asJson(Map.of(
                 "metadata",
@@ -124,12 +147,6 @@ final class BackupStatuses {
                         "resourceVersion", live.getMetadata().getResourceVersion(),
                         "uid", live.getMetadata().getUid())));
         resource(BackupId.of(live)).patch(PatchContext.of(PatchType.JSON_MERGE), patch);
-    }
-
-    /** Whether the object may go before we have let it. */
-    enum Hold {
-        HELD,
-        FREE
     }
 
     private Resource<EtcdBackup> resource(BackupId id) {

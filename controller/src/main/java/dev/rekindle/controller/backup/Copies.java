@@ -15,6 +15,7 @@ import dev.rekindle.controller.status.Sentences;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -29,13 +30,16 @@ record Copies(EtcdBackup backup, Instant now) {
     /** Those of a backup that is complete just now. */
     static List<CopyReport> awaited(EtcdBackupSpec spec) {
         return spec.copies().stream()
-                .map(name -> new CopyReport(name, BackupPhase.PENDING, 0, null, null, null, null, null, null))
+                .map(name -> CopyReportBuilder.builder()
+                        .destination(name)
+                        .phase(BackupPhase.PENDING)
+                        .build())
                 .toList();
     }
 
     /** As they stand; empty before the backup is complete. */
     static List<CopyReport> of(EtcdBackup backup) {
-        return BackupReconciler.status(backup).copies();
+        return BackupStatuses.of(backup).copies();
     }
 
     /** The one in this destination. */
@@ -49,90 +53,62 @@ record Copies(EtcdBackup backup, Instant now) {
     EtcdBackup begun(String destination) {
         return with(
                 destination,
-                copy -> new CopyReport(
-                        destination,
-                        BackupPhase.RUNNING,
-                        copy.attempts() + 1,
-                        now,
-                        null,
-                        new Progress("Copy", null, null, null, null, now),
-                        null,
-                        copy.reason(),
-                        copy.message()));
+                copy -> copy.phase(BackupPhase.RUNNING)
+                        .attempts(copy.attempts() + 1)
+                        .startTime(now)
+                        .endTime(null)
+                        .progress(new Progress("Copy", null, null, null, null, now)));
     }
 
     /** How far it is, which is also how others see that somebody works on it. */
     EtcdBackup progressed(String destination, Progress progress) {
         return with(
                 destination,
-                copy -> new CopyReport(
-                        destination,
-                        BackupPhase.RUNNING,
-                        copy.attempts(),
-                        copy.startTime(),
-                        null,
-                        progress,
-                        null,
-                        copy.reason(),
-                        copy.message()));
+                copy -> copy.phase(BackupPhase.RUNNING).endTime(null).progress(progress));
     }
 
     /** It is stored and proved. */
     EtcdBackup copied(String destination, StoredObjectReport object) {
         return with(
                 destination,
-                copy -> new CopyReport(
-                        destination,
-                        BackupPhase.COMPLETED,
-                        copy.attempts(),
-                        copy.startTime(),
-                        now,
-                        null,
-                        object,
-                        null,
-                        null));
+                copy -> copy.phase(BackupPhase.COMPLETED)
+                        .endTime(now)
+                        .progress(null)
+                        .object(object)
+                        .reason(null)
+                        .message(null));
     }
 
     /** The attempt failed; another follows if the phase is {@code RETRYING}. */
     EtcdBackup ended(String destination, BackupPhase phase, ProblemException problem) {
         return with(
                 destination,
-                copy -> new CopyReport(
-                        destination,
-                        phase,
-                        copy.attempts(),
-                        copy.startTime(),
-                        now,
-                        null,
-                        null,
-                        problem.reason().toString(),
-                        Sentences.fitted(problem.sentence())));
+                copy -> copy.phase(phase)
+                        .endTime(now)
+                        .progress(null)
+                        .reason(problem.reason().toString())
+                        .message(Sentences.fitted(problem.sentence())));
     }
 
     /** Its time is up, whatever it last failed for. */
     EtcdBackup givenUp(String destination) {
+        String message = "not copied within " + CopyStep.WITHIN.toHours() + " h; rekindle copy makes it by hand";
         return with(
                 destination,
-                copy -> new CopyReport(
-                        destination,
-                        BackupPhase.FAILED,
-                        copy.attempts(),
-                        copy.startTime(),
-                        copy.endTime() == null ? now : copy.endTime(),
-                        null,
-                        null,
-                        Optional.ofNullable(copy.reason()).orElse(Reason.DEADLINE_EXCEEDED.toString()),
-                        Sentences.fitted("not copied within " + CopyStep.WITHIN.toHours()
-                                + " h; rekindle copy makes it by hand"
-                                + Optional.ofNullable(copy.message())
-                                        .map(last -> "; at last: " + last)
-                                        .orElse(""))));
+                copy -> copy.phase(BackupPhase.FAILED)
+                        .endTime(Objects.requireNonNullElse(copy.endTime(), now))
+                        .progress(null)
+                        .reason(Objects.requireNonNullElse(copy.reason(), Reason.DEADLINE_EXCEEDED.toString()))
+                        .message(Sentences.fitted(
+                                copy.message() == null ? message : message + "; at last: " + copy.message())));
     }
 
-    private EtcdBackup with(String destination, UnaryOperator<CopyReport> change) {
+    private EtcdBackup with(String destination, UnaryOperator<CopyReportBuilder> change) {
         return new Story(backup, now)
                 .copied(of(backup).stream()
-                        .map(copy -> copy.destination().equals(destination) ? change.apply(copy) : copy)
+                        .map(copy -> copy.destination().equals(destination)
+                                ? change.apply(CopyReportBuilder.builder(copy)).build()
+                                : copy)
                         .toList());
     }
 

@@ -6,11 +6,26 @@ import dev.rekindle.api.backup.BackupPhase;
 import dev.rekindle.api.backup.CopyReport;
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.backup.StoredObjectReport;
+import dev.rekindle.backup.BackupKeys;
+import dev.rekindle.backup.BackupRequest;
+import dev.rekindle.backup.copy.BackupCopy;
+import dev.rekindle.backup.copy.CopyRequest;
+import dev.rekindle.backup.copy.CopySignature;
+import dev.rekindle.backup.manifest.ManifestSigner;
+import dev.rekindle.controller.destination.OpenDestination;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.status.Problems;
+import dev.rekindle.objectstore.Metadata;
+import dev.rekindle.objectstore.ObjectKey;
+import dev.rekindle.objectstore.ObjectStoreException;
+import dev.rekindle.objectstore.ObjectVersion;
+import dev.rekindle.objectstore.StoredObject;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.time.temporal.ChronoUnit;
+import java.io.IOException;
+import java.time.Instant;
 import java.util.EnumSet;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -22,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * One attempt to copy a backup to one further destination, from its beginning in the status to its end there. Where the end cannot be written it is left
  * out: by its silence the attempt counts as dead after a while, and the next finds what it has stored.
  */
-final class CopyRun implements Run {
+final class CopyRun extends AttemptTask {
     private static final Logger LOG = LoggerFactory.getLogger(CopyRun.class);
 
     /** What is wrong with the bytes or the key; everything else is wrong with a store, which a person may mend. */
@@ -33,145 +48,182 @@ final class CopyRun implements Run {
             Reason.KEY_TAKEN,
             Reason.BAD_REQUEST);
 
-    private final BackupId id;
     private final String destination;
-    private final BackupTools tools;
-    private final Cancellation cancellation = new Cancellation();
     private final AtomicLong done = new AtomicLong();
 
     CopyRun(BackupId id, String destination, BackupTools tools) {
-        this.id = id;
+        super(id, tools);
         this.destination = destination;
-        this.tools = tools;
     }
 
     @Override
-    public BackupId id() {
-        return id;
+    boolean isDue(EtcdBackup live) {
+        return CopyStep.of(live, tools.pace(), tools.now()).equals(new CopyStep.Copy(destination));
     }
 
     @Override
-    public void cancel(Cancel why) {
-        cancellation.cancel(why);
+    int lastAttempt(EtcdBackup live) {
+        return Copies.in(live, destination).map(CopyReport::attempts).orElse(0);
     }
 
     @Override
-    public Store run() {
-        Optional<EtcdBackup> begun = begin();
-        if (begun.isEmpty()) {
-            return Store.UNKNOWN;
-        }
-        var store = Store.THERE;
-        int attempt = attempts(begun.get());
-        UnaryOperator<EtcdBackup> ending;
-        try (var _ =
-                new Pulse("copy heartbeat " + id, () -> tools.settings().pace().progress(), () -> report(attempt))) {
-            cancellation.attach();
-            StoredObjectReport copy = new Transfer(tools.destinations(), begun.get(), destination, done::set).run();
-            LOG.atInfo()
-                    .addKeyValue("backup", id)
-                    .addKeyValue("destination", destination)
-                    .log("copied {}, {} bytes", copy.key(), copy.size());
-            ending = live -> copies(live).copied(destination, copy);
-        } catch (Exception e) {
-            ProblemException problem = cancellation.isAsked()
-                    ? new ProblemException(
-                            Reason.INTERRUPTED, "it was ended from outside; what it left is looked at", e)
-                    : Problems.of(e, Reason.BUCKET_NOT_FOUND);
-            log(problem);
-            store = problem.reason() == Reason.STORE_UNAVAILABLE ? Store.AWAY : Store.UNKNOWN;
-            BackupPhase phase = FOR_GOOD.contains(problem.reason()) ? BackupPhase.FAILED : BackupPhase.RETRYING;
-            ending = live -> copies(live).ended(destination, phase, problem);
-        } finally {
-            cancellation.detach();
-        }
-        end(attempt, ending);
-        return store;
+    boolean isRunning(EtcdBackup live, int attempt) {
+        return Copies.in(live, destination)
+                .filter(copy -> copy.phase() == BackupPhase.RUNNING && copy.attempts() == attempt)
+                .isPresent();
     }
 
-    private Optional<EtcdBackup> begin() {
-        Optional<EtcdBackup> live = tools.statuses().live(id);
-        if (live.isEmpty() || cancellation.isAsked() || !isWanted(live.get())) {
-            return Optional.empty();
-        }
-        tools.statuses().hold(live.get(), BackupStatuses.Hold.HELD);
-        return tools.statuses().claim(id, this::isWanted, now -> copies(now).begun(destination));
+    @Override
+    EtcdBackup withNewAttempt(EtcdBackup live) {
+        return new Copies(live, tools.now()).begun(destination);
     }
 
-    private boolean isWanted(EtcdBackup live) {
-        return live.getMetadata().getDeletionTimestamp() == null
-                && CopyStep.of(live, tools.settings().pace(), tools.clock().instant())
-                        .equals(new CopyStep.Copy(destination));
-    }
-
-    /** Without the API server the attempt goes on: its work does not need it before its end. */
-    private void report(int attempt) {
-        try {
-            Optional<EtcdBackup> live = tools.statuses()
-                    .write(id, now -> isOpen(now, attempt) ? copies(now).progressed(destination, progress(now)) : now);
-            if (live.isEmpty() || live.get().getMetadata().getDeletionTimestamp() != null) {
-                cancel(Cancel.DELETED);
-            } else if (!isOpen(live.get(), attempt)) {
-                cancel(Cancel.TAKEN_OVER);
-            }
-        } catch (KubernetesClientException e) {
-            LOG.atWarn()
-                    .addKeyValue("backup", id)
-                    .log(
-                            "the progress of a copy cannot be written: {}",
-                            e.getClass().getSimpleName());
-        }
-    }
-
-    private Progress progress(EtcdBackup live) {
+    @Override
+    EtcdBackup withProgress(EtcdBackup live) {
         long bytes = done.get();
-        long total = live.getStatus().object() == null
-                ? bytes
-                : live.getStatus().object().size();
-        return new Progress(
-                "Copy",
-                bytes,
-                total,
-                (int) Math.min(100, total == 0 ? 0 : bytes * 100 / total),
-                null,
-                tools.clock().instant().truncatedTo(ChronoUnit.SECONDS));
+        StoredObjectReport original = live.getStatus().object();
+        long total = original == null ? bytes : original.size();
+        int percent = (int) Math.min(100, total == 0 ? 0 : bytes * 100 / total);
+        var copies = new Copies(live, tools.now());
+        return copies.progressed(destination, new Progress("Copy", bytes, total, percent, null, copies.now()));
     }
 
-    private void end(int attempt, UnaryOperator<EtcdBackup> ending) {
+    @Override
+    EtcdBackup withFailure(EtcdBackup live, ProblemException problem) {
+        BackupPhase phase = FOR_GOOD.contains(problem.reason()) ? BackupPhase.FAILED : BackupPhase.RETRYING;
+        return new Copies(live, tools.now()).ended(destination, phase, problem);
+    }
+
+    @Override
+    Optional<Instant> cancelAt(EtcdBackup claimed) {
+        return Optional.empty();
+    }
+
+    @Override
+    ProblemException diagnose(Exception failure) {
+        ProblemException problem = cancellation().isPresent()
+                ? new ProblemException(
+                        Reason.INTERRUPTED, "it was ended from outside; what it left is looked at", failure)
+                : Problems.of(failure, Reason.BUCKET_NOT_FOUND);
+        warning(problem)
+                .addKeyValue("destination", destination)
+                .log("the backup was not copied: {}", problem.sentence());
+        return problem;
+    }
+
+    /** Tries once. If that fails, the attempt counts as lost after a while, and the next one adopts what is stored. */
+    @Override
+    void finish(int attempt, UnaryOperator<EtcdBackup> outcome) {
         try {
-            tools.statuses().write(id, live -> isOpen(live, attempt) ? ending.apply(live) : live);
+            writeOutcome(attempt, outcome);
         } catch (KubernetesClientException e) {
-            LOG.atWarn()
-                    .addKeyValue("backup", id)
+            warning()
                     .log(
                             "the end of a copy cannot be written ({}); the next attempt finds what is stored",
                             e.getClass().getSimpleName());
         }
     }
 
-    /** Not once another controller has taken this one for dead. */
-    private boolean isOpen(EtcdBackup live, int attempt) {
-        return Copies.in(live, destination)
-                .filter(copy -> copy.phase() == BackupPhase.RUNNING && copy.attempts() == attempt)
-                .isPresent();
-    }
-
-    private int attempts(EtcdBackup live) {
-        return Copies.in(live, destination).map(CopyReport::attempts).orElse(0);
-    }
-
-    private Copies copies(EtcdBackup live) {
-        return new Copies(live, tools.clock().instant());
-    }
-
-    private void log(ProblemException problem) {
-        var line = LOG.atWarn()
+    @Override
+    UnaryOperator<EtcdBackup> execute(EtcdBackup claimed) throws ProblemException, IOException {
+        StoredObjectReport copy = transfer(claimed);
+        LOG.atInfo()
                 .addKeyValue("backup", id)
                 .addKeyValue("destination", destination)
-                .addKeyValue("reason", problem.reason());
-        if (problem.reason() == Reason.INTERNAL) {
-            line = line.setCause(problem);
+                .log("copied {}, {} bytes", copy.key(), copy.size());
+        return live -> new Copies(live, tools.now()).copied(destination, copy);
+    }
+
+    /** Returns what lies in the store now, proved and read back. */
+    private StoredObjectReport transfer(EtcdBackup backup) throws ProblemException, IOException {
+        StoredObjectReport original = Objects.requireNonNull(backup.getStatus().object(), "it is complete");
+        String namespace = backup.getMetadata().getNamespace();
+        try (OpenDestination from = tools.destinations().open(original.destination(), namespace);
+                OpenDestination to = tools.destinations().openToWrite(destination, namespace)) {
+            refuseUnfit(from, to, original);
+            Remains remains = Remains.ofCopy(to, backup);
+            var keys = new BackupKeys(
+                    new ObjectKey(original.key()), new ObjectKey(Objects.requireNonNull(original.manifestKey())));
+            var request = new CopyRequest(
+                    keys,
+                    keys,
+                    signature(from, to),
+                    Optional.ofNullable(original.manifestVersion()).map(ObjectVersion::new),
+                    metadata(backup, original));
+            var copy = new BackupCopy(from.store(), to.store(), done::set);
+            try {
+                switch (remains.look(keys.object())) {
+                    case Remains.Found.Nothing() -> copy.run(request);
+                    case Remains.Found.Whole(Proof proof) -> {
+                        return proof.stored();
+                    }
+                    case Remains.Found.Unfinished(StoredObject left) -> goOn(copy, request, remains, left);
+                    case Remains.Found.Foreign(String what) ->
+                        throw new ProblemException(
+                                Reason.KEY_TAKEN,
+                                keys.object() + " is taken by another object in " + destination + ": " + what
+                                        + "; it was not touched");
+                }
+            } catch (ObjectStoreException e) {
+                return remains.taken(e, keys.object()).stored();
+            }
+            return remains.readBack(keys.object()).stored();
         }
-        line.log("the backup was not copied: {}", problem.sentence());
+    }
+
+    /** Before anything is read: what would be no second copy, or would show a snapshot to who must not see it. */
+    private static void refuseUnfit(OpenDestination from, OpenDestination to, StoredObjectReport original)
+            throws ProblemException {
+        if (Remains.isOnAVolume(to) && from.store().location().equals(to.store().location())) {
+            throw new ProblemException(
+                    Reason.KEY_TAKEN,
+                    "destinations " + from.name() + " and " + to.name()
+                            + " are the same volume, where a copy would be lost with the backup; name another");
+        }
+        if (to.encoding().recipients().isPresent() && !Boolean.TRUE.equals(original.encrypted())) {
+            throw new ProblemException(
+                    Reason.BAD_REQUEST,
+                    "destination " + to.name() + " has everything encrypted, and a copy is as the backup lies in "
+                            + from.name() + ", which is not encrypted; give " + from.name() + " recipients, too");
+        }
+        if (to.signer().isEmpty() && to.demandsSignatures()) {
+            throw new ProblemException(
+                    Reason.SIGNATURE_INVALID,
+                    "destination " + to.name()
+                            + " restores nothing that is not signed, and has no key to sign copies with; give it signing.keySecret");
+        }
+    }
+
+    /** After an attempt that was cut off. Begins anew, unless the store keeps what that one has left, as where it locks objects. */
+    private static void goOn(BackupCopy copy, CopyRequest request, Remains remains, StoredObject left)
+            throws IOException {
+        try {
+            remains.remove(left);
+        } catch (ObjectStoreException e) {
+            if (e.kind() != ObjectStoreException.Kind.DENIED
+                    || !left.key().equals(request.destination().object())) {
+                throw e;
+            }
+            copy.finish(request, left);
+            return;
+        }
+        copy.run(request);
+    }
+
+    /** A manifest is known by its version, which stands in the status since it was written; so whoever signs copies may sign this one. */
+    private static CopySignature signature(OpenDestination from, OpenDestination to) {
+        Optional<ManifestSigner> signer = to.signer();
+        if (signer.isEmpty()) {
+            return new CopySignature.Drop(from.verifier());
+        }
+        return from.verifier()
+                .<CopySignature>map(verifier -> new CopySignature.Replace(verifier, signer.get()))
+                .orElseGet(() -> new CopySignature.Vouch(signer.get()));
+    }
+
+    private static Metadata metadata(EtcdBackup backup, StoredObjectReport original) {
+        return new Metadata(
+                Metadata.NONE.contentType(),
+                Map.of(BackupRequest.OWNER, Discovered.writer(backup), Remains.COPY_OF, original.destination()));
     }
 }

@@ -35,7 +35,7 @@ sealed interface CopyStep {
 
     /** Decides. */
     static CopyStep of(EtcdBackup backup, BackupSettings.Pace pace, Instant now) {
-        EtcdBackupStatus status = BackupReconciler.status(backup);
+        EtcdBackupStatus status = BackupStatuses.of(backup);
         List<CopyReport> open = status.copies().stream()
                 .filter(copy -> copy.phase() != BackupPhase.COMPLETED && copy.phase() != BackupPhase.FAILED)
                 .toList();

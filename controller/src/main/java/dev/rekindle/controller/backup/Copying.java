@@ -40,8 +40,8 @@ final class Copying implements AutoCloseable {
         if (runs.knows(id)) {
             return Optional.of(QUEUE_LOOK);
         }
-        Instant now = tools.clock().instant();
-        return switch (CopyStep.of(live, tools.settings().pace(), now)) {
+        Instant now = tools.now();
+        return switch (CopyStep.of(live, tools.pace(), now)) {
             case CopyStep.Nothing() -> Optional.empty();
             case CopyStep.Wait(Duration time) -> Optional.of(time);
             case CopyStep.Copy(String destination) -> {
@@ -62,7 +62,7 @@ final class Copying implements AutoCloseable {
     }
 
     private EtcdBackup giveUp(EtcdBackup read, CopyStep.GiveUp decided, Instant now) {
-        return CopyStep.of(read, tools.settings().pace(), now).equals(decided)
+        return CopyStep.of(read, tools.pace(), now).equals(decided)
                 ? new Copies(read, now).givenUp(decided.destination())
                 : read;
     }
@@ -71,9 +71,7 @@ final class Copying implements AutoCloseable {
     boolean end(EtcdBackup live) {
         BackupId id = BackupId.of(live);
         runs.cancel(id, Run.Cancel.DELETED);
-        return runs.knows(id)
-                || CopyStep.isWorkedOn(
-                        live, tools.settings().pace(), tools.clock().instant());
+        return runs.knows(id) || CopyStep.isWorkedOn(live, tools.pace(), tools.now());
     }
 
     /** Ends everything, and does not wait for it. */

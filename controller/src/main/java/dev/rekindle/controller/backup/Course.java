@@ -16,8 +16,9 @@ import org.jspecify.annotations.Nullable;
 /** How far an attempt is, as its events tell. Hears on the pipeline's thread, and is asked by another. */
 final class Course implements BackupListener {
     private final InstantSource clock;
-    private final Instant begun;
+    private final Instant submitted;
     private final Map<Step, Instant> reached = new HashMap<>(); // guarded by this
+    private Instant begun; // guarded by this
     private Step step = Step.CHOOSE; // guarded by this
     private long done; // guarded by this
     private long total; // guarded by this
@@ -42,8 +43,15 @@ final class Course implements BackupListener {
 
     Course(InstantSource clock) {
         this.clock = clock;
-        this.begun = clock.instant();
-        this.askedBefore = begun;
+        this.submitted = clock.instant();
+        this.begun = submitted;
+        this.askedBefore = submitted;
+    }
+
+    /** Ends the time in the queue. */
+    synchronized void start() {
+        begun = clock.instant();
+        askedBefore = begun;
     }
 
     @Override
@@ -96,10 +104,10 @@ final class Course implements BackupListener {
     }
 
     /** How long each step took, as far as it was reached. */
-    synchronized BackupTimings timings(Duration queued) {
+    synchronized BackupTimings timings() {
         Instant end = clock.instant();
         return new BackupTimings(
-                queued.toMillis(),
+                Duration.between(submitted, begun).toMillis(),
                 between(begun, reached.get(Step.STREAM)),
                 between(reached.get(Step.STREAM), reached.get(Step.COMPARE)),
                 between(reached.get(Step.COMPARE), reached.get(Step.STORE)),

@@ -1,11 +1,26 @@
 package dev.rekindle.controller.backup;
 
 import dev.rekindle.api.Reason;
+import dev.rekindle.api.backup.BackupAttempt;
+import dev.rekindle.api.backup.CopyReport;
+import dev.rekindle.api.backup.DeletionPolicy;
 import dev.rekindle.api.backup.EtcdBackup;
-import dev.rekindle.controller.backup.BackupStatuses.Hold;
-import dev.rekindle.controller.backup.Removal.Undone;
+import dev.rekindle.api.backup.EtcdBackupStatus;
+import dev.rekindle.api.backup.StoredObjectReport;
+import dev.rekindle.backup.BackupKeys;
+import dev.rekindle.backup.catalogue.ManifestReader;
+import dev.rekindle.controller.destination.OpenDestination;
+import dev.rekindle.controller.status.ProblemException;
+import dev.rekindle.controller.status.Problems;
+import dev.rekindle.objectstore.ObjectKey;
+import dev.rekindle.objectstore.ObjectStore;
+import dev.rekindle.objectstore.ObjectStoreException;
+import dev.rekindle.objectstore.ObjectVersion;
+import dev.rekindle.objectstore.StoredObject;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -25,16 +40,14 @@ final class Deletion {
     private static final Duration UNFINISHED_PATIENCE = Duration.ofMinutes(10);
 
     private final BackupTools tools;
-    private final Removal removal;
 
     Deletion(BackupTools tools) {
         this.tools = tools;
-        this.removal = new Removal(tools.destinations());
     }
 
     /** When to look again; empty once it was let go. */
     Optional<Duration> lead(EtcdBackup live) {
-        List<Undone> undone = removal.run(live);
+        List<Undone> undone = cleanStores(live);
         Optional<Undone> holding =
                 undone.stream().filter(one -> !mayGiveUp(live, one)).findFirst();
         if (holding.isPresent()) {
@@ -45,7 +58,7 @@ final class Deletion {
                 .log(
                         "goes, whatever it may have left unfinished in the store: {}",
                         one.problem().sentence()));
-        tools.statuses().hold(live, Hold.FREE);
+        tools.statuses().hold(live, false);
         return Optional.empty();
     }
 
@@ -69,9 +82,9 @@ final class Deletion {
         tools.statuses()
                 .write(
                         id,
-                        now -> message.equals(BackupReconciler.status(now).message())
+                        now -> message.equals(BackupStatuses.of(now).message())
                                 ? now
-                                : new Story(now, tools.clock().instant()).deleting(message));
+                                : tools.transitions(now).deleting(message));
         Duration half = deletedFor(live).dividedBy(2);
         Duration least = half.compareTo(FIRST_RETRY) < 0 ? FIRST_RETRY : half;
         Duration longest = undone.problem().reason() == Reason.STORE_DENIED ? DENIED_RETRY : LONGEST_RETRY;
@@ -80,7 +93,201 @@ final class Deletion {
 
     private Duration deletedFor(EtcdBackup live) {
         return Duration.between(
-                Instant.parse(Objects.requireNonNull(live.getMetadata().getDeletionTimestamp())),
-                tools.clock().instant());
+                Instant.parse(Objects.requireNonNull(live.getMetadata().getDeletionTimestamp())), tools.now());
+    }
+
+    /** Whether something may lie in a store that has to go with the backup. */
+    static boolean isNeeded(EtcdBackup backup) {
+        return isOriginalNeeded(backup)
+                || Copies.of(backup).stream()
+                        .anyMatch(copy -> isNeeded(backup.getSpec().deletionPolicy(), copy));
+    }
+
+    /** An attempt says where it writes to before it does. How it ended tells nothing: the store may have been away when it wanted to clean up. */
+    private static boolean isOriginalNeeded(EtcdBackup backup) {
+        EtcdBackupStatus status = BackupStatuses.of(backup);
+        boolean isAsked = status.object() != null && backup.getSpec().deletionPolicy() == DeletionPolicy.DELETE;
+        return isAsked || !leftovers(status).isEmpty();
+    }
+
+    /** Keys of attempts at which nothing lies that is known to be whole. */
+    private static List<ObjectKey> leftovers(EtcdBackupStatus status) {
+        String whole = status.object() == null ? "" : status.object().key();
+        return status.attempts().stream()
+                .map(BackupAttempt::key)
+                .filter(Objects::nonNull)
+                .filter(key -> !key.equals(whole))
+                .distinct()
+                .map(ObjectKey::new)
+                .toList();
+    }
+
+    /**
+     * Of a copy that is not known to be whole something may be there as soon as one attempt was made, whatever the last one failed for: its end may not have
+     * reached the status.
+     */
+    private static boolean isNeeded(DeletionPolicy policy, CopyReport copy) {
+        return copy.object() == null ? copy.attempts() > 0 : policy == DeletionPolicy.DELETE;
+    }
+
+    /**
+     * What could not be done.
+     *
+     * @param isAsked whether the policy wants an object deleted; not, where only something unfinished may lie there
+     */
+    private record Undone(ProblemException problem, boolean isAsked) {}
+
+    /** Does it in every store, also where one of them cannot be asked. Whatever is left is to be done again. */
+    private List<Undone> cleanStores(EtcdBackup backup) {
+        DeletionPolicy policy = backup.getSpec().deletionPolicy();
+        var undone = new ArrayList<Undone>();
+        if (isOriginalNeeded(backup)) {
+            attempt(() -> original(backup))
+                    .ifPresent(problem -> undone.add(new Undone(
+                            problem,
+                            policy == DeletionPolicy.DELETE
+                                    && (!hasFailed(backup) || problem.reason() == Reason.STORE_DENIED))));
+        }
+        for (CopyReport copy : Copies.of(backup)) {
+            if (isNeeded(policy, copy)) {
+                attempt(() -> copy(backup, copy))
+                        .ifPresent(problem -> undone.add(new Undone(problem, copy.object() != null)));
+            }
+        }
+        return undone;
+    }
+
+    private static boolean hasFailed(EtcdBackup backup) {
+        return Boolean.TRUE.equals(backup.getStatus().terminal())
+                && backup.getStatus().object() == null;
+    }
+
+    @FunctionalInterface
+    private interface Step {
+        void run() throws ProblemException, IOException;
+    }
+
+    private static Optional<ProblemException> attempt(Step step) {
+        try {
+            step.run();
+            return Optional.empty();
+        } catch (ProblemException | IOException | RuntimeException e) {
+            return Optional.of(Problems.of(e, Reason.BUCKET_NOT_FOUND));
+        }
+    }
+
+    private void original(EtcdBackup backup) throws ProblemException, IOException {
+        try (OpenDestination destination =
+                        open(backup, backup.getSpec().destination().name());
+                var _ = tools.destinations().enter(destination)) {
+            StoredObjectReport stored = backup.getStatus().object();
+            if (stored != null && backup.getSpec().deletionPolicy() == DeletionPolicy.DELETE) {
+                delete(destination.store(), backup, stored);
+            }
+            for (ObjectKey key : leftovers(backup.getStatus())) {
+                unfinished(Remains.ofOriginal(destination, backup), backup, key);
+            }
+        }
+    }
+
+    private void copy(EtcdBackup backup, CopyReport copy) throws ProblemException, IOException {
+        try (OpenDestination destination = open(backup, copy.destination());
+                var _ = tools.destinations().enter(destination)) {
+            if (copy.object() != null) {
+                delete(destination.store(), backup, copy.object());
+                return;
+            }
+            StoredObjectReport original =
+                    Objects.requireNonNull(backup.getStatus().object(), "only what is complete is copied");
+            unfinished(Remains.ofCopy(destination, backup), backup, new ObjectKey(original.key()));
+        }
+    }
+
+    private OpenDestination open(EtcdBackup backup, String destination) throws ProblemException {
+        return tools.destinations().open(destination, backup.getMetadata().getNamespace());
+    }
+
+    private static void unfinished(Remains remains, EtcdBackup backup, ObjectKey key)
+            throws ProblemException, IOException {
+        switch (remains.look(key)) {
+            case Remains.Found.Nothing(), Remains.Found.Foreign _ -> {}
+            case Remains.Found.Unfinished(StoredObject object) -> remains.remove(object);
+            case Remains.Found.Whole(Proof proof) -> {
+                if (backup.getSpec().deletionPolicy() == DeletionPolicy.DELETE) {
+                    delete(remains.destination().store(), backup, proof.stored());
+                }
+            }
+        }
+    }
+
+    /** The object first, then the signature, the manifest last, so that whatever is left after a crash tells what it was. */
+    private static void delete(ObjectStore store, EtcdBackup backup, StoredObjectReport stored)
+            throws ProblemException, IOException {
+        String uid = Discovered.writer(backup);
+        Optional<StoredObject> manifest = manifest(store, stored);
+        if (manifest.isPresent() && !isOurs(store, manifest.get(), uid)) {
+            LOG.atWarn()
+                    .addKeyValue("backup", BackupId.of(backup))
+                    .log(
+                            "nothing is deleted: the manifest at {} is not of this backup any more",
+                            manifest.get().key());
+            return;
+        }
+        if (!deleteExactly(store, stored.key(), Optional.ofNullable(stored.version()))) {
+            LOG.atWarn()
+                    .addKeyValue("backup", BackupId.of(backup))
+                    .log("nothing is deleted: another object stands at {}", stored.key());
+            return;
+        }
+        if (manifest.isPresent()) {
+            Optional<StoredObject> signature =
+                    store.head(BackupKeys.signatureOf(manifest.get().key()));
+            if (signature.isPresent()) {
+                deleteExactly(
+                        store,
+                        signature.get().key().value(),
+                        Optional.of(signature.get().version().value()));
+            }
+            deleteExactly(store, manifest.get().key().value(), Optional.ofNullable(stored.manifestVersion()));
+        }
+        LOG.atInfo()
+                .addKeyValue("backup", BackupId.of(backup))
+                .log("deleted {} and its manifest, as deletionPolicy: Delete says", stored.key());
+    }
+
+    private static Optional<StoredObject> manifest(ObjectStore store, StoredObjectReport stored)
+            throws ObjectStoreException {
+        return stored.manifestKey() == null ? Optional.empty() : store.head(new ObjectKey(stored.manifestKey()));
+    }
+
+    private static boolean isOurs(ObjectStore store, StoredObject manifest, String uid) throws IOException {
+        return new ManifestReader(store, Optional.empty()).read(manifest, Optional.empty())
+                        instanceof ManifestReader.Reading.Parsed parsed
+                && parsed.manifest().backup().uid().equals(Optional.of(uid));
+    }
+
+    /** Whether it is gone now; not, where another version stands there. */
+    private static boolean deleteExactly(ObjectStore store, String key, Optional<String> version)
+            throws ProblemException, ObjectStoreException {
+        String exact = version.orElseThrow(() -> new ProblemException(
+                Reason.OBJECT_CHANGED,
+                "the status names no version of " + key + ", so it is not deleted; set deletionPolicy: Retain"));
+        try {
+            store.delete(new ObjectKey(key), new ObjectVersion(exact));
+            return true;
+        } catch (ObjectStoreException e) {
+            return switch (e.kind()) {
+                case NOT_FOUND -> true;
+                case CHANGED -> false;
+                case ALREADY_EXISTS,
+                        INVALID_RANGE,
+                        DENIED,
+                        NO_SPACE,
+                        UNAVAILABLE,
+                        UNSUPPORTED,
+                        INTERRUPTED,
+                        OUTCOME_UNKNOWN -> throw e;
+            };
+        }
     }
 }

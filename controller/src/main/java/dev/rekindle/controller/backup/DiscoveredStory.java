@@ -1,5 +1,7 @@
 package dev.rekindle.controller.backup;
 
+import static dev.rekindle.controller.backup.Proof.passed;
+
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.BackupPhase;
 import dev.rekindle.api.backup.DiscoveredReport;
@@ -10,7 +12,6 @@ import dev.rekindle.api.backup.Verification.Result;
 import dev.rekindle.backup.catalogue.CatalogueEntry;
 import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.backup.manifest.SignatureCheck;
-import dev.rekindle.controller.status.Conditions;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.status.Sentences;
 import dev.rekindle.snapshot.SnapshotReport;
@@ -37,18 +38,14 @@ public record DiscoveredStory(EtcdBackup backup, Instant now) {
     public EtcdBackup found(String destination, CatalogueEntry entry, Optional<String> warning) {
         Proof proof = Proof.of(destination, entry).orElseThrow();
         Manifest manifest = proof.manifest();
-        StatusDraft draft = draft();
-        draft.cluster = manifest.backup().cluster().orElse(null);
-        draft.startTime = manifest.time().started();
-        draft.completionTime = manifest.time().finished();
-        draft.object = proof.stored();
-        draft.snapshot = proof.snapshot();
-        draft.source = proof.source();
-        draft.displaySize = proof.size();
-        draft.verification = claimed(entry, proof);
-        draft.discovered = new DiscoveredReport(manifest.backup().uid().orElseThrow(), now, null, null);
+        var status = proof.addTo(BackupStatuses.edit(backup))
+                .cluster(manifest.backup().cluster().orElse(null))
+                .startTime(manifest.time().started())
+                .completionTime(manifest.time().finished())
+                .verification(claimed(entry, proof))
+                .discovered(new DiscoveredReport(manifest.backup().uid().orElseThrow(), now, null, null));
         return good(
-                draft,
+                status,
                 Reason.DISCOVERED,
                 "found in the store: by its manifest " + proof.size() + " at revision "
                         + manifest.snapshot().revision() + ", " + proof.agreement() + "; not verified here yet"
@@ -57,8 +54,8 @@ public record DiscoveredStory(EtcdBackup backup, Instant now) {
 
     /** Every byte was read, and is what the manifest says. */
     public EtcdBackup proved(String request, Manifest manifest, SnapshotReport report) {
-        StatusDraft draft = answered(request);
-        draft.verification = List.of(
+
+        List<Verification> layers = List.of(
                 passed(Layer.TRAILER, "length and SHA-256, of every byte as it lies in the store"),
                 passed(Layer.STRUCTURE, "every page, reference and the order of all keys"),
                 report.hashKv().isPresent() && manifest.snapshot().hashKv().isPresent()
@@ -71,7 +68,9 @@ public record DiscoveredStory(EtcdBackup backup, Instant now) {
                 passed(Layer.STORE, "version and size"),
                 passed(Layer.MANIFEST, "what was computed is what it says"));
         return good(
-                draft, Reason.COMPLETED, "every byte read from the store and proved, revision " + report.revision());
+                answered(request).verification(layers),
+                Reason.COMPLETED,
+                "every byte read from the store and proved, revision " + report.revision());
     }
 
     /**
@@ -80,30 +79,33 @@ public record DiscoveredStory(EtcdBackup backup, Instant now) {
      * @param layer where it showed
      */
     public EtcdBackup refuted(String request, Layer layer, ProblemException problem) {
-        StatusDraft draft = answered(request);
+
         String said = Sentences.fitted(problem.sentence());
-        draft.verification = draft.verification.stream()
+        List<Verification> layers = backup.getStatus().verification().stream()
                 .map(one -> one.layer() == layer ? new Verification(layer, Result.FAILED, said) : one)
                 .toList();
-        draft.phase = BackupPhase.FAILED;
-        draft.message = Sentences.fitted("do not restore it: " + problem.sentence());
-        draft.conditions = conditions(draft).stalled(problem.reason(), draft.message);
-        return with(draft);
+        String message = Sentences.fitted("do not restore it: " + problem.sentence());
+        var status = answered(request)
+                .verification(layers)
+                .phase(BackupPhase.FAILED)
+                .message(message)
+                .conditions(BackupStatuses.conditions(backup, now).stalled(problem.reason(), message));
+        return BackupStatuses.with(backup, status);
     }
 
     /** It could not be read for a reason that does not go away by itself, and says nothing of its bytes. */
     public EtcdBackup unproved(String request, ProblemException problem) {
-        StatusDraft draft = answered(request);
-        draft.message = Sentences.fitted("could not be verified (" + problem.reason() + "): " + problem.sentence());
-        return with(draft);
+
+        String message = Sentences.fitted("could not be verified (" + problem.reason() + "): " + problem.sentence());
+        return BackupStatuses.with(backup, answered(request).message(message));
     }
 
-    private EtcdBackup good(StatusDraft draft, Reason reason, String message) {
-        draft.phase = BackupPhase.COMPLETED;
-        draft.terminal = true;
-        draft.message = Sentences.fitted(message);
-        draft.conditions = conditions(draft).ready(reason, message);
-        return with(draft);
+    private EtcdBackup good(EtcdBackupStatusBuilder status, Reason reason, String message) {
+        status.phase(BackupPhase.COMPLETED)
+                .terminal(true)
+                .message(Sentences.fitted(message))
+                .conditions(BackupStatuses.conditions(backup, now).ready(reason, message));
+        return BackupStatuses.with(backup, status);
     }
 
     private static List<Verification> claimed(CatalogueEntry entry, Proof proof) {
@@ -145,32 +147,9 @@ public record DiscoveredStory(EtcdBackup backup, Instant now) {
                 .orElseGet(() -> new Verification(layer, Result.SKIPPED, null));
     }
 
-    private StatusDraft answered(String request) {
-        StatusDraft draft = draft();
-        DiscoveredReport before = Objects.requireNonNull(draft.discovered, "only what was discovered is verified");
-        draft.discovered = new DiscoveredReport(before.backupUid(), before.time(), request, now);
-        return draft;
-    }
-
-    private StatusDraft draft() {
-        var draft = new StatusDraft(Optional.ofNullable(backup.getStatus()));
-        draft.observedGeneration = backup.getMetadata().getGeneration();
-        return draft;
-    }
-
-    private Conditions conditions(StatusDraft draft) {
-        return new Conditions(draft.conditions, backup.getMetadata().getGeneration(), now);
-    }
-
-    private static Verification passed(Layer layer, String detail) {
-        return new Verification(layer, Result.PASSED, detail);
-    }
-
-    private EtcdBackup with(StatusDraft draft) {
-        var written = new EtcdBackup();
-        written.setMetadata(backup.getMetadata());
-        written.setSpec(backup.getSpec());
-        written.setStatus(draft.status());
-        return written;
+    private EtcdBackupStatusBuilder answered(String request) {
+        DiscoveredReport before = Objects.requireNonNull(backup.getStatus().discovered(), "status.discovered");
+        return BackupStatuses.edit(backup)
+                .discovered(new DiscoveredReport(before.backupUid(), before.time(), request, now));
     }
 }

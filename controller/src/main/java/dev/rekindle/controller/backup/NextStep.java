@@ -35,11 +35,10 @@ sealed interface NextStep {
         }
         Optional<BackupAttempt> last = Attempts.last(status);
         Optional<Instant> deadline = Attempts.deadline(spec, status, now);
+        boolean isLate = deadline.filter(end -> !now.isBefore(end)).isPresent();
         if (last.isEmpty()) {
-            return deadline.filter(end -> !now.isBefore(end)).isPresent()
-                    ? new Fail(
-                            Reason.DEADLINE_EXCEEDED,
-                            "took longer than spec.timeout, " + spec.timeout() + "; at last: " + status.message())
+            return isLate
+                    ? new Fail(Reason.DEADLINE_EXCEEDED, timedOut(spec) + "; at last: " + status.message())
                     : new Attempt();
         }
         Instant ended = last.get().endTime();
@@ -50,9 +49,9 @@ sealed interface NextStep {
                 return new Wait(left);
             }
         }
-        boolean isLate = deadline.filter(end -> !now.isBefore(end)).isPresent();
+
         if (isLate && !Attempts.deservesALook(last.get(), deadline.get(), now)) {
-            return new Fail(Reason.DEADLINE_EXCEEDED, exceeded(spec, last.get()));
+            return new Fail(Reason.DEADLINE_EXCEEDED, timedOut(spec) + reason(last.get()));
         }
         int failed = Attempts.failed(status.attempts());
         if (failed >= spec.maxAttempts()) {
@@ -68,14 +67,13 @@ sealed interface NextStep {
         return left.isPositive() ? new Wait(left) : new Attempt();
     }
 
-    /** What a person reads when the time is up. */
-    static String exceeded(EtcdBackupSpec spec, BackupAttempt last) {
-        return "took longer than spec.timeout, " + spec.timeout() + reason(last);
-    }
-
     /** What a person reads when there will be no further attempt. */
     static String exhausted(int failed, BackupAttempt last) {
         return (failed == 1 ? "the only attempt failed" : "all " + failed + " attempts failed") + reason(last);
+    }
+
+    static String timedOut(EtcdBackupSpec spec) {
+        return "took longer than spec.timeout, " + spec.timeout();
     }
 
     private static String reason(BackupAttempt last) {

@@ -38,6 +38,10 @@ record Proof(String destination, Manifest manifest, StoredObject object, StoredO
                                 entry.manifest().map(stored -> new Proof(destination, manifest, object, stored))));
     }
 
+    EtcdBackupStatusBuilder addTo(EtcdBackupStatusBuilder status) {
+        return status.object(stored()).snapshot(snapshot()).source(source()).displaySize(size());
+    }
+
     StoredObjectReport stored() {
         Manifest.StoredBytes bytes = manifest.object();
         return new StoredObjectReport(
@@ -151,7 +155,7 @@ record Proof(String destination, Manifest manifest, StoredObject object, StoredO
         };
     }
 
-    private static Verification passed(Layer layer, String detail) {
+    static Verification passed(Layer layer, String detail) {
         return new Verification(layer, Result.PASSED, detail);
     }
 

@@ -1,5 +1,7 @@
 package dev.rekindle.controller.backup;
 
+import dev.rekindle.api.Reason;
+import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.backup.BackupKeys;
 import dev.rekindle.backup.BackupRequest;
 import dev.rekindle.backup.catalogue.BackupState;
@@ -9,6 +11,7 @@ import dev.rekindle.backup.catalogue.ManifestReader;
 import dev.rekindle.backup.catalogue.ManifestReader.Reading;
 import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.controller.destination.OpenDestination;
+import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.ObjectStoreException;
@@ -18,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -56,6 +60,49 @@ record Remains(OpenDestination destination, String uid, Instant since, Part part
 
         /** Somebody else's. */
         record Foreign(String what) implements Found {}
+    }
+
+    static Remains ofOriginal(OpenDestination destination, EtcdBackup backup) {
+        return new Remains(
+                destination,
+                backup.getMetadata().getUid(),
+                Objects.requireNonNull(backup.getStatus().startTime(), "an attempt has begun"),
+                Part.ORIGINAL);
+    }
+
+    /** What the attempts of this copy have in its store. */
+    static Remains ofCopy(OpenDestination to, EtcdBackup backup) {
+        // Before the first attempt, whichever this is: only what is complete is copied.
+        Instant since = Objects.requireNonNull(backup.getStatus().completionTime(), "it is not complete");
+        return new Remains(to, Discovered.writer(backup), since, Part.COPY);
+    }
+
+    /** A controller that was taken for dead may have published after we had looked. */
+    Proof taken(ObjectStoreException failure, ObjectKey key) throws IOException, ProblemException {
+        if (failure.kind() != ObjectStoreException.Kind.ALREADY_EXISTS) {
+            throw failure;
+        }
+        return switch (look(key)) {
+            case Found.Whole(Proof proof) -> proof;
+            case Found.Nothing(), Found.Unfinished _ ->
+                throw new ProblemException(
+                        Reason.INTERRUPTED, "another attempt wrote to the same key at the same time", failure);
+            case Found.Foreign _ -> throw failure;
+        };
+    }
+
+    /** What was just stored at a key, as the store tells it. */
+    Proof readBack(ObjectKey key) throws IOException, ProblemException {
+        return switch (look(key)) {
+            case Found.Whole(Proof proof) -> proof;
+            case Found.Nothing(), Found.Unfinished _ ->
+                throw new ProblemException(
+                        Reason.STORE_UNAVAILABLE,
+                        key
+                                + " was stored and is not there any more, or its manifest is not; look at who deletes objects");
+            case Found.Foreign(String what) ->
+                throw new ProblemException(Reason.OBJECT_CHANGED, key + " is not there as it was stored: " + what);
+        };
     }
 
     /** Looks, and changes nothing. */

@@ -171,7 +171,7 @@ final class Runs implements AutoCloseable {
         }
         ended(one, store).forEach(changed);
         if (refused) {
-            pause();
+            sleep(NOT_BEGUN);
         }
         changed.accept(id);
     }
@@ -193,11 +193,14 @@ final class Runs implements AutoCloseable {
         return waiting.stream().limit(TOLD).map(Waiting::id).toList();
     }
 
-    private static void pause() {
+    /** Returns false if the thread is interrupted. */
+    static boolean sleep(Duration time) {
         try {
-            Thread.sleep(NOT_BEGUN);
+            Thread.sleep(time);
+            return true;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+            return false;
         }
     }
 

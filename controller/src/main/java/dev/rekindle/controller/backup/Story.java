@@ -8,209 +8,176 @@ import dev.rekindle.api.backup.BackupPhase;
 import dev.rekindle.api.backup.BackupTimings;
 import dev.rekindle.api.backup.CopyReport;
 import dev.rekindle.api.backup.EtcdBackup;
+import dev.rekindle.api.backup.EtcdBackupStatus;
 import dev.rekindle.controller.etcd.EtcdSources;
 import dev.rekindle.controller.status.Conditions;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.status.Sentences;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 
-/** The statuses that a backup goes through, each as a function of the one before. */
+/** The status transitions of an EtcdBackup. Each returns a copy of the backup with the new status. */
+@RecordBuilder.Include({EtcdBackupStatus.class, BackupAttempt.class, CopyReport.class})
+@RecordBuilder.Options(enableWither = false)
 record Story(EtcdBackup backup, Instant now) {
-
     Story {
         now = now.truncatedTo(ChronoUnit.SECONDS);
     }
 
-    /** It waits for others. */
     EtcdBackup queued(int position) {
-        StatusDraft draft = draft();
-        draft.queuePosition = position;
         String message = position == 0
                 ? "next to run"
                 : position + (position == 1 ? " backup comes" : " backups come") + " first";
-        return goesOn(draft, BackupPhase.QUEUED, Reason.QUEUED, message);
+        return progressing(status().queuePosition(position), BackupPhase.QUEUED, Reason.QUEUED, message);
     }
 
-    /** Its namespace is at the limit of Jobs. The timeout does not start yet. */
+    /** Reports that the namespace is at its limit of Jobs. The timeout does not start yet. */
     EtcdBackup queuedBehindJobs(int limit) {
-        return goesOn(
-                draft(),
-                BackupPhase.QUEUED,
-                Reason.QUEUED,
-                "waiting for one of the " + limit + " Jobs of this namespace to end");
+        String message = "waiting for one of the " + limit + " Jobs of this namespace to end";
+        return progressing(status(), BackupPhase.QUEUED, Reason.QUEUED, message);
     }
 
-    /** A Job is to make the next attempt. Its time counts from here on. */
+    /** Reports that a Job will run the next attempt. The timeout starts now. */
     EtcdBackup awaited(String message) {
-        StatusDraft draft = draft();
-        if (draft.startTime == null) {
-            draft.startTime = now;
-        }
-        return goesOn(draft, BackupPhase.QUEUED, Reason.QUEUED, message);
+        return progressing(status().startTime(startTime()), BackupPhase.QUEUED, Reason.QUEUED, message);
     }
 
-    /** An attempt begins; one that a dead process left open is closed. */
+    /** Starts an attempt, and closes one that a dead process left open. */
     EtcdBackup begun() {
-        StatusDraft draft = cutOff();
-        int number = draft.attempts().isEmpty() ? 1 : draft.attempts().getLast().number() + 1;
-        if (draft.startTime == null) {
-            draft.startTime = now;
-        }
-        draft.begin(new BackupAttempt(number, id(number), null, null, now, null, null, null));
-        draft.queuePosition = null;
-        draft.progress = new Progress("Begin", null, null, null, null, now);
-        return goesOn(draft, BackupPhase.RUNNING, Reason.RUNNING, "attempt " + number + " runs");
+        int number = Attempts.lastNumber(backup) + 1;
+        String id = backup.getMetadata().getUid().substring(0, 8) + "-" + number;
+        var attempt = BackupAttemptBuilder.builder().number(number).id(id).startTime(now);
+        var status = put(cutOff(), attempt)
+                .startTime(startTime())
+                .queuePosition(null)
+                .progress(new Progress("Begin", null, null, null, null, now));
+        return progressing(status, BackupPhase.RUNNING, Reason.RUNNING, "attempt " + number + " runs");
     }
 
-    /** Where the attempt writes to, said before it does. */
+    /** Records the object key before the attempt writes to it. */
     EtcdBackup keyed(String key) {
-        StatusDraft draft = draft();
-        BackupAttempt open = draft.attempts().getLast();
-        draft.replace(
-                new BackupAttempt(open.number(), open.id(), key, open.member(), open.startTime(), null, null, null));
-        return with(draft);
+        return build(put(status(), runningAttempt().key(key)));
     }
 
-    /** How far it is. */
     EtcdBackup progressed(Progress progress, Optional<String> member) {
-        StatusDraft draft = draft();
-        BackupAttempt open = draft.attempts().getLast();
-        draft.replace(new BackupAttempt(
-                open.number(),
-                open.id(),
-                open.key(),
-                member.orElse(open.member()),
-                open.startTime(),
-                null,
-                null,
-                null));
-        draft.progress = progress;
-        String step = progress.step() == null ? "" : ": " + progress.step();
-        return goesOn(draft, BackupPhase.RUNNING, Reason.RUNNING, "attempt " + open.number() + " runs" + step);
+        BackupAttemptBuilder attempt = runningAttempt();
+        member.ifPresent(attempt::member);
+        String message =
+                "attempt " + attempt.number() + " runs" + (progress.step() == null ? "" : ": " + progress.step());
+        return progressing(put(status(), attempt).progress(progress), BackupPhase.RUNNING, Reason.RUNNING, message);
     }
 
-    /** The attempt failed, and another will be made. */
+    /** Fails the attempt; another follows. */
     EtcdBackup retrying(ProblemException problem) {
-        StatusDraft draft = ended(problem.reason(), problem.sentence());
-        return goesOn(draft, BackupPhase.RETRYING, Reason.RETRYING, "another attempt follows: " + problem.sentence());
+        var status = endAttempt(problem.reason(), problem.sentence());
+        return progressing(
+                status, BackupPhase.RETRYING, Reason.RETRYING, "another attempt follows: " + problem.sentence());
     }
 
-    /** The attempt failed, and none will follow. */
+    /** Fails the attempt, and the backup too if no attempts or no time remain. */
+    EtcdBackup retryingOrFailed(ProblemException problem, BackupSettings.Pace pace) {
+        EtcdBackup retrying = retrying(problem);
+        NextStep next = NextStep.of(backup.getSpec(), retrying.getStatus(), pace, now);
+        return next instanceof NextStep.Fail(Reason reason, String message)
+                ? failedWith(problem, reason, message)
+                : retrying;
+    }
+
+    /** Fails the attempt and the backup. */
     EtcdBackup failedWith(ProblemException problem, Reason reason, String message) {
-        return over(ended(problem.reason(), problem.sentence()), reason, message);
+        return stalled(endAttempt(problem.reason(), problem.sentence()), reason, message);
     }
 
-    /** It ends without another attempt; one that a dead process left open is closed. */
+    /** Fails the backup, and closes an attempt that a dead process left open. */
     EtcdBackup failed(Reason reason, String message) {
-        return over(cutOff(), reason, message);
+        return stalled(cutOff(), reason, message);
     }
 
-    /** It is stored and proved. */
-    EtcdBackup completed(Proof proof, BackupTimings timings) {
-        StatusDraft draft = draft();
-        BackupAttempt open = draft.attempts().getLast();
-        draft.replace(new BackupAttempt(
-                open.number(),
-                open.id(),
-                proof.object().key().value(),
-                proof.manifest().source().memberName(),
-                open.startTime(),
-                now,
-                null,
-                null));
-        draft.object = proof.stored();
-        draft.copies = Copies.awaited(backup.getSpec());
-        draft.snapshot = proof.snapshot();
-        draft.source = proof.source();
-        draft.verification = proof.layers();
-        draft.displaySize = proof.size();
-        draft.timings = timings;
-        draft.completionTime = now;
-        draft.phase = BackupPhase.COMPLETED;
-        draft.terminal = true;
-        draft.progress = null;
-        draft.message = Sentences.fitted(proof.story());
-        draft.conditions = conditions(draft).ready(Reason.COMPLETED, proof.story());
-        return with(draft);
+    EtcdBackup completed(Proof verified, BackupTimings timings) {
+        var attempt = runningAttempt()
+                .key(verified.object().key().value())
+                .member(verified.manifest().source().memberName())
+                .endTime(now);
+        return build(verified.addTo(put(status(), attempt))
+                .copies(Copies.awaited(backup.getSpec()))
+                .verification(verified.layers())
+                .timings(timings)
+                .completionTime(now)
+                .phase(BackupPhase.COMPLETED)
+                .terminal(true)
+                .progress(null)
+                .message(Sentences.fitted(verified.story()))
+                .conditions(conditions().ready(Reason.COMPLETED, verified.story())));
     }
 
-    /** Its copies stand so. */
     EtcdBackup copied(List<CopyReport> copies) {
-        StatusDraft draft = draft();
-        draft.copies = copies;
-        return with(draft);
+        return build(status().copies(copies));
     }
 
-    /** It is being deleted, and this is what it waits for. */
+    /** Reports what the deletion waits for. */
     EtcdBackup deleting(String message) {
-        StatusDraft draft = draft();
-        draft.queuePosition = null;
-        draft.progress = null;
-        return goesOn(draft, BackupPhase.DELETING, Reason.DELETING, message);
+        return progressing(status().queuePosition(null).progress(null), BackupPhase.DELETING, Reason.DELETING, message);
     }
 
-    /** Whoever made an attempt that is still open has not told how it ended. */
-    private StatusDraft cutOff() {
-        return ended(Reason.CUT_OFF, "the process that made it ended without a word");
+    private EtcdBackupStatusBuilder cutOff() {
+        return endAttempt(Reason.CUT_OFF, "the process that made it ended without a word");
     }
 
-    private StatusDraft ended(Reason reason, String message) {
-        StatusDraft draft = draft();
-        if (!draft.attempts().isEmpty() && draft.attempts().getLast().endTime() == null) {
-            draft.replace(Attempts.ended(draft.attempts().getLast(), now, reason, Sentences.fitted(message)));
-        }
-        draft.progress = null;
-        return draft;
+    private EtcdBackupStatusBuilder endAttempt(Reason reason, String message) {
+        var status = status().progress(null);
+        return Attempts.open(backup).isEmpty()
+                ? status
+                : put(
+                        status,
+                        runningAttempt().endTime(now).reason(reason.toString()).message(Sentences.fitted(message)));
     }
 
-    private EtcdBackup over(StatusDraft draft, Reason reason, String message) {
-        draft.phase = BackupPhase.FAILED;
-        draft.terminal = true;
-        draft.queuePosition = null;
-        draft.progress = null;
-        draft.completionTime = now;
-        draft.message = Sentences.fitted(message);
-        draft.conditions = conditions(draft).stalled(reason, message);
-        return with(draft);
+    private BackupAttemptBuilder runningAttempt() {
+        BackupAttempt last = backup.getStatus().attempts().getLast();
+        return BackupAttemptBuilder.builder(last).endTime(null).reason(null).message(null);
     }
 
-    private EtcdBackup goesOn(StatusDraft draft, BackupPhase phase, Reason reason, String message) {
-        draft.phase = phase;
-        draft.message = Sentences.fitted(message);
-        draft.conditions = conditions(draft).progressing(reason, message);
-        return with(draft);
+    private static EtcdBackupStatusBuilder put(EtcdBackupStatusBuilder status, BackupAttemptBuilder attempt) {
+        return status.attempts(Attempts.put(status.attempts(), attempt.build()));
     }
 
-    private StatusDraft draft() {
-        var draft = new StatusDraft(Optional.ofNullable(backup.getStatus()));
-        draft.observedGeneration = backup.getMetadata().getGeneration();
-        draft.cluster = EtcdSources.name(backup.getSpec().source());
-        return draft;
+    private Instant startTime() {
+        return Objects.requireNonNullElse(BackupStatuses.of(backup).startTime(), now);
     }
 
-    private Conditions conditions(StatusDraft draft) {
-        return new Conditions(draft.conditions, backup.getMetadata().getGeneration(), now);
+    private EtcdBackup stalled(EtcdBackupStatusBuilder status, Reason reason, String message) {
+        return build(status.phase(BackupPhase.FAILED)
+                .terminal(true)
+                .queuePosition(null)
+                .completionTime(now)
+                .message(Sentences.fitted(message))
+                .conditions(conditions().stalled(reason, message)));
     }
 
-    private String id(int number) {
-        return backup.getMetadata().getUid().substring(0, 8) + "-" + number;
+    private EtcdBackup progressing(EtcdBackupStatusBuilder status, BackupPhase phase, Reason reason, String message) {
+        return build(status.phase(phase)
+                .message(Sentences.fitted(message))
+                .conditions(conditions().progressing(reason, message)));
     }
 
-    private EtcdBackup with(StatusDraft draft) {
-        Conditions before = conditions(new StatusDraft(Optional.ofNullable(backup.getStatus())));
-        draft.conditions = Stream.concat(
-                        draft.conditions.stream()
-                                .filter(condition -> !condition.type().equals(Condition.COPIED)),
-                        Copies.condition(draft.copies, before).stream())
-                .toList();
-        var written = new EtcdBackup();
-        written.setMetadata(backup.getMetadata());
-        written.setSpec(backup.getSpec());
-        written.setStatus(draft.status());
-        return written;
+    private EtcdBackupStatusBuilder status() {
+        return BackupStatuses.edit(backup)
+                .cluster(EtcdSources.name(backup.getSpec().source()));
+    }
+
+    private Conditions conditions() {
+        return BackupStatuses.conditions(backup, now);
+    }
+
+    private EtcdBackup build(EtcdBackupStatusBuilder status) {
+        var all = new ArrayList<>(status.conditions());
+        all.removeIf(condition -> condition.type().equals(Condition.COPIED));
+        Copies.condition(status.copies(), conditions()).ifPresent(all::add);
+        return BackupStatuses.with(backup, status.conditions(all));
     }
 }

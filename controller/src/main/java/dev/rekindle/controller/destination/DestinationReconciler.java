@@ -19,6 +19,7 @@ import io.fabric8.kubernetes.client.dsl.Resource;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,6 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Tries every destination when its spec has changed and at its interval, and says what was found. Those on volumes have a keeper first. */
+@RecordBuilder.Include(EtcdBackupDestinationStatus.class)
+@RecordBuilder.Options(enableWither = false)
 public final class DestinationReconciler implements Reconciler<EtcdBackupDestination> {
     private static final Logger LOG = LoggerFactory.getLogger(DestinationReconciler.class);
 

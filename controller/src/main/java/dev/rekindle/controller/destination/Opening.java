@@ -117,10 +117,7 @@ final class Opening {
                         files.write("service-account.json", values.bytes("serviceAccountJSON")));
             }
         };
-        Optional<String> customerKey = spec.customerKeySecret() == null
-                ? Optional.empty()
-                : Optional.of(named(Optional.of(spec.customerKeySecret()), "customerKeySecret")
-                        .text("key"));
+        Optional<String> customerKey = customerKey(Optional.ofNullable(spec.customerKeySecret()));
         var material = new GcsChoices.Material(
                 credentials, authority(Optional.ofNullable(spec.certificateAuthority())), customerKey);
         return GcsStore.open(GcsChoices.options(spec, material, addresses(spec.privateNetworks())));

@@ -17,7 +17,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
+import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -39,35 +39,40 @@ record Trial(EtcdBackupDestination destination, Instant time) {
     /** The store could be asked. */
     EtcdBackupDestinationStatus told(StoreProbe probe) {
         List<StoreProbe.Finding> bad = with(probe, StoreProbe.Verdict.BAD);
-        Optional<Long> skew = probe.clockSkew().map(Duration::toMillis);
+
         if (bad.isEmpty()) {
             List<StoreProbe.Finding> notable = with(probe, StoreProbe.Verdict.WARNING);
             String message = notable.isEmpty()
                     ? "everything that a backup needs works"
                     : "everything that a backup needs works; to know: " + listed(notable);
-            return status(message, conditions().ready(Reason.AVAILABLE, message), skew, findings(probe));
+            return probed(probe, message, conditions().ready(Reason.AVAILABLE, message));
         }
         String message = listed(bad);
         Reason reason = bad.stream().anyMatch(finding -> isOfTheStore(finding.check()))
                 ? Reason.STORE_UNSUITABLE
                 : Reason.DESTINATION_NOT_READY;
-        return status(message, conditions().by(reason, message), skew, findings(probe));
+        return probed(probe, message, conditions().by(reason, message));
+    }
+
+    private EtcdBackupDestinationStatus probed(StoreProbe probe, String message, List<Condition> conditions) {
+        return status(message, conditions)
+                .lastProbeTime(time)
+                .clockSkewMilliseconds(probe.clockSkew().map(Duration::toMillis).orElse(null))
+                .findings(findings(probe))
+                .build();
     }
 
     /** Nothing could be learned. */
     EtcdBackupDestinationStatus failed(ProblemException problem) {
-        return status(
-                problem.sentence(), conditions().by(problem.reason(), problem.sentence()), Optional.empty(), List.of());
+        return status(problem.sentence(), conditions().by(problem.reason(), problem.sentence()))
+                .lastProbeTime(time)
+                .build();
     }
 
     /** Its volume is not served yet: it is tried as soon as that is. */
     EtcdBackupDestinationStatus notTried(ProblemException problem) {
-        return status(
-                problem.sentence(),
-                conditions().by(problem.reason(), problem.sentence()),
-                Optional.empty(),
-                List.of(),
-                null);
+        return status(problem.sentence(), conditions().by(problem.reason(), problem.sentence()))
+                .build();
     }
 
     /** Whether it is the store that cannot do this, and no right or space that is missing. */
@@ -78,30 +83,15 @@ record Trial(EtcdBackupDestination destination, Instant time) {
         };
     }
 
-    private EtcdBackupDestinationStatus status(
-            String message, List<Condition> conditions, Optional<Long> skew, List<Finding> findings) {
-        return status(message, conditions, skew, findings, time);
-    }
-
-    private EtcdBackupDestinationStatus status(
-            String message,
-            List<Condition> conditions,
-            Optional<Long> skew,
-            List<Finding> findings,
-            @Nullable Instant tried) {
-        return new EtcdBackupDestinationStatus(
-                destination.getMetadata().getGeneration(),
-                Stream.concat(
-                                conditions.stream(),
-                                conditions().before().stream()
-                                        .filter(one -> one.type().equals(Condition.POLICIES_ENFORCED)))
-                        .toList(),
-                Sentences.fitted(message),
-                Opening.location(destination.getSpec()),
-                tried,
-                skew.orElse(null),
-                findings,
-                discovery());
+    private EtcdBackupDestinationStatusBuilder status(String message, List<Condition> conditions) {
+        Stream<Condition> policies =
+                conditions().before().stream().filter(one -> one.type().equals(Condition.POLICIES_ENFORCED));
+        return EtcdBackupDestinationStatusBuilder.builder()
+                .observedGeneration(destination.getMetadata().getGeneration())
+                .conditions(Stream.concat(conditions.stream(), policies).toList())
+                .message(Sentences.fitted(message))
+                .location(Opening.location(destination.getSpec()))
+                .discovery(discovery());
     }
 
     /** Somebody else's, and kept for as long as it is asked for. */
@@ -148,7 +138,7 @@ record Trial(EtcdBackupDestination destination, Instant time) {
     /** {@code CREATE_ONLY} as {@code CreateOnly}. */
     private static String spelled(Check check) {
         return Arrays.stream(check.name().split("_"))
-                .map(word -> word.charAt(0) + word.substring(1).toLowerCase(java.util.Locale.ROOT))
+                .map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))
                 .collect(Collectors.joining());
     }
 }

@@ -7,6 +7,7 @@ import dev.rekindle.api.destination.EtcdBackupDestination;
 import dev.rekindle.api.destination.EtcdBackupDestinationStatus;
 import dev.rekindle.api.schema.DurationText;
 import dev.rekindle.controller.destination.Destinations;
+import dev.rekindle.controller.destination.EtcdBackupDestinationStatusBuilder;
 import dev.rekindle.controller.destination.OpenDestination;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.status.Problems;
@@ -17,19 +18,21 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Looks through every destination that asks for it, when its spec has changed and at its interval, and says what was found. */
+@RecordBuilder.Include(DiscoveryReport.class)
+@RecordBuilder.Options(enableWither = false)
 public final class DiscoveryReconciler implements Reconciler<EtcdBackupDestination> {
     private static final Logger LOG = LoggerFactory.getLogger(DiscoveryReconciler.class);
 
@@ -72,7 +75,7 @@ public final class DiscoveryReconciler implements Reconciler<EtcdBackupDestinati
         if (left.isPositive()) {
             return nothing.rescheduleAfter(left);
         }
-        DiscoveryReport report = looked(live.get(), wanted);
+        DiscoveryReport report = looked(live.get());
         LOG.atInfo()
                 .addKeyValue("destination", live.get().getMetadata().getName())
                 .log("looked through: {}", report.message());
@@ -106,12 +109,10 @@ public final class DiscoveryReconciler implements Reconciler<EtcdBackupDestinati
         return soon.compareTo(interval) < 0 ? soon : interval;
     }
 
-    private DiscoveryReport looked(EtcdBackupDestination live, Discovery wanted) {
+    private DiscoveryReport looked(EtcdBackupDestination live) {
         Instant begun = clock.instant();
         try (OpenDestination open = destinations.open(live)) {
-            var notes = new Notes();
-            var namespaces = new Namespaces(client, destinations, live, notes);
-            return new DiscoveryRun(client, open, wanted, namespaces, notes, clock).run(live);
+            return new DiscoveryRun(client, destinations, live, open, clock).run();
         } catch (ProblemException | IOException | RuntimeException e) {
             ProblemException problem = Problems.of(e, Reason.BUCKET_NOT_FOUND);
             if (problem.reason() == Reason.INTERNAL) {
@@ -123,18 +124,12 @@ public final class DiscoveryReconciler implements Reconciler<EtcdBackupDestinati
 
     /** What was known stays. */
     private DiscoveryReport brokenOff(Optional<DiscoveryReport> before, ProblemException problem, Duration took) {
-        return new DiscoveryReport(
-                before.map(DiscoveryReport::observedGeneration).orElse(null),
-                before.map(DiscoveryReport::lastRunTime).orElse(null),
-                clock.instant().truncatedTo(ChronoUnit.SECONDS),
-                Math.max(0, took.toMillis()),
-                before.map(DiscoveryReport::listed).orElse(null),
-                before.map(DiscoveryReport::found).orElse(null),
-                before.map(DiscoveryReport::created).orElse(null),
-                before.map(DiscoveryReport::foreign).orElse(null),
-                before.map(DiscoveryReport::elsewhere).orElse(null),
-                before.map(DiscoveryReport::notes).orElse(List.of()),
-                Sentences.fitted("broke off (" + problem.reason() + "): " + problem.sentence()));
+        return before.map(DiscoveryReportBuilder::builder)
+                .orElseGet(DiscoveryReportBuilder::builder)
+                .lastFailureTime(clock.instant().truncatedTo(ChronoUnit.SECONDS))
+                .durationMilliseconds(Math.max(0, took.toMillis()))
+                .message(Sentences.fitted("broke off (" + problem.reason() + "): " + problem.sentence()))
+                .build();
     }
 
     /** Beside what the trials of the destination say, whoever of the two writes first. */
@@ -144,7 +139,10 @@ public final class DiscoveryReconciler implements Reconciler<EtcdBackupDestinati
             if (live.isEmpty()) {
                 return;
             }
-            live.get().setStatus(with(Optional.ofNullable(live.get().getStatus()), report));
+            var status = live.map(EtcdBackupDestination::getStatus)
+                    .map(EtcdBackupDestinationStatusBuilder::builder)
+                    .orElseGet(EtcdBackupDestinationStatusBuilder::builder);
+            live.get().setStatus(status.discovery(report).build());
             try {
                 client.resource(live.get()).updateStatus();
                 return;
@@ -154,19 +152,6 @@ public final class DiscoveryReconciler implements Reconciler<EtcdBackupDestinati
                 }
             }
         }
-    }
-
-    private static EtcdBackupDestinationStatus with(
-            Optional<EtcdBackupDestinationStatus> before, DiscoveryReport report) {
-        return new EtcdBackupDestinationStatus(
-                before.map(EtcdBackupDestinationStatus::observedGeneration).orElse(null),
-                before.map(EtcdBackupDestinationStatus::conditions).orElse(List.of()),
-                before.map(EtcdBackupDestinationStatus::message).orElse(null),
-                before.map(EtcdBackupDestinationStatus::location).orElse(null),
-                before.map(EtcdBackupDestinationStatus::lastProbeTime).orElse(null),
-                before.map(EtcdBackupDestinationStatus::clockSkewMilliseconds).orElse(null),
-                before.map(EtcdBackupDestinationStatus::findings).orElse(List.of()),
-                report);
     }
 
     /** How long until it is looked through again; nothing, where that is due. */

@@ -7,6 +7,7 @@ import dev.rekindle.api.destination.EtcdBackupDestination;
 import dev.rekindle.backup.catalogue.BackupState;
 import dev.rekindle.backup.catalogue.CatalogueEntry;
 import dev.rekindle.backup.catalogue.CatalogueReader;
+import dev.rekindle.controller.destination.Destinations;
 import dev.rekindle.controller.destination.OpenDestination;
 import dev.rekindle.controller.kube.Pages;
 import dev.rekindle.controller.status.ProblemException;
@@ -24,6 +25,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -34,10 +36,11 @@ import java.util.stream.Stream;
 final class DiscoveryRun {
     private final KubernetesClient client;
     private final OpenDestination open;
+    private final EtcdBackupDestination destination;
     private final Discovery wanted;
     private final InstantSource clock;
     private final Backups backups;
-    private final Notes notes;
+    private final Notes notes = new Notes();
     private final Namespaces namespaces;
     private final Newest newest;
     private long found;
@@ -48,23 +51,22 @@ final class DiscoveryRun {
 
     DiscoveryRun(
             KubernetesClient client,
+            Destinations destinations,
+            EtcdBackupDestination destination,
             OpenDestination open,
-            Discovery wanted,
-            Namespaces namespaces,
-            Notes notes,
             InstantSource clock) {
         this.client = client;
         this.open = open;
-        this.wanted = wanted;
+        this.destination = destination;
+        this.wanted = Objects.requireNonNull(destination.getSpec().discovery());
         this.clock = clock;
         this.backups = new Backups(client, clock);
-        this.notes = notes;
-        this.namespaces = namespaces;
+        this.namespaces = new Namespaces(client, destinations, destination, notes);
         this.newest = new Newest(wanted.limit(), namespaces::admits, notes);
     }
 
     /** Looks, and makes what is missing. Fails where the store or the API server does not answer; what was made stays, and is found by the next run. */
-    DiscoveryReport run(EtcdBackupDestination destination) throws IOException {
+    DiscoveryReport run() throws IOException {
         Instant begun = clock.instant();
         list();
         KnownBackups known = KnownBackups.of(
@@ -82,18 +84,18 @@ final class DiscoveryRun {
         }
         Instant ended = clock.instant();
         long strange = foreign + newest.foreign();
-        return new DiscoveryReport(
-                destination.getMetadata().getGeneration(),
-                ended.truncatedTo(ChronoUnit.SECONDS),
-                null,
-                Math.max(0, Duration.between(begun, ended).toMillis()),
-                newest.listed(),
-                found,
-                created,
-                strange,
-                newest.elsewhere(),
-                notes.all(),
-                story(strange));
+        return DiscoveryReportBuilder.builder()
+                .observedGeneration(destination.getMetadata().getGeneration())
+                .lastRunTime(ended.truncatedTo(ChronoUnit.SECONDS))
+                .durationMilliseconds(Math.max(0, Duration.between(begun, ended).toMillis()))
+                .listed(newest.listed())
+                .found(found)
+                .created(created)
+                .foreign(strange)
+                .elsewhere(newest.elsewhere())
+                .notes(notes.all())
+                .message(story(strange))
+                .build();
     }
 
     private void list() throws ObjectStoreException {

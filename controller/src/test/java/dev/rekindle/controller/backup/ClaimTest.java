@@ -46,6 +46,6 @@ class ClaimTest {
     }
 
     private static boolean isFree(EtcdBackup live) {
-        return BackupReconciler.status(live).attempts().isEmpty();
+        return BackupStatuses.of(live).attempts().isEmpty();
     }
 }

@@ -15,7 +15,6 @@ import dev.rekindle.api.backup.MemberComparison;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -34,22 +33,23 @@ class NextStepTest {
 
     @Test
     void aNewBackupIsTried() {
-        assertThat(next(new StatusDraft(Optional.empty()), 0)).isEqualTo(new NextStep.Attempt());
+        assertThat(next(EtcdBackupStatusBuilder.builder().attempts(List.of()), 0))
+                .isEqualTo(new NextStep.Attempt());
     }
 
     @Test
     void oneThatIsOverIsLeftAlone() {
-        StatusDraft draft = begun();
-        draft.terminal = true;
+        EtcdBackupStatusBuilder draft = begun();
+        draft.terminal(true);
 
         assertThat(next(draft, 999_999)).isEqualTo(new NextStep.Nothing());
     }
 
     @Test
     void anOpenAttemptBelongsToWhoWritesItsProgress() {
-        StatusDraft draft = begun();
-        draft.begin(attempt(1, 0, null, null));
-        draft.progress = new Progress("Stream", 1L, 2L, 50, 1L, START.plusSeconds(100));
+        EtcdBackupStatusBuilder draft = begun();
+        put(draft, attempt(1, 0, null, null));
+        draft.progress(new Progress("Stream", 1L, 2L, 50, 1L, START.plusSeconds(100)));
 
         assertThat(next(draft, 105)).isEqualTo(new NextStep.Wait(Duration.ofSeconds(10)));
         assertThat(next(draft, 115)).isEqualTo(new NextStep.Attempt());
@@ -57,8 +57,8 @@ class NextStepTest {
 
     @Test
     void anOpenAttemptWithoutProgressCountsFromItsStart() {
-        StatusDraft draft = begun();
-        draft.begin(attempt(1, 0, null, null));
+        EtcdBackupStatusBuilder draft = begun();
+        put(draft, attempt(1, 0, null, null));
 
         assertThat(next(draft, 14)).isEqualTo(new NextStep.Wait(Duration.ofSeconds(1)));
         assertThat(next(draft, 15)).isEqualTo(new NextStep.Attempt());
@@ -66,21 +66,21 @@ class NextStepTest {
 
     @Test
     void aFailedAttemptIsFollowedByLongerAndLongerWaits() {
-        StatusDraft draft = begun();
-        draft.begin(attempt(1, 0, 60, Reason.STREAM_STALLED));
+        EtcdBackupStatusBuilder draft = begun();
+        put(draft, attempt(1, 0, 60, Reason.STREAM_STALLED));
         assertThat(next(draft, 60)).isEqualTo(new NextStep.Wait(Duration.ofSeconds(10)));
         assertThat(next(draft, 70)).isEqualTo(new NextStep.Attempt());
 
-        draft.begin(attempt(2, 70, 80, Reason.STREAM_STALLED));
+        put(draft, attempt(2, 70, 80, Reason.STREAM_STALLED));
 
         assertThat(next(draft, 80)).isEqualTo(new NextStep.Wait(Duration.ofSeconds(20)));
     }
 
     @Test
     void attemptsAreCapped() {
-        StatusDraft draft = begun();
+        EtcdBackupStatusBuilder draft = begun();
         for (int i = 1; i <= 3; i++) {
-            draft.begin(attempt(i, i * 10L, i * 10 + 1, Reason.NO_LEADER));
+            put(draft, attempt(i, i * 10L, i * 10 + 1, Reason.NO_LEADER));
         }
 
         assertThat(next(draft, 500))
@@ -89,9 +89,9 @@ class NextStepTest {
 
     @Test
     void aControllerThatEndsIsNotHeldAgainstTheBackup() {
-        StatusDraft draft = begun();
+        EtcdBackupStatusBuilder draft = begun();
         for (int i = 1; i <= 5; i++) {
-            draft.begin(attempt(i, i * 10L, i * 10 + 1, Reason.INTERRUPTED));
+            put(draft, attempt(i, i * 10L, i * 10 + 1, Reason.INTERRUPTED));
         }
 
         assertThat(next(draft, 52)).isEqualTo(new NextStep.Attempt());
@@ -100,14 +100,14 @@ class NextStepTest {
     /** It may be killed ten times for reasons of its own; what is cut off more often in a row is taken for the reason. */
     @Test
     void anAttemptMayBeCutOffTenTimesInARow() {
-        StatusDraft draft = begun();
+        EtcdBackupStatusBuilder draft = begun();
         for (int i = 1; i <= 10; i++) {
-            draft.begin(attempt(i, i * 10L, i < 10 ? i * 10 + 1 : null, i < 10 ? Reason.CUT_OFF : null));
+            put(draft, attempt(i, i * 10L, i < 10 ? i * 10 + 1 : null, i < 10 ? Reason.CUT_OFF : null));
         }
         assertThat(next(draft, 500)).isEqualTo(new NextStep.Attempt());
 
-        draft.replace(attempt(10, 100, 101, Reason.CUT_OFF));
-        draft.begin(attempt(11, 110, null, null));
+        put(draft, attempt(10, 100, 101, Reason.CUT_OFF));
+        put(draft, attempt(11, 110, null, null));
 
         assertThat(next(draft, 500)).isEqualTo(new NextStep.Fail(Reason.ATTEMPTS_EXHAUSTED, NextStep.ALL_CUT_OFF));
     }
@@ -115,25 +115,25 @@ class NextStepTest {
     /** It may have stored everything. */
     @Test
     void afterTheTimeIsUpOneMoreLooksAtWhatWasCutOffAndNoThird() {
-        StatusDraft draft = begun();
-        draft.begin(attempt(1, 3500, null, null));
+        EtcdBackupStatusBuilder draft = begun();
+        put(draft, attempt(1, 3500, null, null));
         assertThat(next(draft, 999_999)).isEqualTo(new NextStep.Attempt());
 
-        draft.replace(attempt(1, 3500, 3700, Reason.JOB_FAILED));
+        put(draft, attempt(1, 3500, 3700, Reason.JOB_FAILED));
         assertThat(next(draft, 3700)).as("as Kubernetes tells it").isEqualTo(new NextStep.Attempt());
 
-        draft.replace(attempt(1, 3500, 999_999, Reason.CUT_OFF));
-        assertThat(Attempts.limit(SPEC, draft.status(), START.plusSeconds(999_999)))
+        put(draft, attempt(1, 3500, 999_999, Reason.CUT_OFF));
+        assertThat(Attempts.limit(SPEC, draft.build(), START.plusSeconds(999_999)))
                 .isEqualTo(START.plusSeconds(999_999).plus(Duration.ofMinutes(2)));
-        draft.begin(attempt(2, 999_999, null, null));
+        put(draft, attempt(2, 999_999, null, null));
 
         assertThat(next(draft, 1_000_014)).isInstanceOf(NextStep.Fail.class);
     }
 
     @Test
     void theTimeIsForAllAttemptsTogether() {
-        StatusDraft draft = begun();
-        draft.begin(attempt(1, 0, 10, Reason.INTERRUPTED));
+        EtcdBackupStatusBuilder draft = begun();
+        put(draft, attempt(1, 0, 10, Reason.INTERRUPTED));
 
         assertThat(next(draft, 3599)).isEqualTo(new NextStep.Attempt());
         assertThat(next(draft, 3600)).isInstanceOf(NextStep.Fail.class);
@@ -143,14 +143,14 @@ class NextStepTest {
     @Test
     void aTimeThatLiesAheadIsNotWaitedFor() {
         int ahead = 24 * 3600;
-        StatusDraft failed = begun();
-        failed.begin(attempt(1, ahead, ahead + 60, Reason.STREAM_STALLED));
+        EtcdBackupStatusBuilder failed = begun();
+        put(failed, attempt(1, ahead, ahead + 60, Reason.STREAM_STALLED));
         assertThat(next(failed, 100)).isEqualTo(new NextStep.Attempt());
 
-        StatusDraft cutOff = begun();
-        cutOff.begin(attempt(1, ahead, null, null));
+        EtcdBackupStatusBuilder cutOff = begun();
+        put(cutOff, attempt(1, ahead, null, null));
         assertThat(next(cutOff, 100)).isEqualTo(new NextStep.Attempt());
-        cutOff.progress = new Progress("Stream", 1L, 2L, 50, 1L, START.plusSeconds(95));
+        cutOff.progress(new Progress("Stream", 1L, 2L, 50, 1L, START.plusSeconds(95)));
         assertThat(next(cutOff, 100))
                 .as("its clock was put right, and it lives")
                 .isEqualTo(new NextStep.Wait(Duration.ofSeconds(10)));
@@ -158,23 +158,23 @@ class NextStepTest {
 
     @Test
     void oneThatLivesByAClockThatDiffersALittleIsLeftAlone() {
-        StatusDraft draft = begun();
-        draft.begin(attempt(1, 160, null, null));
-        draft.progress = new Progress("Stream", 1L, 2L, 50, 1L, START.plusSeconds(160));
+        EtcdBackupStatusBuilder draft = begun();
+        put(draft, attempt(1, 160, null, null));
+        draft.progress(new Progress("Stream", 1L, 2L, 50, 1L, START.plusSeconds(160)));
 
         assertThat(next(draft, 100)).isEqualTo(new NextStep.Wait(Duration.ofSeconds(75)));
     }
 
     @Test
     void noneHasMoreThanAllOfItsTimeThoughItsBeginningLiesAhead() {
-        StatusDraft draft = begun();
+        EtcdBackupStatusBuilder draft = begun();
 
         Instant right = START.minus(Duration.ofDays(1));
-        assertThat(Attempts.deadline(SPEC, draft.status(), right)).contains(right.plus(Duration.ofHours(1)));
+        assertThat(Attempts.deadline(SPEC, draft.build(), right)).contains(right.plus(Duration.ofHours(1)));
 
-        draft.begin(attempt(1, -24 * 3600, null, null));
+        put(draft, attempt(1, -24 * 3600, null, null));
 
-        assertThat(Attempts.deadline(SPEC, draft.status(), right.plusSeconds(600)))
+        assertThat(Attempts.deadline(SPEC, draft.build(), right.plusSeconds(600)))
                 .as("it does not begin anew with each attempt")
                 .contains(right.plus(Duration.ofHours(1)));
     }
@@ -186,26 +186,26 @@ class NextStepTest {
 
     @Test
     void elevenAttemptsAreTenInTheStatus() {
-        StatusDraft draft = begun();
+        EtcdBackupStatusBuilder draft = begun();
         for (int i = 1; i <= 11; i++) {
-            draft.begin(attempt(i, i, i, Reason.NO_LEADER));
+            put(draft, attempt(i, i, i, Reason.NO_LEADER));
         }
 
-        assertThat(draft.status().attempts())
+        assertThat(draft.build().attempts())
                 .hasSize(10)
                 .first()
                 .extracting(BackupAttempt::number)
                 .isEqualTo(2);
     }
 
-    private static NextStep next(StatusDraft draft, long seconds) {
-        EtcdBackupStatus status = draft.status();
+    private static NextStep next(EtcdBackupStatusBuilder draft, long seconds) {
+        EtcdBackupStatus status = draft.build();
         return NextStep.of(SPEC, status, PACE, START.plusSeconds(seconds));
     }
 
-    private static StatusDraft begun() {
-        var draft = new StatusDraft(Optional.empty());
-        draft.startTime = START;
+    private static EtcdBackupStatusBuilder begun() {
+        var draft = EtcdBackupStatusBuilder.builder().attempts(List.of());
+        draft.startTime(START);
         return draft;
     }
 
@@ -219,5 +219,9 @@ class NextStepTest {
                 to == null ? null : START.plusSeconds(to),
                 reason == null ? null : reason.toString(),
                 reason == null ? null : "said");
+    }
+
+    private static void put(EtcdBackupStatusBuilder draft, BackupAttempt attempt) {
+        draft.attempts(Attempts.put(draft.attempts(), attempt));
     }
 }
