@@ -34,7 +34,7 @@ public final class AdmissionMonitor implements AutoCloseable {
             Thread.ofVirtual().name("admission-monitor").factory());
     private Optional<String> logged = Optional.empty();
 
-    /** Starts to check. The caller keeps the client. */
+    /** Starts the checks. The caller closes the client. */
     public AdmissionMonitor(
             KubernetesClient client,
             Watched<EtcdBackupDestination> destinations,

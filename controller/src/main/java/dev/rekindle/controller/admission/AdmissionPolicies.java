@@ -23,7 +23,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Compares the cluster's admission policies with those of this release. A policy is recognized by its content, since people may rename it or add to it. */
+/**
+ * Compares the cluster's admission policies with those of this release. A policy is recognized by its content, since
+ * users may rename or extend it.
+ */
 public final class AdmissionPolicies {
     private static final String VALIDATING = "ValidatingAdmissionPolicy";
     private static final String MUTATING = "MutatingAdmissionPolicy";
@@ -86,7 +89,7 @@ public final class AdmissionPolicies {
                 }
                 return SHIPPED.stream()
                         .filter(one -> one.directory().equals(REQUIRED))
-                        .map(one -> new State(one.name(), "rbac", Optional.of("is hidden from the controller")))
+                        .map(one -> new State(one.name(), "rbac", Optional.of("cannot be read by the controller")))
                         .toList();
             }
         }
@@ -100,11 +103,11 @@ public final class AdmissionPolicies {
                 .toList());
         if (defects.isPresent()) {
             throw new ProblemException(
-                    Reason.POLICY_MISSING, "nothing has checked who may use source.object: " + defects.get());
+                    Reason.POLICY_MISSING, "access to source.object was not checked: " + defects.get());
         }
     }
 
-    /** Returns the defects, and the commands that mend them; empty if there are none. */
+    /** Returns the defects and the commands that fix them; empty if there are none. */
     static Optional<String> describe(List<State> states) {
         List<State> defective =
                 states.stream().filter(state -> state.defect().isPresent()).toList();
@@ -126,7 +129,7 @@ public final class AdmissionPolicies {
 
     private static List<State> compare(Map<String, List<JsonNode>> installed) {
         boolean mutates = installed.containsKey(MUTATING);
-        // An option counts as installed while one of its policies is there.
+        // An option counts as installed while any of its policies exists.
         Set<String> options = SHIPPED.stream()
                 .filter(one -> !candidates(one, installed).isEmpty())
                 .map(Shipped::directory)
@@ -179,7 +182,10 @@ public final class AdmissionPolicies {
         return policy.at("/spec/failurePolicy").asText().equals("Ignore");
     }
 
-    /** Images and the controller's account stand in variables, and so in none of these expressions. */
+    /**
+     * Returns the policy's expressions. Images and the controller's service account are in variables, so they do not
+     * affect these.
+     */
     private static Set<String> rules(JsonNode policy) {
         return Stream.of("/spec/validations", "/spec/mutations")
                 .flatMap(path -> policy.at(path).findValuesAsText("expression").stream())
@@ -187,7 +193,7 @@ public final class AdmissionPolicies {
                 .collect(Collectors.toSet());
     }
 
-    /** Tells apart policies that have the same validation. */
+    /** Returns the matched requests, which distinguish policies with the same validation. */
     private static Set<String> requests(JsonNode policy) {
         return policy.at("/spec/matchConstraints/resourceRules")
                 .valueStream()

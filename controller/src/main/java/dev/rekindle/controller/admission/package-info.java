@@ -1,4 +1,4 @@
-/** Notices admission policies that are missing or weakened. */
+/** Detects missing or weakened admission policies. */
 @NullMarked
 package dev.rekindle.controller.admission;
 

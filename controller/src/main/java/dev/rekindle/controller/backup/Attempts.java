@@ -15,22 +15,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** What a status tells of the attempts that there were. */
+/** Queries over the attempts in a backup's status. */
 final class Attempts {
-    /** So many of the newest stand in a status. */
+    /** The status keeps this many of the latest attempts. */
     static final int KEPT = 10;
 
-    /** What one has that begins after the deadline, and only looks at what the last one left. */
+    /** The time for an attempt that starts after the deadline and only checks what the previous one stored. */
     private static final Duration LOOK = Duration.ofMinutes(2);
 
     private static final Set<String> FROM_OUTSIDE = Set.of(Reason.INTERRUPTED.toString(), Reason.CUT_OFF.toString());
 
-    /** How Kubernetes or a controller ends one that does not do so itself. */
+    /** Reasons that a controller records for an attempt that did not report its own end. */
     private static final Set<String> UNTOLD = Set.of(Reason.CUT_OFF.toString(), Reason.JOB_FAILED.toString());
 
     private Attempts() {}
 
-    /** The newest. */
     static Optional<BackupAttempt> last(EtcdBackupStatus status) {
         List<BackupAttempt> attempts = status.attempts();
         return attempts.isEmpty() ? Optional.empty() : Optional.of(attempts.getLast());
@@ -57,7 +56,7 @@ final class Attempts {
         return all.subList(Math.max(0, all.size() - KEPT), all.size());
     }
 
-    /** How many have failed by themselves. An attempt that was ended from outside, as by a node's drain, is not held against the backup. */
+    /** Counts failed attempts. Those ended from outside, for example by a node drain, do not count. */
     static int failed(List<BackupAttempt> attempts) {
         return (int) attempts.stream()
                 .filter(attempt -> attempt.reason() != null)
@@ -66,8 +65,8 @@ final class Attempts {
     }
 
     /**
-     * Whether more than {@value #KEPT} in a row were cut off, the open one among them. A controller may die so often for reasons of its own; beyond that it is
-     * taken for what this backup does to it.
+     * Returns whether more than {@value #KEPT} attempts in a row were lost, including the open one. Beyond that number,
+     * the backup itself is assumed to kill the process.
      */
     static boolean areAllCutOff(EtcdBackupStatus status) {
         return last(status).filter(last -> last.number() > KEPT).isPresent()
@@ -76,7 +75,10 @@ final class Attempts {
                                 || Reason.CUT_OFF.toString().equals(attempt.reason()));
     }
 
-    /** Until when all attempts together have time; empty before the first. Where the clock was ahead then, it counts from the first attempt of the right time. */
+    /**
+     * Returns the deadline for all attempts together; empty before the first. If the start time is in the future, the
+     * first attempt with a plausible time counts instead.
+     */
     static Optional<Instant> deadline(EtcdBackupSpec spec, EtcdBackupStatus status, Instant now) {
         return Optional.ofNullable(status.startTime())
                 .map(start -> Stream.concat(
@@ -87,21 +89,21 @@ final class Attempts {
                         .plus(DurationText.parse(spec.timeout())));
     }
 
-    /** Until when an attempt that begins now is let run. */
+    /** Returns the deadline of an attempt that starts now. */
     static Instant limit(EtcdBackupSpec spec, EtcdBackupStatus status, Instant now) {
         return deadline(spec, status, now).filter(now::isBefore).orElseGet(() -> now.plus(LOOK));
     }
 
     /**
-     * Whether another attempt is to look at what this one left, however late it is: it may have stored everything and could not tell. Not after one that was late
-     * itself.
+     * Returns whether one more attempt runs despite the deadline, because the last may have stored everything without
+     * reporting it. An attempt that was late itself gets no such check.
      */
     static boolean deservesALook(BackupAttempt last, Instant deadline, Instant now) {
         return (last.endTime() == null || UNTOLD.contains(String.valueOf(last.reason())))
                 && new Recorded(last.startTime()).believed(now).isBefore(deadline);
     }
 
-    /** How long to wait after so many failures in a row. */
+    /** Returns the exponential backoff after this many failures. */
     static Duration delay(int failures, BackupSettings.Pace pace) {
         Duration delay = pace.firstRetry();
         for (int i = 1; i < failures && delay.compareTo(pace.longestRetry()) < 0; i++) {

@@ -3,7 +3,7 @@ package dev.rekindle.controller.backup;
 import dev.rekindle.api.backup.EtcdBackup;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 
-/** One EtcdBackup, and no other that has or had its name. */
+/** Identifies one EtcdBackup. The UID distinguishes it from others with the same name. */
 record BackupId(String namespace, String name, String uid) {
 
     static BackupId of(EtcdBackup backup) {

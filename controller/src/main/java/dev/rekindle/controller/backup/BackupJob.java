@@ -17,10 +17,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The Job of one attempt, as it should be. Pure. Its pod has the controller's account and settings, since it does what the controller would do, in the
- * namespace of the install, where the credentials of destinations are.
+ * The desired Job for one attempt. The pod does the controller's work, so it has the controller's service account and
+ * settings, and runs in the install namespace, which holds the credentials of destinations.
  *
- * @param attempt the number of the attempt that it is for, from 1 on
+ * @param attempt counted from 1
  */
 record BackupJob(EtcdBackup backup, int attempt, Install install, Map<String, String> environment) {
     static final String LABEL = "rekindle.dev/backup-uid";
@@ -28,11 +28,11 @@ record BackupJob(EtcdBackup backup, int attempt, Install install, Map<String, St
     static final String APP = "rekindle-backup";
     static final String CONTAINER = "backup";
 
-    /** For what empties nodes to save them: a backup that is moved begins anew. */
+    /** Keeps autoscalers from evicting the pod, since the backup would have to start over. */
     private static final Map<String, String> STAYS =
             Map.of("cluster-autoscaler.kubernetes.io/safe-to-evict", "false", "karpenter.sh/do-not-disrupt", "true");
 
-    /** The pod ends by itself when the time is up; this is for one that does not. */
+    /** The pod exits at its deadline. Kubernetes kills it this much later if it does not. */
     private static final Duration GRACE = Duration.ofMinutes(2);
 
     private static final int UID_DIGITS = 13;
@@ -41,20 +41,19 @@ record BackupJob(EtcdBackup backup, int attempt, Install install, Map<String, St
         environment = new TreeMap<>(environment);
     }
 
-    /** Follows from the backup and the attempt, so that none is made twice. */
+    /** Derives the name from backup and attempt, so that no Job is created twice. */
     String name() {
         return "backup-" + backup.getMetadata().getUid().substring(0, UID_DIGITS) + "-" + attempt;
     }
 
-    /** What its pods are found by. */
     Map<String, String> labels() {
         return Map.of("app.kubernetes.io/name", APP, LABEL, backup.getMetadata().getUid());
     }
 
     /**
-     * The Job.
+     * Builds the Job.
      *
-     * @param left until the backup's deadline
+     * @param left the time until the backup's deadline
      */
     Job object(JobSettings settings, String image, Duration left) {
         return new JobBuilder()
@@ -122,7 +121,7 @@ record BackupJob(EtcdBackup backup, int attempt, Install install, Map<String, St
         return new Quantity(String.valueOf(SizeText.parse(settings.memory())));
     }
 
-    /** The controller's own settings, and which backup. */
+    /** Returns the controller's settings and the identity of the backup. */
     private List<EnvVar> variables() {
         var variables = new TreeMap<>(environment);
         variables.putAll(BackupProcess.environment(BackupId.of(backup)));

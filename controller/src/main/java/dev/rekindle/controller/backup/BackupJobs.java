@@ -27,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has the next attempt of a backup made by a Job. What the Job does it writes into the status itself, as a controller would; here is seen to it that there is
- * one, and that its end is noticed where it cannot tell of it.
+ * Runs backup attempts in Jobs. A Job writes the status itself; this class creates the Job and records failures that
+ * the Job cannot report.
  */
 final class BackupJobs {
     private static final Logger LOG = LoggerFactory.getLogger(BackupJobs.class);
@@ -38,7 +38,7 @@ final class BackupJobs {
     private static final Duration LOST_NODE = Duration.ofMinutes(5);
     private static final Duration STARTS_WITHIN = Duration.ofMinutes(2);
 
-    /** Jobs run in the namespace of the install, where no quota of their own namespace counts them. */
+    /** Jobs run in the install namespace, so the quota of the backup's namespace does not limit them. */
     private static final int PER_NAMESPACE = 8;
 
     /** One thread at a time counts and creates the Jobs of a namespace. */
@@ -54,7 +54,7 @@ final class BackupJobs {
         this.tools = tools;
     }
 
-    /** Sees to the attempt that comes next; when to look again. Until then the status says what it waits for. */
+    /** Ensures that a Job exists for the next attempt and reports what it waits for. Returns the requeue delay. */
     Duration see(EtcdBackup live) {
         BackupId id = BackupId.of(live);
         Optional<Duration> busy = Attempts.open(live).flatMap(open -> seeOpen(live, open));
@@ -71,7 +71,7 @@ final class BackupJobs {
                 LOG.atWarn()
                         .addKeyValue("backup", id)
                         .log(
-                                "Job {} found nothing to do: another was at work then, or the clock of its node differs from this one's",
+                                "Job {} found nothing to do: another attempt was running, or the clock of its node differs from the controller's",
                                 wanted.name());
                 resource(wanted)
                         .withPropagationPolicy(DeletionPropagation.BACKGROUND)
@@ -79,11 +79,11 @@ final class BackupJobs {
                 return LATER;
             }
             if (has(job, "Failed")) {
-                throw problem(wanted, job, "ended before it had begun");
+                throw problem(wanted, job, "failed before its attempt started");
             }
             say(
                     live,
-                    "Job " + install.namespace() + "/" + wanted.name() + " is being started"
+                    "Job " + install.namespace() + "/" + wanted.name() + " is starting"
                             + trouble(wanted).map(trouble -> ": " + trouble).orElse(""));
             return isNew(job) ? SOON : LATER;
         } catch (ProblemException problem) {
@@ -93,12 +93,12 @@ final class BackupJobs {
         }
     }
 
-    /** Sees to an attempt that has begun, and is silent; empty where nobody makes it any more, or tells how it ended. */
+    /** Checks the Job of a silent attempt. Returns the requeue delay, or empty if the attempt is lost. */
     private Optional<Duration> seeOpen(EtcdBackup live, BackupAttempt open) {
         BackupJob begun = job(live, open.number());
         Job job = resource(begun).get();
         if (job != null && has(job, "Failed")) {
-            ProblemException problem = problem(begun, job, "ended in the middle of the attempt");
+            ProblemException problem = problem(begun, job, "failed during its attempt");
             LOG.atWarn().addKeyValue("backup", BackupId.of(live)).log("{}", problem.sentence());
             tools.statuses()
                     .write(
@@ -112,8 +112,8 @@ final class BackupJobs {
     }
 
     /**
-     * Whether an open attempt has been heard of lately. Its Job writes with another clock than ours and over another API server, so a short silence tells nothing as
-     * long as Kubernetes says that it runs; a long one tells of a node that is gone.
+     * Returns whether the last heartbeat is recent. The Job may use another clock and API server, so a short silence
+     * means nothing while Kubernetes reports it as running. A long silence means a lost node.
      */
     private boolean isRecent(EtcdBackup live, BackupAttempt open) {
         return !NextStep.heard(BackupStatuses.of(live), open).plus(LOST_NODE).isBefore(tools.now());
@@ -125,7 +125,7 @@ final class BackupJobs {
                         .anyMatch(one -> condition.equals(one.getType()) && "True".equals(one.getStatus()));
     }
 
-    /** Takes away what has not begun; what runs ends by itself when it sees that its backup goes. */
+    /** Deletes a Job that has not started its attempt. A running one stops by itself when it sees the deletion. */
     void end(EtcdBackup live) {
         try {
             resource(job(live, Attempts.lastNumber(live) + 1))
@@ -161,7 +161,7 @@ final class BackupJobs {
         return LATER;
     }
 
-    /** The deadline counts from here on, as a pod may never come. */
+    /** Creates the Job and starts the timeout, since the pod may never run. */
     private void create(EtcdBackup live, BackupJob wanted) throws ProblemException {
         BackupId id = BackupId.of(live);
         String image = install.pods().requiredImage();
@@ -171,13 +171,13 @@ final class BackupJobs {
                 .flatMap(
                         destination -> Optional.ofNullable(destination.getSpec().jobs()))
                 .orElse(JobSettings.USUAL);
-        EtcdBackup told = say(live, "Job " + install.namespace() + "/" + wanted.name() + " is asked for")
+        EtcdBackup told = say(live, "Job " + install.namespace() + "/" + wanted.name() + " is being created")
                 .orElse(live);
         Instant now = tools.now();
         Duration left = Duration.between(now, Attempts.limit(told.getSpec(), BackupStatuses.of(told), now));
         try {
             client.resource(wanted.object(settings, image, left)).create();
-            LOG.atInfo().addKeyValue("backup", id).log("Job {} is asked for", wanted.name());
+            LOG.atInfo().addKeyValue("backup", id).log("created Job {}", wanted.name());
         } catch (KubernetesClientException e) {
             if (e.getCode() == HttpURLConnection.HTTP_CONFLICT) {
                 return; // another controller was faster
@@ -187,7 +187,7 @@ final class BackupJobs {
             }
             throw new ProblemException(
                     Reason.JOB_FAILED,
-                    "the API server refuses Job " + install.namespace() + "/" + wanted.name() + ": " + Refusal.said(e),
+                    "the API server rejected Job " + install.namespace() + "/" + wanted.name() + ": " + Refusal.said(e),
                     e);
         }
     }
@@ -202,7 +202,7 @@ final class BackupJobs {
                                 : tools.transitions(now).awaited(message));
     }
 
-    /** As an attempt of its own, so that they are counted, and the next Job has another name. */
+    /** Records the failure as an attempt, so that it counts and the next Job gets a new name. */
     private EtcdBackup failed(EtcdBackup now, ProblemException problem) {
         return tools.transitions(tools.transitions(now).begun()).retryingOrFailed(problem, tools.pace());
     }
@@ -216,7 +216,6 @@ final class BackupJobs {
                 .isAfter(tools.now().minus(STARTS_WITHIN));
     }
 
-    /** Of a Job that has failed. */
     private ProblemException problem(BackupJob ours, Job job, String when) {
         JobEnd end = JobEnd.of(
                 job,

@@ -13,11 +13,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The program of a backup's Job: makes one attempt and writes it into the status, as the controller would. So a Job that dies is noticed as a controller
- * that dies, by its silence, and what it left is looked at by the next.
+ * The main program of a backup Job. It runs one attempt and writes the status as the controller would, so a dead Job is
+ * detected by its missing heartbeat, and the next attempt checks what it stored.
  */
 public final class BackupProcess {
-    /** What the image is started with. */
+    /** The container argument that selects this program. */
     public static final String ARGUMENT = "take-backup";
 
     private static final Logger LOG = LoggerFactory.getLogger(BackupProcess.class);
@@ -34,10 +34,9 @@ public final class BackupProcess {
     }
 
     /**
-     * One for the backup that the environment names.
+     * Creates the process for the backup that the environment names. The caller closes the client.
      *
-     * @param client the caller's
-     * @throws IllegalArgumentException for people, where the environment names none
+     * @throws IllegalArgumentException if the environment names no backup
      */
     public static BackupProcess of(
             KubernetesClient client, Install install, BackupSettings settings, Map<String, String> environment) {
@@ -49,14 +48,14 @@ public final class BackupProcess {
     }
 
     /**
-     * Makes the attempt, if the backup still wants one. How it ended stands in the status. Fails with what the API server says where it could not begin, after
-     * some tries: a Job that ends before it has begun counts as a failed attempt.
+     * Runs the attempt if one is due; the outcome is in the status. API errors before the start are retried a few times
+     * and then thrown, because a Job that fails early costs an attempt.
      */
     public void run() throws InterruptedException {
         for (int i = 1; ; i++) {
             try {
                 Run.Store _ = run.run();
-                LOG.atInfo().addKeyValue("backup", run.id()).log("over");
+                LOG.atInfo().addKeyValue("backup", run.id()).log("finished");
                 return;
             } catch (KubernetesClientException e) {
                 if (i == TRIES) {
@@ -64,13 +63,13 @@ public final class BackupProcess {
                 }
                 LOG.atWarn()
                         .addKeyValue("backup", run.id())
-                        .log("the attempt cannot begin yet: the Kubernetes API answers {}", e.getCode());
+                        .log("cannot start the attempt yet: the Kubernetes API returned {}", e.getCode());
                 Thread.sleep(PAUSE);
             }
         }
     }
 
-    /** Ends the attempt soon; may be called by any thread. */
+    /** Cancels the attempt. Any thread may call this. */
     public void end() {
         run.cancel(Run.Cancel.SHUTDOWN);
     }
@@ -82,7 +81,7 @@ public final class BackupProcess {
     private static String required(Map<String, String> environment, String name) {
         return Optional.ofNullable(environment.get(name))
                 .filter(value -> !value.isBlank())
-                .orElseThrow(() -> new IllegalArgumentException(name + " is not set; "
-                        + EtcdBackup.class.getSimpleName() + "s with execution: Job have it set for them"));
+                .orElseThrow(() -> new IllegalArgumentException(name + " is not set; the controller sets it for "
+                        + EtcdBackup.class.getSimpleName() + "s with execution: Job"));
     }
 }

@@ -21,16 +21,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Leads every EtcdBackup to its end. It never works itself: it decides from the live object what is next, and leaves attempts to {@link Runs}. To be
- * registered so that it hears of every event, since it holds its finalizer only while that is needed.
+ * Reconciles EtcdBackups: decides the next step from the live object and hands attempts to {@link Runs}. It must be
+ * registered for all events, because it keeps its finalizer only while needed.
  */
 public final class BackupReconciler implements Reconciler<EtcdBackup>, AutoCloseable {
-    /** Held while something may lie in the store that only this controller will remove. */
+    /** Present while a store may hold objects that only this controller deletes. */
     public static final String FINALIZER = BackupStatuses.FINALIZER;
 
     private static final Logger LOG = LoggerFactory.getLogger(BackupReconciler.class);
 
-    /** How often one that waits looks where it stands in the queue, where nobody tells it. */
+    /** How often a queued backup refreshes its position without an event. */
     private static final Duration QUEUE_LOOK = Duration.ofSeconds(15);
 
     private static final Duration SOON = Duration.ofSeconds(1);
@@ -44,9 +44,9 @@ public final class BackupReconciler implements Reconciler<EtcdBackup>, AutoClose
     private final SimpleInboundEventSource<EtcdBackup> ended = new SimpleInboundEventSource<>("ended-runs");
 
     /**
-     * A reconciler that reads and writes by this client, which stays the caller's.
+     * Creates the reconciler. The caller closes the client.
      *
-     * @param listener hears of every backup that is looked at, as it is then
+     * @param listener receives the live state of every reconciled backup
      */
     public BackupReconciler(
             KubernetesClient client,
@@ -72,7 +72,7 @@ public final class BackupReconciler implements Reconciler<EtcdBackup>, AutoClose
     public UpdateControl<EtcdBackup> reconcile(EtcdBackup seen, Context<EtcdBackup> context) {
         BackupId id = BackupId.of(seen);
         Optional<EtcdBackup> live = tools.statuses().live(id);
-        // Not what was seen, which may be older than the end of the run that this look is about.
+        // The cached object may predate the end of the attempt that triggered this call.
         live.ifPresent(listener);
         if (live.isEmpty()) {
             runs.cancel(id, Run.Cancel.DELETED);
@@ -116,7 +116,7 @@ public final class BackupReconciler implements Reconciler<EtcdBackup>, AutoClose
         };
     }
 
-    /** Not, where an attempt that was silent has been heard of meanwhile. */
+    /** Checks again, since a silent attempt may have sent a heartbeat meanwhile. */
     private boolean isOver(EtcdBackup live) {
         return tools.nextStep(live) instanceof NextStep.Fail;
     }
@@ -131,7 +131,7 @@ public final class BackupReconciler implements Reconciler<EtcdBackup>, AutoClose
         };
     }
 
-    /** Says where it stands in the queue, as long as it waits there. */
+    /** Reports the queue position while the backup is queued. */
     private Optional<Duration> position(BackupId id) {
         if (runs.position(id).isEmpty()) {
             return Optional.empty();
@@ -170,7 +170,7 @@ public final class BackupReconciler implements Reconciler<EtcdBackup>, AutoClose
         return deletion.lead(live);
     }
 
-    /** By a Job, which hears of the deletion itself. One that does not, because it is dead, is silent. */
+    /** Returns whether a Job still sends heartbeats. It notices the deletion by itself. */
     private boolean isWorkedOn(EtcdBackup live) {
         return Attempts.open(live).isPresent() && tools.nextStep(live) instanceof NextStep.Wait;
     }
@@ -180,7 +180,7 @@ public final class BackupReconciler implements Reconciler<EtcdBackup>, AutoClose
         return after.map(control::rescheduleAfter).orElse(control);
     }
 
-    /** Interrupts the attempts that run, and waits for 15 s at most until nothing half-done of them is left. */
+    /** Interrupts running attempts and waits up to 15 s for their cleanup. */
     @Override
     public void close() {
         copying.stop();

@@ -82,7 +82,7 @@ final class BackupRun extends AttemptTask {
         }
         if (isCancelledFor(Cancel.SHUTDOWN) && problem.reason() == Reason.INTERRUPTED) {
             return transitions.retrying(
-                    new ProblemException(Reason.INTERRUPTED, "the controller ended; nothing half-done is left"));
+                    new ProblemException(Reason.INTERRUPTED, "the controller shut down; no partial data remains"));
         }
         if (isCancelledFor(Cancel.DEADLINE)) {
             var exceeded = new ProblemException(Reason.DEADLINE_EXCEEDED, problem.sentence());
@@ -126,7 +126,7 @@ final class BackupRun extends AttemptTask {
                 }
                 warning()
                         .log(
-                                "the end of an attempt cannot be written yet: {}",
+                                "cannot write the result of the attempt yet: {}",
                                 e.getClass().getSimpleName());
                 if (isCancelledFor(Cancel.SHUTDOWN) || Refusal.isForAPerson(e) || !Runs.sleep(STATUS_RETRY_DELAY)) {
                     return;
@@ -139,7 +139,7 @@ final class BackupRun extends AttemptTask {
     private void failAfterRejection(int attempt, KubernetesClientException rejection) {
         var problem = new ProblemException(
                 Reason.INTERNAL,
-                "the API server does not take the status of this attempt's end, so the backup counts as failed; report it: "
+                "the API server rejected the final status of this attempt, so the backup counts as failed; report this bug: "
                         + Refusal.said(rejection),
                 rejection);
         warning(problem).log("the attempt failed: {}", problem.sentence());
@@ -149,7 +149,7 @@ final class BackupRun extends AttemptTask {
         } catch (KubernetesClientException e) {
             LOG.atError()
                     .addKeyValue("backup", id)
-                    .log("not even that can be written, so the attempt will count as cut off: {}", Refusal.said(e));
+                    .log("cannot write the failure either, so the attempt will count as lost: {}", Refusal.said(e));
         }
     }
 
@@ -158,13 +158,13 @@ final class BackupRun extends AttemptTask {
         LOG.atInfo()
                 .addKeyValue("backup", id)
                 .addKeyValue("attempt", lastAttempt(claimed))
-                .log("an attempt begins");
+                .log("attempt started");
         course.start();
         Proof verified = takeBackup(claimed);
         return live -> tools.transitions(live).completed(verified, course.timings());
     }
 
-    /** Returns what lies in the store now, complete and read back. Fails as {@link BackupPipeline#run} does, or with a problem. */
+    /** Returns the complete backup, read back from the store. */
     private Proof takeBackup(EtcdBackup backup) throws ProblemException, IOException {
         try (OpenDestination destination = tools.destinations()
                         .openToWrite(backup.getSpec().destination().name(), id.namespace());
@@ -176,7 +176,7 @@ final class BackupRun extends AttemptTask {
                 LOG.atInfo()
                         .addKeyValue("backup", id)
                         .addKeyValue("key", there.stored().key())
-                        .log("found complete in the store");
+                        .log("adopted a complete backup that an earlier attempt stored");
                 return there;
             }
             BackupKeys keys = settled.isInTheWay()
@@ -185,7 +185,7 @@ final class BackupRun extends AttemptTask {
             if (!tools.now().isBefore(deadline(backup))) {
                 throw new ProblemException(
                         Reason.DEADLINE_EXCEEDED,
-                        NextStep.timedOut(backup.getSpec()) + "; an attempt was cut off, and has left nothing whole");
+                        NextStep.timedOut(backup.getSpec()) + "; an attempt was lost and left no complete backup");
             }
             tools.statuses()
                     .write(
@@ -205,15 +205,12 @@ final class BackupRun extends AttemptTask {
         }
     }
 
-    /**
-     * All attempts of a backup write to one key, which follows from what has stood in the status since before the first of them; unless an earlier one has left
-     * something there that the store does not let go.
-     */
+    /** Derives the keys from {@code status.startTime}, so that all attempts use the same ones. */
     private static BackupKeys keys(EtcdBackup backup, ObjectEncoding encoding) {
-        return keys(backup, Objects.requireNonNull(backup.getStatus().startTime(), "an attempt has begun"), encoding);
+        return keys(backup, Objects.requireNonNull(backup.getStatus().startTime(), "status.startTime"), encoding);
     }
 
-    /** Those of this attempt alone. */
+    /** Returns keys for this attempt alone, for when an undeletable object blocks the shared key. */
     private static BackupKeys keysBeside(EtcdBackup backup, ObjectEncoding encoding) {
         return keys(backup, Attempts.last(backup.getStatus()).orElseThrow().startTime(), encoding);
     }
@@ -228,7 +225,9 @@ final class BackupRun extends AttemptTask {
                 .encoded(encoding);
     }
 
-    /** The keys that attempts have written to or may write to now; more than one where the destination's encoding was changed in between. */
+    /**
+     * Returns the keys that attempts have used or may use now. They differ if the destination's encoding has changed.
+     */
     private static List<ObjectKey> objects(EtcdBackupStatus status, BackupKeys keys) {
         return Stream.concat(
                         Stream.of(keys.object()),
@@ -241,10 +240,10 @@ final class BackupRun extends AttemptTask {
     }
 
     /**
-     * What became of what earlier attempts have left.
+     * What remains of earlier attempts after the cleanup.
      *
-     * @param whole a backup that one has finished without telling
-     * @param isInTheWay whether something stays at the usual key
+     * @param whole a backup that one completed without reporting it
+     * @param isInTheWay whether an undeletable object blocks the shared key
      */
     private record Settled(Optional<Proof> whole, boolean isInTheWay) {}
 
@@ -266,18 +265,21 @@ final class BackupRun extends AttemptTask {
         return new Settled(Optional.empty(), isInTheWay);
     }
 
-    /** Not, where the store refuses it, as for an object that it locks. With {@code deletionPolicy: Delete} it goes with the backup. */
+    /**
+     * Returns false if the store denies the deletion, as for a locked object. With {@code deletionPolicy: Delete} it is
+     * deleted with the backup.
+     */
     private boolean isRemoved(Remains remains, StoredObject left) throws IOException {
         var line = LOG.atInfo().addKeyValue("backup", id).addKeyValue("key", left.key());
         try {
             remains.remove(left);
-            line.log("removed what an earlier attempt left");
+            line.log("deleted an incomplete object of an earlier attempt");
             return true;
         } catch (ObjectStoreException e) {
             if (e.kind() != ObjectStoreException.Kind.DENIED) {
                 throw e;
             }
-            line.log("an earlier attempt has left something that stays: {}", e.getMessage());
+            line.log("cannot delete an incomplete object of an earlier attempt: {}", e.getMessage());
             return false;
         }
     }

@@ -5,33 +5,32 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * How backups are run.
+ * Settings for running backups.
  *
- * @param concurrency how many run at the same time; one more may run while a single namespace has all of these turns
- * @param spoolDirectory where bytes wait for a slow store; empty: etcd waits
- * @param pace of attempts and statuses
+ * @param concurrency how many run at once; one more may run while a single namespace holds all slots
+ * @param spoolDirectory buffers data for a slow store; if empty, etcd waits
  * @param version of this controller, for manifests
  */
 public record BackupSettings(int concurrency, Optional<Path> spoolDirectory, Pace pace, String version) {
 
     /**
-     * How long things wait.
+     * Retry and heartbeat intervals.
      *
-     * @param firstRetry after the first failure; it doubles with each further one
-     * @param longestRetry the most that it becomes
-     * @param progress between two statuses of a running attempt
-     * @param takeOver how long an attempt has to be silent before another controller takes it for dead
+     * @param firstRetry the delay after the first failure; it doubles with each failure
+     * @param longestRetry the maximum delay
+     * @param progress the heartbeat interval
+     * @param takeOver how long an attempt must be silent before another controller takes over
      */
     public record Pace(Duration firstRetry, Duration longestRetry, Duration progress, Duration takeOver) {
 
-        /** 10 s up to 5 min; a status every 5 s, and three of them missed. */
+        /** Retries after 10 s to 5 min, a heartbeat every 5 s, and takeover after three missed heartbeats. */
         public static final Pace USUAL =
                 new Pace(Duration.ofSeconds(10), Duration.ofMinutes(5), Duration.ofSeconds(5), Duration.ofSeconds(15));
     }
 
     public BackupSettings {
         if (concurrency < 1) {
-            throw new IllegalArgumentException("at least one backup runs at a time, not " + concurrency);
+            throw new IllegalArgumentException("backup concurrency must be at least 1, but is " + concurrency);
         }
     }
 }

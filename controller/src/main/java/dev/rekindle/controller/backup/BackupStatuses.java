@@ -20,9 +20,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
-/** Reads and writes EtcdBackups live, each change on top of exactly what was read. Safe for use by several threads. */
+/** Reads EtcdBackups from the API server and updates them with optimistic locking. Thread-safe. */
 final class BackupStatuses {
-    /** Held while something may lie in the store that only this controller will remove. */
     static final String FINALIZER = "rekindle.dev/backup";
 
     private static final int TRIES = 5;
@@ -60,17 +59,17 @@ final class BackupStatuses {
         return copy;
     }
 
-    /** The object as it is now; empty where it is gone, or another has its name. */
+    /** Reads the backup; empty if it was deleted or replaced by another with its name. */
     Optional<EtcdBackup> live(BackupId id) {
         return Optional.ofNullable(resource(id).get())
                 .filter(found -> id.uid().equals(found.getMetadata().getUid()));
     }
 
     /**
-     * Writes a status.
+     * Updates the status.
      *
-     * @param change of what is read now; asked again where somebody was faster. Returning its argument's status, it writes nothing.
-     * @return the object as it then is; empty where it is gone
+     * @param change applied to the live object, and again after a conflict; an unchanged status is not written
+     * @return the updated object; empty if it was deleted
      */
     Optional<EtcdBackup> write(BackupId id, UnaryOperator<EtcdBackup> change) {
         for (int i = 1; ; i++) {
@@ -98,10 +97,10 @@ final class BackupStatuses {
     }
 
     /**
-     * Writes a status that says who does something, for who wants to be the only one.
+     * Claims work by a status update. The resourceVersion ensures that only one controller succeeds.
      *
-     * @param free whether it may still be claimed; asked of what is read now
-     * @return the object as it then is; empty where it is gone, or somebody was faster
+     * @param free tests whether the live object can still be claimed
+     * @return the updated object; empty if it was deleted or another controller was faster
      */
     Optional<EtcdBackup> claim(BackupId id, Predicate<EtcdBackup> free, UnaryOperator<EtcdBackup> claimed) {
         var ours = new AtomicBoolean();
@@ -112,7 +111,7 @@ final class BackupStatuses {
                 .filter(_ -> ours.get());
     }
 
-    /** Adds our finalizer or takes it away, and changes nothing else. Who is already as wanted, or gone, is not written. */
+    /** Adds or removes the finalizer, if necessary, and changes nothing else. */
     void hold(EtcdBackup read, boolean present) {
         BackupId id = BackupId.of(read);
         Optional<EtcdBackup> live = Optional.of(read);
@@ -121,7 +120,6 @@ final class BackupStatuses {
                 change(live.get(), present);
                 return;
             } catch (KubernetesClientException e) {
-                // Gone: it is held by nobody any more.
                 if (e.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {
                     return;
                 }

@@ -10,9 +10,9 @@ import java.time.Instant;
 import java.time.InstantSource;
 
 /**
- * What every attempt works with.
+ * What backup and copy attempts depend on.
  *
- * @param work directory for keys and certificates while they are used
+ * @param work the directory for temporary keys and certificates
  */
 record BackupTools(
         BackupStatuses statuses,

@@ -20,14 +20,14 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/** What a status tells of the copies of a backup, and how that changes. Pure. */
+/** The status transitions of a backup's copies. */
 record Copies(EtcdBackup backup, Instant now) {
 
     Copies {
         now = now.truncatedTo(ChronoUnit.SECONDS);
     }
 
-    /** Those of a backup that is complete just now. */
+    /** Returns the initial reports for a backup that has just completed. */
     static List<CopyReport> awaited(EtcdBackupSpec spec) {
         return spec.copies().stream()
                 .map(name -> CopyReportBuilder.builder()
@@ -37,19 +37,18 @@ record Copies(EtcdBackup backup, Instant now) {
                 .toList();
     }
 
-    /** As they stand; empty before the backup is complete. */
+    /** Returns the reports; empty until the backup completes. */
     static List<CopyReport> of(EtcdBackup backup) {
         return BackupStatuses.of(backup).copies();
     }
 
-    /** The one in this destination. */
     static Optional<CopyReport> in(EtcdBackup backup, String destination) {
         return of(backup).stream()
                 .filter(copy -> copy.destination().equals(destination))
                 .findFirst();
     }
 
-    /** An attempt begins. What the last one failed for stays until it is known to be over. */
+    /** Starts an attempt. The previous failure stays visible until this attempt ends. */
     EtcdBackup begun(String destination) {
         return with(
                 destination,
@@ -60,14 +59,13 @@ record Copies(EtcdBackup backup, Instant now) {
                         .progress(new Progress("Copy", null, null, null, null, now)));
     }
 
-    /** How far it is, which is also how others see that somebody works on it. */
+    /** Records the progress, which is also the heartbeat. */
     EtcdBackup progressed(String destination, Progress progress) {
         return with(
                 destination,
                 copy -> copy.phase(BackupPhase.RUNNING).endTime(null).progress(progress));
     }
 
-    /** It is stored and proved. */
     EtcdBackup copied(String destination, StoredObjectReport object) {
         return with(
                 destination,
@@ -79,7 +77,7 @@ record Copies(EtcdBackup backup, Instant now) {
                         .message(null));
     }
 
-    /** The attempt failed; another follows if the phase is {@code RETRYING}. */
+    /** Fails the attempt. Another follows if the phase is {@code RETRYING}. */
     EtcdBackup ended(String destination, BackupPhase phase, ProblemException problem) {
         return with(
                 destination,
@@ -90,9 +88,9 @@ record Copies(EtcdBackup backup, Instant now) {
                         .message(Sentences.fitted(problem.sentence())));
     }
 
-    /** Its time is up, whatever it last failed for. */
+    /** Fails the copy after its deadline and keeps the last reason. */
     EtcdBackup givenUp(String destination) {
-        String message = "not copied within " + CopyStep.WITHIN.toHours() + " h; rekindle copy makes it by hand";
+        String message = "not copied within " + CopyStep.WITHIN.toHours() + " h; copy it manually with rekindle copy";
         return with(
                 destination,
                 copy -> copy.phase(BackupPhase.FAILED)
@@ -100,7 +98,7 @@ record Copies(EtcdBackup backup, Instant now) {
                         .progress(null)
                         .reason(Objects.requireNonNullElse(copy.reason(), Reason.DEADLINE_EXCEEDED.toString()))
                         .message(Sentences.fitted(
-                                copy.message() == null ? message : message + "; at last: " + copy.message())));
+                                copy.message() == null ? message : message + "; last error: " + copy.message())));
     }
 
     private EtcdBackup with(String destination, UnaryOperator<CopyReportBuilder> change) {
@@ -112,7 +110,7 @@ record Copies(EtcdBackup backup, Instant now) {
                         .toList());
     }
 
-    /** {@link Condition#COPIED}; empty where no copy was asked for. */
+    /** Returns {@link Condition#COPIED}; empty if the spec requests no copies. */
     static Optional<Condition> condition(List<CopyReport> copies, Conditions before) {
         if (copies.isEmpty()) {
             return Optional.empty();
@@ -121,7 +119,10 @@ record Copies(EtcdBackup backup, Instant now) {
                 copies.stream().filter(copy -> copy.object() == null).toList();
         if (missing.isEmpty()) {
             return Optional.of(before.condition(
-                    Condition.COPIED, ConditionStatus.TRUE, Reason.COMPLETED, "a proved copy is in " + names(copies)));
+                    Condition.COPIED,
+                    ConditionStatus.TRUE,
+                    Reason.COMPLETED,
+                    "a verified copy is in " + names(copies)));
         }
         return Optional.of(missing.stream()
                 .filter(copy -> copy.reason() != null)

@@ -34,13 +34,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One attempt to copy a backup to one further destination, from its beginning in the status to its end there. Where the end cannot be written it is left
- * out: by its silence the attempt counts as dead after a while, and the next finds what it has stored.
+ * One attempt to copy a backup to another destination, under the same key. It first adopts or deletes what earlier
+ * attempts left there.
  */
 final class CopyRun extends AttemptTask {
     private static final Logger LOG = LoggerFactory.getLogger(CopyRun.class);
 
-    /** What is wrong with the bytes or the key; everything else is wrong with a store, which a person may mend. */
+    /** Problems with the data or the key. All others concern a store, which a user can fix, and are retried. */
     private static final Set<Reason> FOR_GOOD = EnumSet.of(
             Reason.OBJECT_NOT_FOUND,
             Reason.OBJECT_CHANGED,
@@ -103,7 +103,7 @@ final class CopyRun extends AttemptTask {
     ProblemException diagnose(Exception failure) {
         ProblemException problem = cancellation().isPresent()
                 ? new ProblemException(
-                        Reason.INTERRUPTED, "it was ended from outside; what it left is looked at", failure)
+                        Reason.INTERRUPTED, "the copy was interrupted; the next attempt checks what it stored", failure)
                 : Problems.of(failure, Reason.BUCKET_NOT_FOUND);
         warning(problem)
                 .addKeyValue("destination", destination)
@@ -119,7 +119,7 @@ final class CopyRun extends AttemptTask {
         } catch (KubernetesClientException e) {
             warning()
                     .log(
-                            "the end of a copy cannot be written ({}); the next attempt finds what is stored",
+                            "cannot write the result of the copy ({}); the next attempt finds what is stored",
                             e.getClass().getSimpleName());
         }
     }
@@ -134,9 +134,9 @@ final class CopyRun extends AttemptTask {
         return live -> new Copies(live, tools.now()).copied(destination, copy);
     }
 
-    /** Returns what lies in the store now, proved and read back. */
+    /** Returns the verified copy, read back from the store. */
     private StoredObjectReport transfer(EtcdBackup backup) throws ProblemException, IOException {
-        StoredObjectReport original = Objects.requireNonNull(backup.getStatus().object(), "it is complete");
+        StoredObjectReport original = Objects.requireNonNull(backup.getStatus().object(), "status.object");
         String namespace = backup.getMetadata().getNamespace();
         try (OpenDestination from = tools.destinations().open(original.destination(), namespace);
                 OpenDestination to = tools.destinations().openToWrite(destination, namespace)) {
@@ -171,30 +171,34 @@ final class CopyRun extends AttemptTask {
         }
     }
 
-    /** Before anything is read: what would be no second copy, or would show a snapshot to who must not see it. */
+    /** Rejects a copy that would not be independent, would expose the snapshot, or could not be restored. */
     private static void refuseUnfit(OpenDestination from, OpenDestination to, StoredObjectReport original)
             throws ProblemException {
         if (Remains.isOnAVolume(to) && from.store().location().equals(to.store().location())) {
             throw new ProblemException(
                     Reason.KEY_TAKEN,
                     "destinations " + from.name() + " and " + to.name()
-                            + " are the same volume, where a copy would be lost with the backup; name another");
+                            + " are the same volume, so a copy would be lost with the backup; choose another destination");
         }
         if (to.encoding().recipients().isPresent() && !Boolean.TRUE.equals(original.encrypted())) {
             throw new ProblemException(
                     Reason.BAD_REQUEST,
-                    "destination " + to.name() + " has everything encrypted, and a copy is as the backup lies in "
-                            + from.name() + ", which is not encrypted; give " + from.name() + " recipients, too");
+                    "destination " + to.name() + " requires encryption, but a copy has the same bytes as the backup in "
+                            + from.name() + ", which is not encrypted; set encryption.recipients in " + from.name()
+                            + " too");
         }
         if (to.signer().isEmpty() && to.demandsSignatures()) {
             throw new ProblemException(
                     Reason.SIGNATURE_INVALID,
                     "destination " + to.name()
-                            + " restores nothing that is not signed, and has no key to sign copies with; give it signing.keySecret");
+                            + " requires signatures but has no key to sign copies with; set signing.keySecret");
         }
     }
 
-    /** After an attempt that was cut off. Begins anew, unless the store keeps what that one has left, as where it locks objects. */
+    /**
+     * Starts over after a lost attempt, or finishes its object if the store denies the deletion, as under an object
+     * lock.
+     */
     private static void goOn(BackupCopy copy, CopyRequest request, Remains remains, StoredObject left)
             throws IOException {
         try {
@@ -210,7 +214,10 @@ final class CopyRun extends AttemptTask {
         copy.run(request);
     }
 
-    /** A manifest is known by its version, which stands in the status since it was written; so whoever signs copies may sign this one. */
+    /**
+     * Chooses how to sign the copy. The status pins the manifest's version, so it can be signed even without a
+     * signature to check.
+     */
     private static CopySignature signature(OpenDestination from, OpenDestination to) {
         Optional<ManifestSigner> signer = to.signer();
         if (signer.isEmpty()) {

@@ -13,27 +13,24 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** What to do about the copies of a backup. A function of what stands in the live object and of the time. */
+/** The next action for a backup's copies, as a function of the live object and the time. */
 sealed interface CopyStep {
-    /** How long after the backup was complete a copy is tried. Who mends a store does it within a day, or learns by an alert that it takes longer. */
+    /** How long after the backup completes a copy is retried. An alert reports a store that is down for longer. */
     Duration WITHIN = Duration.ofHours(24);
 
-    /** Between attempts a quarter of the time passes that there is no copy already, but no more than this. */
+    /** The retry delay is a quarter of the time since the backup completed, up to this limit. */
     Duration LONGEST_PAUSE = Duration.ofHours(1);
 
-    /** Nothing: each is there, or will never be. */
+    /** Every copy has completed or failed. */
     record Nothing() implements CopyStep {}
 
-    /** Make the one in this destination. */
     record Copy(String destination) implements CopyStep {}
 
-    /** Look again after a while. */
     record Wait(Duration time) implements CopyStep {}
 
-    /** End the one in this destination without another attempt. */
+    /** Fail the copy without another attempt. */
     record GiveUp(String destination) implements CopyStep {}
 
-    /** Decides. */
     static CopyStep of(EtcdBackup backup, BackupSettings.Pace pace, Instant now) {
         EtcdBackupStatus status = BackupStatuses.of(backup);
         List<CopyReport> open = status.copies().stream()
@@ -47,7 +44,7 @@ sealed interface CopyStep {
         if (working.isPresent()) {
             return new Wait(working.get());
         }
-        var complete = new Recorded(Objects.requireNonNull(status.completionTime(), "copies are of what is complete"));
+        var complete = new Recorded(Objects.requireNonNull(status.completionTime(), "status.completionTime"));
         Instant end = complete.believed(now).plus(WITHIN);
         if (!now.isBefore(end)) {
             CopyReport late = open.getFirst();
@@ -60,13 +57,13 @@ sealed interface CopyStep {
         return left.isPositive() ? new Wait(left) : new Copy(next.destination());
     }
 
-    /** Whether somebody, here or elsewhere, is believed to make a copy just now. */
+    /** Returns whether any controller is still sending heartbeats for a copy. */
     static boolean isWorkedOn(EtcdBackup backup, BackupSettings.Pace pace, Instant now) {
         return Copies.of(backup).stream()
                 .anyMatch(copy -> working(copy, pace, now).isPresent());
     }
 
-    /** For how long somebody is still believed to make this copy; empty where nobody is. */
+    /** Returns the time until the running attempt counts as lost; empty if none is alive. */
     private static Optional<Duration> working(CopyReport copy, BackupSettings.Pace pace, Instant now) {
         return Optional.ofNullable(copy.progress())
                 .filter(_ -> copy.phase() == BackupPhase.RUNNING)
@@ -75,21 +72,23 @@ sealed interface CopyStep {
                 .filter(Duration::isPositive);
     }
 
-    /** What such a one left has to be looked at, however late it is; but not again and again. */
+    /**
+     * Returns whether a lost attempt started before the deadline. What it stored is then checked once, however late.
+     */
     private static boolean wasCutOffBefore(CopyReport copy, Instant end) {
         return copy.phase() == BackupPhase.RUNNING
                 && Optional.ofNullable(copy.startTime()).filter(end::isAfter).isPresent();
     }
 
     private static Instant due(CopyReport copy, Recorded complete, BackupSettings.Pace pace, Instant now) {
-        // One that was cut off ended when it was last heard of.
+        // A lost attempt ended at its last heartbeat.
         Instant ended =
                 copy.progress() == null ? copy.endTime() : copy.progress().time();
         if (ended == null || new Recorded(ended).liesAhead(now)) {
             return complete.believed(now);
         }
         if (complete.liesAhead(now)) {
-            return ended.plus(LONGEST_PAUSE); // nobody can tell for how long it has been tried
+            return ended.plus(LONGEST_PAUSE); // the elapsed time is unknown
         }
         Duration quarter = Duration.between(complete.time(), ended).dividedBy(4);
         Duration pause = quarter.compareTo(pace.firstRetry()) < 0 ? pace.firstRetry() : quarter;

@@ -9,14 +9,14 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sees to it that backups that are complete get their copies. They have turns of their own, so that no backup ever waits for one. */
+/** Schedules the copies of completed backups. Copies have their own slots, so no backup waits for one. */
 final class Copying implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Copying.class);
 
-    /** It takes as much memory as a backup, and the container's limit (config/manager) has room for this and a spare turn. */
+    /** A copy needs as much memory as a backup. The limit in config/manager allows for this many and a spare slot. */
     private static final int AT_ONCE = 1;
 
-    /** How often one that waits for its turn is looked at, where nobody tells of it. */
+    /** How often a queued copy is reconciled without an event. */
     private static final Duration QUEUE_LOOK = Duration.ofMinutes(1);
 
     private static final Duration SOON = Duration.ofSeconds(1);
@@ -25,16 +25,16 @@ final class Copying implements AutoCloseable {
     private final Runs runs;
 
     /**
-     * Copies with these tools.
+     * Creates the scheduler.
      *
-     * @param changed hears of every backup that was copied, or was not
+     * @param changed called when a copy attempt ends
      */
     Copying(BackupTools tools, Consumer<BackupId> changed) {
         this.tools = tools;
         this.runs = new Runs(AT_ONCE, changed);
     }
 
-    /** Sees to the copy that comes next. When to look again; empty where nothing is left to do. */
+    /** Schedules the next copy. Returns the requeue delay, or empty if no work remains. */
     Optional<Duration> see(EtcdBackup live) {
         BackupId id = BackupId.of(live);
         if (runs.knows(id)) {
@@ -45,7 +45,7 @@ final class Copying implements AutoCloseable {
             case CopyStep.Nothing() -> Optional.empty();
             case CopyStep.Wait(Duration time) -> Optional.of(time);
             case CopyStep.Copy(String destination) -> {
-                // Either store may be the one that is away.
+                // Either store may be the unavailable one.
                 String way = Objects.requireNonNull(live.getStatus().object()).destination() + " to " + destination;
                 runs.submit(way, new CopyRun(id, destination, tools));
                 yield Optional.of(QUEUE_LOOK);
@@ -54,7 +54,7 @@ final class Copying implements AutoCloseable {
                 LOG.atWarn()
                         .addKeyValue("backup", id)
                         .addKeyValue("destination", giveUp.destination())
-                        .log("is not copied: its time is up");
+                        .log("giving up on the copy: its deadline has passed");
                 tools.statuses().write(id, read -> giveUp(read, giveUp, now));
                 yield Optional.of(SOON);
             }
@@ -67,14 +67,14 @@ final class Copying implements AutoCloseable {
                 : read;
     }
 
-    /** Ends the work on a backup that goes. Whether somebody may still be at it, here or elsewhere. */
+    /** Cancels the copies of a deleted backup. Returns whether any controller may still be running one. */
     boolean end(EtcdBackup live) {
         BackupId id = BackupId.of(live);
         runs.cancel(id, Run.Cancel.DELETED);
         return runs.knows(id) || CopyStep.isWorkedOn(live, tools.pace(), tools.now());
     }
 
-    /** Ends everything, and does not wait for it. */
+    /** Cancels all copies without waiting. */
     void stop() {
         runs.stop();
     }

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** How far an attempt is, as its events tell. Hears on the pipeline's thread, and is asked by another. */
+/** Tracks the progress of an attempt from the pipeline's events. Thread-safe. */
 final class Course implements BackupListener {
     private final InstantSource clock;
     private final Instant submitted;
@@ -26,7 +26,6 @@ final class Course implements BackupListener {
     private Instant askedBefore; // guarded by this
     private @Nullable String member; // guarded by this
 
-    /** What is being done. */
     enum Step {
         CHOOSE("Choose"),
         STREAM("Stream"),
@@ -59,7 +58,7 @@ final class Course implements BackupListener {
         switch (event) {
             case BackupEvent.Chosen chosen -> {
                 member = chosen.source().member().name();
-                // With another member everything begins anew.
+                // The pipeline starts over with each member.
                 reached.clear();
                 done = 0;
                 doneBefore = 0;
@@ -81,7 +80,7 @@ final class Course implements BackupListener {
         }
     }
 
-    /** For a status; the rate is since the last time that it was asked for. */
+    /** Returns the progress, with the rate since the previous call. */
     synchronized Progress progress() {
         Instant now = clock.instant();
         long millis = Math.max(1, Duration.between(askedBefore, now).toMillis());
@@ -98,12 +97,12 @@ final class Course implements BackupListener {
                 now.truncatedTo(ChronoUnit.SECONDS));
     }
 
-    /** Name of the member that was chosen. */
+    /** Returns the name of the chosen member. */
     synchronized Optional<String> member() {
         return Optional.ofNullable(member);
     }
 
-    /** How long each step took, as far as it was reached. */
+    /** Returns the duration of each step that was reached. */
     synchronized BackupTimings timings() {
         Instant end = clock.instant();
         return new BackupTimings(

@@ -27,16 +27,25 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Lets a backup go that is being deleted and that nobody works on, once the stores hold what its policy says and nothing else of it. */
+/**
+ * Removes the finalizer of a deleted, idle EtcdBackup once its stores, including those of copies, match the deletion
+ * policy.
+ *
+ * <p>{@code Delete} deletes everything that the backup wrote, {@code Retain} only incomplete objects. Objects are
+ * deleted by version, so a replaced one stays.
+ */
 final class Deletion {
     private static final Logger LOG = LoggerFactory.getLogger(Deletion.class);
     private static final Duration FIRST_RETRY = Duration.ofSeconds(5);
     private static final Duration LONGEST_RETRY = Duration.ofMinutes(5);
 
-    /** Where the store says no, as for an object that is locked for weeks; of an hourly schedule hundreds may wait for that. */
+    /**
+     * A store may deny deletion for weeks under an object lock, and an hourly schedule then has hundreds of backups
+     * waiting.
+     */
     private static final Duration DENIED_RETRY = Duration.ofHours(1);
 
-    /** How long a deleted backup that is to be retained is held by a store that cannot be asked whether something unfinished lies in it. */
+    /** How long an unreachable store delays a deletion that would only clean up incomplete objects. */
     private static final Duration UNFINISHED_PATIENCE = Duration.ofMinutes(10);
 
     private final BackupTools tools;
@@ -45,7 +54,7 @@ final class Deletion {
         this.tools = tools;
     }
 
-    /** When to look again; empty once it was let go. */
+    /** Returns the requeue delay, or empty once the finalizer is removed. */
     Optional<Duration> lead(EtcdBackup live) {
         List<Undone> undone = cleanStores(live);
         Optional<Undone> holding =
@@ -56,13 +65,16 @@ final class Deletion {
         undone.forEach(one -> LOG.atWarn()
                 .addKeyValue("backup", BackupId.of(live))
                 .log(
-                        "goes, whatever it may have left unfinished in the store: {}",
+                        "removing the finalizer, although incomplete objects may remain in the store: {}",
                         one.problem().sentence()));
         tools.statuses().hold(live, false);
         return Optional.empty();
     }
 
-    /** Where nothing is to be deleted that was ever complete, a destination that is gone holds nobody, and one that is down not for ever. */
+    /**
+     * Returns whether to skip a cleanup of incomplete objects: at once if the destination is missing or forbidden,
+     * otherwise after a timeout.
+     */
     private boolean mayGiveUp(EtcdBackup live, Undone undone) {
         Reason reason = undone.problem().reason();
         boolean barred = reason == Reason.DESTINATION_NOT_FOUND || reason == Reason.DESTINATION_NOT_PERMITTED;
@@ -74,10 +86,10 @@ final class Deletion {
         String problem =
                 " (" + undone.problem().reason() + "): " + undone.problem().sentence();
         String message = undone.isAsked()
-                ? "its object in the store could not be deleted yet" + problem
-                        + "; to let it go and keep the object, set deletionPolicy: Retain"
-                : "what it may have left unfinished in the store could not be removed yet" + problem
-                        + "; it goes without that " + UNFINISHED_PATIENCE.toMinutes() + " min after its deletion";
+                ? "the stored object could not be deleted yet" + problem
+                        + "; to delete the EtcdBackup and keep the object, set deletionPolicy: Retain"
+                : "incomplete objects in the store could not be cleaned up yet" + problem + "; the cleanup is skipped "
+                        + UNFINISHED_PATIENCE.toMinutes() + " min after the deletion";
         LOG.atWarn().addKeyValue("backup", id).log("{}", message);
         tools.statuses()
                 .write(
@@ -96,21 +108,24 @@ final class Deletion {
                 Instant.parse(Objects.requireNonNull(live.getMetadata().getDeletionTimestamp())), tools.now());
     }
 
-    /** Whether something may lie in a store that has to go with the backup. */
+    /** Returns whether a store may hold objects that must be deleted with the backup. */
     static boolean isNeeded(EtcdBackup backup) {
         return isOriginalNeeded(backup)
                 || Copies.of(backup).stream()
                         .anyMatch(copy -> isNeeded(backup.getSpec().deletionPolicy(), copy));
     }
 
-    /** An attempt says where it writes to before it does. How it ended tells nothing: the store may have been away when it wanted to clean up. */
+    /**
+     * Checks the keys that attempts recorded before writing. Their outcome does not matter: the store may have been
+     * down during their cleanup.
+     */
     private static boolean isOriginalNeeded(EtcdBackup backup) {
         EtcdBackupStatus status = BackupStatuses.of(backup);
         boolean isAsked = status.object() != null && backup.getSpec().deletionPolicy() == DeletionPolicy.DELETE;
         return isAsked || !leftovers(status).isEmpty();
     }
 
-    /** Keys of attempts at which nothing lies that is known to be whole. */
+    /** Returns the attempts' keys, except that of the complete backup. */
     private static List<ObjectKey> leftovers(EtcdBackupStatus status) {
         String whole = status.object() == null ? "" : status.object().key();
         return status.attempts().stream()
@@ -122,22 +137,19 @@ final class Deletion {
                 .toList();
     }
 
-    /**
-     * Of a copy that is not known to be whole something may be there as soon as one attempt was made, whatever the last one failed for: its end may not have
-     * reached the status.
-     */
+    /** Assumes that any attempt may have left objects, since its result may not have reached the status. */
     private static boolean isNeeded(DeletionPolicy policy, CopyReport copy) {
         return copy.object() == null ? copy.attempts() > 0 : policy == DeletionPolicy.DELETE;
     }
 
     /**
-     * What could not be done.
+     * A cleanup that failed.
      *
-     * @param isAsked whether the policy wants an object deleted; not, where only something unfinished may lie there
+     * @param isAsked true if the policy requires the deletion; false if only incomplete objects may remain
      */
     private record Undone(ProblemException problem, boolean isAsked) {}
 
-    /** Does it in every store, also where one of them cannot be asked. Whatever is left is to be done again. */
+    /** Cleans every store, even if one fails, and returns the failures. */
     private List<Undone> cleanStores(EtcdBackup backup) {
         DeletionPolicy policy = backup.getSpec().deletionPolicy();
         var undone = new ArrayList<Undone>();
@@ -198,7 +210,7 @@ final class Deletion {
                 return;
             }
             StoredObjectReport original =
-                    Objects.requireNonNull(backup.getStatus().object(), "only what is complete is copied");
+                    Objects.requireNonNull(backup.getStatus().object(), "status.object");
             unfinished(Remains.ofCopy(destination, backup), backup, new ObjectKey(original.key()));
         }
     }
@@ -220,7 +232,7 @@ final class Deletion {
         }
     }
 
-    /** The object first, then the signature, the manifest last, so that whatever is left after a crash tells what it was. */
+    /** Deletes the object, the signature and last the manifest, so that what remains after a crash is identifiable. */
     private static void delete(ObjectStore store, EtcdBackup backup, StoredObjectReport stored)
             throws ProblemException, IOException {
         String uid = Discovered.writer(backup);
@@ -229,14 +241,14 @@ final class Deletion {
             LOG.atWarn()
                     .addKeyValue("backup", BackupId.of(backup))
                     .log(
-                            "nothing is deleted: the manifest at {} is not of this backup any more",
+                            "nothing was deleted: the manifest at {} no longer belongs to this backup",
                             manifest.get().key());
             return;
         }
         if (!deleteExactly(store, stored.key(), Optional.ofNullable(stored.version()))) {
             LOG.atWarn()
                     .addKeyValue("backup", BackupId.of(backup))
-                    .log("nothing is deleted: another object stands at {}", stored.key());
+                    .log("nothing was deleted: the object at {} has been replaced", stored.key());
             return;
         }
         if (manifest.isPresent()) {
@@ -252,7 +264,7 @@ final class Deletion {
         }
         LOG.atInfo()
                 .addKeyValue("backup", BackupId.of(backup))
-                .log("deleted {} and its manifest, as deletionPolicy: Delete says", stored.key());
+                .log("deleted {} and its manifest (deletionPolicy: Delete)", stored.key());
     }
 
     private static Optional<StoredObject> manifest(ObjectStore store, StoredObjectReport stored)
@@ -266,7 +278,7 @@ final class Deletion {
                 && parsed.manifest().backup().uid().equals(Optional.of(uid));
     }
 
-    /** Whether it is gone now; not, where another version stands there. */
+    /** Returns false if the key holds another version. */
     private static boolean deleteExactly(ObjectStore store, String key, Optional<String> version)
             throws ProblemException, ObjectStoreException {
         String exact = version.orElseThrow(() -> new ProblemException(

@@ -11,8 +11,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an EtcdBackup bears that was made for what lay in a store. Until its status stands it is nobody's to run: what it asks for was done before it
- * existed. A policy lets nobody but the controller set these marks.
+ * The labels and annotations of an EtcdBackup that discovery created for a stored object. Such a backup never runs,
+ * even before it has a status. An admission policy lets only the controller set them.
  */
 public final class Discovered {
     /** Label: name of the destination. */
@@ -21,28 +21,37 @@ public final class Discovered {
     /** Annotation: key of the object, relative to the destination's prefix. */
     public static final String KEY = "rekindle.dev/discovered-key";
 
-    /** Annotation: uid of the EtcdBackup that wrote the object. Tells while there is no status that it is made already, also to who has found a copy of the object. */
+    /**
+     * Annotation: UID of the EtcdBackup that wrote the object. Until the status is written, it keeps the discovery of a
+     * copy from creating a duplicate.
+     */
     public static final String WRITER = "rekindle.dev/discovered-writer";
 
-    /** Annotation: {@code true} if the backup named its etcd by URLs. The spec of a discovered backup does not say that. */
+    /**
+     * Annotation: {@code true} if the original backup named its etcd by URLs. The spec of a discovered backup does not
+     * show that.
+     */
     public static final String BY_URLS = "rekindle.dev/discovered-by-urls";
 
-    /** Annotation, set by anybody who may: each new value asks once that the object is read and proved. */
+    /** Annotation, set by users: each new value requests one verification of the object. */
     public static final String VERIFY = "rekindle.dev/verify";
 
     private Discovered() {}
 
-    /** Whether discovery has made it and said what it found. Goes by the status, which nobody can take away. */
+    /** Returns whether discovery created the backup. Uses the status, which users cannot remove. */
     public static boolean is(EtcdBackup backup) {
         return report(backup).isPresent();
     }
 
-    /** Whether it was read here since, and is not what was found. */
+    /** Returns whether a discovered backup has failed verification. */
     public static boolean isRefuted(EtcdBackup backup) {
         return is(backup) && backup.getStatus().phase() == BackupPhase.FAILED;
     }
 
-    /** One mark is enough: with neither it would be one to take, from what a manifest names. */
+    /**
+     * Accepts either the label or the annotation. Otherwise removing one would start a backup of whatever the manifest
+     * names.
+     */
     private static boolean isMarked(EtcdBackup backup) {
         return values(backup.getMetadata().getLabels()).containsKey(LABEL)
                 || values(backup.getMetadata().getAnnotations()).containsKey(KEY);
@@ -52,7 +61,7 @@ public final class Discovered {
         return Optional.ofNullable(backup.getStatus()).map(EtcdBackupStatus::discovered);
     }
 
-    /** The key of the object that it was made for; empty where that is of another destination, or what stands there is no key. */
+    /** Returns the key of the discovered object; empty if it is invalid or belongs to another destination. */
     public static Optional<ObjectKey> key(EtcdBackup backup, String destination) {
         return Optional.ofNullable(values(backup.getMetadata().getAnnotations()).get(KEY))
                 .filter(_ -> destination.equals(
@@ -68,18 +77,23 @@ public final class Discovered {
         }
     }
 
-    /** Whether its creator was ended before it could say what it found; discovery itself makes up for that. */
+    /**
+     * Returns whether discovery created the backup but has not written its status. The next discovery run does that.
+     */
     public static boolean awaitsStatus(EtcdBackup backup) {
         return isMarked(backup) && !is(backup);
     }
 
-    /** Whether it is such a one, made for what the EtcdBackup of this uid wrote. Nothing is deleted by this word: that takes a status. */
+    /**
+     * Returns whether the backup awaits its status and represents an object of this writer UID. No deletion relies on
+     * this; that requires a status.
+     */
     public static boolean awaitsStatus(EtcdBackup backup, String writer) {
         return awaitsStatus(backup)
                 && writer.equals(values(backup.getMetadata().getAnnotations()).get(WRITER));
     }
 
-    /** The value that asks for a verification; empty where none does, or it was answered. */
+    /** Returns the pending verification request, if any. */
     public static Optional<String> verifyRequest(EtcdBackup backup) {
         Optional<String> answered = report(backup).map(DiscoveredReport::verifyAnswered);
         return Optional.ofNullable(values(backup.getMetadata().getAnnotations()).get(VERIFY))
@@ -87,7 +101,7 @@ public final class Discovered {
                 .filter(asked -> !answered.equals(Optional.of(asked)));
     }
 
-    /** Uid of the EtcdBackup that wrote the object, which its manifest bears: its own, or that of the one before the loss. */
+    /** Returns the UID in the manifest: the backup's own or, if it was discovered, that of the original EtcdBackup. */
     public static String writer(EtcdBackup backup) {
         return report(backup)
                 .map(DiscoveredReport::backupUid)

@@ -21,19 +21,21 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** The statuses of an EtcdBackup that was made for what lay in a store: each says what is known here, and what is only claimed. */
+/**
+ * The status transitions of a discovered EtcdBackup. They distinguish what was verified here from what the manifest
+ * claims.
+ */
 public record DiscoveredStory(EtcdBackup backup, Instant now) {
-    private static final String NOT_HERE = "not looked at here; its manifest was written after this had passed";
+    private static final String NOT_HERE = "not checked here; the manifest was written after this check passed";
 
     public DiscoveredStory {
         now = now.truncatedTo(ChronoUnit.SECONDS);
     }
 
     /**
-     * It was found.
+     * Returns the backup with its initial status.
      *
-     * @param destination name of the EtcdBackupDestination
-     * @param entry complete, with a manifest that names the EtcdBackup that took it
+     * @param entry must be complete, with a manifest that names its EtcdBackup
      */
     public EtcdBackup found(String destination, CatalogueEntry entry, Optional<String> warning) {
         Proof proof = Proof.of(destination, entry).orElseThrow();
@@ -47,37 +49,32 @@ public record DiscoveredStory(EtcdBackup backup, Instant now) {
         return good(
                 status,
                 Reason.DISCOVERED,
-                "found in the store: by its manifest " + proof.size() + " at revision "
+                "found in the store: the manifest reports " + proof.size() + " at revision "
                         + manifest.snapshot().revision() + ", " + proof.agreement() + "; not verified here yet"
                         + warning.map(text -> "; " + text).orElse(""));
     }
 
-    /** Every byte was read, and is what the manifest says. */
+    /** Records that the whole object was read and matches its manifest. */
     public EtcdBackup proved(String request, Manifest manifest, SnapshotReport report) {
 
         List<Verification> layers = List.of(
-                passed(Layer.TRAILER, "length and SHA-256, of every byte as it lies in the store"),
+                passed(Layer.TRAILER, "length and SHA-256 of all stored bytes"),
                 passed(Layer.STRUCTURE, "every page, reference and the order of all keys"),
                 report.hashKv().isPresent() && manifest.snapshot().hashKv().isPresent()
                         ? passed(
                                 Layer.HASH_KV,
                                 manifest.snapshot().hashKv().get().hash() + " at revision " + report.revision())
-                        : new Verification(
-                                Layer.HASH_KV, Result.SKIPPED, "the rows did not fit into the memory for them"),
+                        : new Verification(Layer.HASH_KV, Result.SKIPPED, "the rows exceed the memory budget"),
                 before(Layer.MEMBERS),
                 passed(Layer.STORE, "version and size"),
-                passed(Layer.MANIFEST, "what was computed is what it says"));
+                passed(Layer.MANIFEST, "the computed values match the manifest"));
         return good(
                 answered(request).verification(layers),
                 Reason.COMPLETED,
-                "every byte read from the store and proved, revision " + report.revision());
+                "every byte read from the store and verified, revision " + report.revision());
     }
 
-    /**
-     * It is not what its manifest says, or not there any more. No restore takes it by itself.
-     *
-     * @param layer where it showed
-     */
+    /** Records that the object is missing or differs from its manifest. No restore selects it automatically. */
     public EtcdBackup refuted(String request, Layer layer, ProblemException problem) {
 
         String said = Sentences.fitted(problem.sentence());
@@ -93,7 +90,7 @@ public record DiscoveredStory(EtcdBackup backup, Instant now) {
         return BackupStatuses.with(backup, status);
     }
 
-    /** It could not be read for a reason that does not go away by itself, and says nothing of its bytes. */
+    /** Records a permanent read error that implies nothing about the data. */
     public EtcdBackup unproved(String request, ProblemException problem) {
 
         String message = Sentences.fitted("could not be verified (" + problem.reason() + "): " + problem.sentence());
@@ -116,15 +113,15 @@ public record DiscoveredStory(EtcdBackup backup, Instant now) {
                 new Verification(
                         Layer.HASH_KV,
                         Result.SKIPPED,
-                        hash.map(one -> "not computed here; " + one.hash() + " by its manifest")
-                                .orElse("its manifest has none")),
-                new Verification(Layer.MEMBERS, Result.SKIPPED, "by its manifest: " + proof.agreement()),
+                        hash.map(one -> "not computed here; " + one.hash() + " according to the manifest")
+                                .orElse("the manifest has none")),
+                new Verification(Layer.MEMBERS, Result.SKIPPED, "according to the manifest: " + proof.agreement()),
                 entry.rewritten()
                         ? new Verification(
                                 Layer.STORE,
                                 Result.SKIPPED,
-                                "size as in its manifest, but the object was written anew since, as by a copy")
-                        : passed(Layer.STORE, "version and size as in its manifest"),
+                                "the size matches the manifest, but the object was rewritten, for example by a copy")
+                        : passed(Layer.STORE, "version and size match the manifest"),
                 passed(
                         Layer.MANIFEST,
                         "read from " + proof.storedManifest().key().value() + ", "

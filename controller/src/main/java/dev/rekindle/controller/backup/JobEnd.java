@@ -10,27 +10,26 @@ import io.fabric8.kubernetes.api.model.batch.v1.JobCondition;
 import java.util.Optional;
 
 /**
- * How the Job of an attempt failed, as Kubernetes tells it of the Job and its pod.
+ * Why a Job failed, according to Kubernetes.
  *
- * @param reason {@code JobFailed}, which is held against the backup, or {@code CutOff} where somebody took the pod away
- * @param message for people, a clause about the Job
+ * @param reason {@code JobFailed}, which counts against the backup, or {@code CutOff} if the pod was evicted or deleted
  */
 record JobEnd(Reason reason, String message) {
-    /** How Java ends by {@code -XX:+ExitOnOutOfMemoryError}, which the image sets. */
+    /** The exit code of {@code -XX:+ExitOnOutOfMemoryError}, which the image sets. */
     private static final int JAVA_WITHOUT_MEMORY = 3;
 
     /**
-     * Of a Job that has failed.
+     * Diagnoses a failed Job.
      *
-     * @param pod empty where it is gone: a pod that ended by itself stays as long as its Job
-     * @param destination whose {@code spec.jobs} the pod was made by
+     * @param pod empty if it was deleted; a pod that exits by itself stays as long as its Job
+     * @param destination whose {@code spec.jobs} configured the pod
      */
     static JobEnd of(Job job, Optional<Pod> pod, String destination) {
         Optional<PodCondition> disrupted = pod.flatMap(JobEnd::disruption);
         if (disrupted.isPresent()) {
             return new JobEnd(
                     Reason.CUT_OFF,
-                    "its pod was taken away: " + disrupted.get().getReason()
+                    "its pod was disrupted: " + disrupted.get().getReason()
                             + said(disrupted.get().getMessage()));
         }
         if (pod.flatMap(one -> PodTrouble.terminated(one, BackupJob.CONTAINER))
@@ -48,10 +47,10 @@ record JobEnd(Reason reason, String message) {
                 .map(told -> new JobEnd(Reason.JOB_FAILED, told))
                 .orElseGet(() -> new JobEnd(
                         pod.isPresent() || late ? Reason.JOB_FAILED : Reason.CUT_OFF,
-                        failure.map(JobCondition::getMessage).orElse("its pod did nothing")));
+                        failure.map(JobCondition::getMessage).orElse("Kubernetes reports no cause")));
     }
 
-    /** What the kubelet says of the whole pod, as that it used too much of a disk, explains what its container says. */
+    /** Prefers the pod's status, such as an eviction for disk usage, because it explains the container's. */
     private static Optional<String> told(Pod pod) {
         return Optional.ofNullable(pod.getStatus())
                 .filter(status -> status.getReason() != null)
@@ -59,7 +58,7 @@ record JobEnd(Reason reason, String message) {
                 .or(() -> PodTrouble.end(pod, BackupJob.CONTAINER));
     }
 
-    /** Preemption, a drain, a taint, a node that is gone or short of memory: as {@code DisruptionTarget} has it. */
+    /** Finds {@code DisruptionTarget}: preemption, a drain, a taint, a lost node or node pressure. */
     private static Optional<PodCondition> disruption(Pod pod) {
         return Optional.ofNullable(pod.getStatus())
                 .flatMap(status -> status.getConditions().stream()

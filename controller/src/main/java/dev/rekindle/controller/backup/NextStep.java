@@ -10,25 +10,20 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** What to do with a backup that no thread of this process works on. A function of what stands in the live object and of the time. */
+/** The next action for a backup that this process is not running, as a function of the live object and the time. */
 sealed interface NextStep {
-    /** What a person reads when nobody ever tells how an attempt ended. */
     String ALL_CUT_OFF = "more than " + Attempts.KEPT
-            + " attempts in a row ended without a word, with the process that made them; look at why it ends, such as for want of memory";
+            + " attempts in a row were lost because their process died; check why (for example, out of memory)";
 
-    /** Nothing: it is over. */
+    /** The backup has completed or failed. */
     record Nothing() implements NextStep {}
 
-    /** Make an attempt. */
     record Attempt() implements NextStep {}
 
-    /** Look again after a while. */
     record Wait(Duration time) implements NextStep {}
 
-    /** End it. */
     record Fail(Reason reason, String message) implements NextStep {}
 
-    /** Decides. */
     static NextStep of(EtcdBackupSpec spec, EtcdBackupStatus status, BackupSettings.Pace pace, Instant now) {
         if (Boolean.TRUE.equals(status.terminal())) {
             return new Nothing();
@@ -38,12 +33,12 @@ sealed interface NextStep {
         boolean isLate = deadline.filter(end -> !now.isBefore(end)).isPresent();
         if (last.isEmpty()) {
             return isLate
-                    ? new Fail(Reason.DEADLINE_EXCEEDED, timedOut(spec) + "; at last: " + status.message())
+                    ? new Fail(Reason.DEADLINE_EXCEEDED, timedOut(spec) + "; last status: " + status.message())
                     : new Attempt();
         }
         Instant ended = last.get().endTime();
         if (ended == null) {
-            // Whoever is taken for dead and lives sees it at its next sign of life, and ends.
+            // If the attempt is still alive after a takeover, it stops at its next heartbeat.
             Duration left = new Recorded(heard(status, last.get())).left(pace.takeOver(), now);
             if (left.isPositive()) {
                 return new Wait(left);
@@ -67,7 +62,6 @@ sealed interface NextStep {
         return left.isPositive() ? new Wait(left) : new Attempt();
     }
 
-    /** What a person reads when there will be no further attempt. */
     static String exhausted(int failed, BackupAttempt last) {
         return (failed == 1 ? "the only attempt failed" : "all " + failed + " attempts failed") + reason(last);
     }
@@ -77,10 +71,13 @@ sealed interface NextStep {
     }
 
     private static String reason(BackupAttempt last) {
-        return last.message() == null ? "" : "; the last one: " + last.message();
+        return last.message() == null ? "" : "; last error: " + last.message();
     }
 
-    /** When an open attempt last showed that somebody works on it; its beginning is a progress, too, so an older one is of a clock that was put back. */
+    /**
+     * Returns the time of the last heartbeat. Starting an attempt writes one, so an earlier time means that the clock
+     * was set back.
+     */
     static Instant heard(EtcdBackupStatus status, BackupAttempt last) {
         return Optional.ofNullable(status.progress()).map(Progress::time).orElse(last.startTime());
     }

@@ -18,18 +18,14 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a complete backup proves, told from its manifest and its objects as they were read back from the store; so a backup whose status was lost has the
- * same status as one that was never interrupted.
- *
- * @param destination name of the EtcdBackupDestination
- * @param object as the store tells it
- * @param storedManifest as the store tells it
+ * A complete backup as read back from the store. The status is derived only from this, so it is the same whether or not
+ * the attempt was interrupted.
  */
 record Proof(String destination, Manifest manifest, StoredObject object, StoredObject storedManifest) {
-    /** Of a member, in characters: a status is kept in etcd, and others write manifests too. */
+    /** In characters per member. The status is stored in etcd, and other tools write manifests too. */
     private static final int LONGEST_REASON = 256;
 
-    /** Of an entry that is complete; empty for any other. */
+    /** Returns empty unless the entry is complete. */
     static Optional<Proof> of(String destination, CatalogueEntry entry) {
         return entry.state()
                 .readManifest()
@@ -100,17 +96,20 @@ record Proof(String destination, Manifest manifest, StoredObject object, StoredO
                 live.withoutQuorum().orElse(null));
     }
 
-    /** Layer by layer. A manifest is written only after all before it were passed, so its being there is their proof. */
+    /**
+     * Returns the result of each layer. A manifest is written only after all earlier layers pass, so its existence
+     * implies them.
+     */
     List<Verification> layers() {
         boolean compared = !manifest.source().comparison().equals("not-compared");
         return List.of(
-                passed(Layer.TRAILER, "length and SHA-256 that etcd sent along"),
+                passed(Layer.TRAILER, "length and SHA-256 that etcd sent"),
                 passed(Layer.STRUCTURE, "every page, reference and the order of all keys"),
                 manifest.snapshot()
                         .hashKv()
                         .map(hash -> passed(Layer.HASH_KV, hash.hash() + " at revision " + hash.revision()))
-                        .orElseGet(() -> new Verification(
-                                Layer.HASH_KV, Result.SKIPPED, "the rows did not fit into the memory for them")),
+                        .orElseGet(() ->
+                                new Verification(Layer.HASH_KV, Result.SKIPPED, "the rows exceed the memory budget")),
                 new Verification(Layer.MEMBERS, compared ? Result.PASSED : Result.SKIPPED, agreement()),
                 passed(
                         Layer.STORE,
@@ -118,17 +117,16 @@ record Proof(String destination, Manifest manifest, StoredObject object, StoredO
                 passed(Layer.MANIFEST, "read back from " + storedManifest.key().value()));
     }
 
-    /** For {@code status.message}. */
+    /** Returns the text for {@code status.message}. */
     String story() {
         return "stored " + size() + " at revision " + manifest.snapshot().revision() + ", " + agreement();
     }
 
-    /** For {@code status.displaySize}. */
     String size() {
         return Sizes.of(manifest.plain().size());
     }
 
-    /** How the members stood to it, as a clause for people. */
+    /** Describes the result of the member comparison. */
     String agreement() {
         List<Manifest.SeenMember> members = manifest.source().members();
         long equal = members.stream()
@@ -138,7 +136,7 @@ record Proof(String destination, Manifest manifest, StoredObject object, StoredO
             case "agreed" ->
                 equal == members.size()
                         ? members.size() == 1 ? "its one member agrees" : "all " + equal + " members agree"
-                        : equal + " of " + members.size() + " members agree, the others could not be asked";
+                        : equal + " of " + members.size() + " members agree, the others could not be checked";
             case "others-differ" ->
                 "the members "
                         + String.join(
@@ -150,7 +148,7 @@ record Proof(String destination, Manifest manifest, StoredObject object, StoredO
                         + " differ from it and need repair";
             default ->
                 manifest.source().isOfSurvivor()
-                        ? "which no quorum could confirm to be the newest data"
+                        ? "taken without quorum, so it may not be the newest data"
                         : "members were not compared";
         };
     }

@@ -25,40 +25,37 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What a backup has in the store. Ours is a manifest that carries the backup's uid; of what has no manifest, an object whose metadata carries it. A
- * store that keeps no metadata (a volume) is believed by the time: an object at our key that was written after our first attempt had been recorded.
+ * Finds what one backup has in a store. A manifest belongs to the backup if it has its UID; an object without a
+ * manifest, if its metadata has. Volumes keep no metadata, so there an object at the backup's key counts if it was
+ * written after the first attempt was recorded.
  *
  * @param uid of the EtcdBackup
  * @param since when the first attempt was recorded
- * @param part of what the backup has stored; the other is left alone
+ * @param part whether to find the original or a copy; the other is left alone
  */
 record Remains(OpenDestination destination, String uid, Instant since, Part part) {
-    /** In the metadata of a copy: the destination that it was read from. */
+    /** Metadata key of a copy: its source destination. */
     static final String COPY_OF = "rekindle-copy-of";
 
-    /** A store tells times in whole seconds at worst, and its clock may be behind ours a little. */
+    /** A store may round times to seconds, and its clock may be slightly behind. */
     private static final Duration IMPRECISION = Duration.ofSeconds(2);
 
-    /** What of a backup lies in a store. */
     enum Part {
-        /** What was written first. */
         ORIGINAL,
-        /** What was copied from there. Two destinations may lead to the same place, and there the original must not pass for its copy. */
+        /** Two destinations may point to the same location, where the original must not count as its own copy. */
         COPY
     }
 
-    /** What stands at a key. */
+    /** What is stored at a key. */
     sealed interface Found {
-        /** Nothing, or nothing any more. */
         record Nothing() implements Found {}
 
-        /** Our backup, whole. */
         record Whole(Proof proof) implements Found {}
 
-        /** Of ours: an object without its manifest, a manifest without its object, or a signature without both. */
+        /** Part of this backup: an object without a manifest, a manifest without an object, or a signature alone. */
         record Unfinished(StoredObject object) implements Found {}
 
-        /** Somebody else's. */
+        /** Something that does not belong to this backup. */
         record Foreign(String what) implements Found {}
     }
 
@@ -66,18 +63,17 @@ record Remains(OpenDestination destination, String uid, Instant since, Part part
         return new Remains(
                 destination,
                 backup.getMetadata().getUid(),
-                Objects.requireNonNull(backup.getStatus().startTime(), "an attempt has begun"),
+                Objects.requireNonNull(backup.getStatus().startTime(), "status.startTime"),
                 Part.ORIGINAL);
     }
 
-    /** What the attempts of this copy have in its store. */
     static Remains ofCopy(OpenDestination to, EtcdBackup backup) {
-        // Before the first attempt, whichever this is: only what is complete is copied.
-        Instant since = Objects.requireNonNull(backup.getStatus().completionTime(), "it is not complete");
+        // The backup completes before any attempt to copy it.
+        Instant since = Objects.requireNonNull(backup.getStatus().completionTime(), "status.completionTime");
         return new Remains(to, Discovered.writer(backup), since, Part.COPY);
     }
 
-    /** A controller that was taken for dead may have published after we had looked. */
+    /** Adopts a backup that a superseded attempt published after this one checked the key. Rethrows other failures. */
     Proof taken(ObjectStoreException failure, ObjectKey key) throws IOException, ProblemException {
         if (failure.kind() != ObjectStoreException.Kind.ALREADY_EXISTS) {
             throw failure;
@@ -91,7 +87,7 @@ record Remains(OpenDestination destination, String uid, Instant since, Part part
         };
     }
 
-    /** What was just stored at a key, as the store tells it. */
+    /** Reads back what was just stored, so that the status has the same source as for an adopted backup. */
     Proof readBack(ObjectKey key) throws IOException, ProblemException {
         return switch (look(key)) {
             case Found.Whole(Proof proof) -> proof;
@@ -99,13 +95,12 @@ record Remains(OpenDestination destination, String uid, Instant since, Part part
                 throw new ProblemException(
                         Reason.STORE_UNAVAILABLE,
                         key
-                                + " was stored and is not there any more, or its manifest is not; look at who deletes objects");
+                                + " or its manifest disappeared after it was stored; check what deletes objects in this store");
             case Found.Foreign(String what) ->
-                throw new ProblemException(Reason.OBJECT_CHANGED, key + " is not there as it was stored: " + what);
+                throw new ProblemException(Reason.OBJECT_CHANGED, key + " changed after it was stored: " + what);
         };
     }
 
-    /** Looks, and changes nothing. */
     Found look(ObjectKey key) throws IOException {
         Optional<CatalogueEntry> entry = new CatalogueReader(destination.store(), destination.verifier()).readOne(key);
         if (entry.isEmpty()) {
@@ -119,7 +114,7 @@ record Remains(OpenDestination destination, String uid, Instant since, Part part
             when isOurs(manifest)
                     && entry.get().object().filter(this::isAnotherPart).isPresent() ->
                 new Found.Foreign(
-                        "it is the backup itself, as both destinations lead to the same place, where a copy would be lost with it");
+                        "it is the original backup: both destinations point to the same location, so a copy would be lost with it");
             case BackupState.Complete(Manifest manifest)
             when isOurs(manifest) ->
                 Proof.of(destination.name(), entry.get())
@@ -130,8 +125,8 @@ record Remains(OpenDestination destination, String uid, Instant since, Part part
                         .object()
                         .filter(this::isOurs)
                         .<Found>map(Found.Unfinished::new)
-                        .orElseGet(
-                                () -> new Found.Foreign("an object without a manifest, which is not of this backup"));
+                        .orElseGet(() ->
+                                new Found.Foreign("an object without a manifest that does not belong to this backup"));
             case BackupState.Complete _,
                     BackupState.Suspect _,
                     BackupState.ManifestWithoutObject _,
@@ -144,8 +139,8 @@ record Remains(OpenDestination destination, String uid, Instant since, Part part
     }
 
     /**
-     * One that was taken for dead may write its signature or its manifest after another has removed its object. Until these are gone, too, nothing can be stored
-     * at the key.
+     * Finds a signature or manifest that a superseded attempt wrote after its object was deleted. Either blocks the key
+     * until it is deleted too.
      */
     private Found lookWithoutObject(ObjectKey key) throws IOException {
         ObjectStore store = destination.store();
@@ -155,10 +150,10 @@ record Remains(OpenDestination destination, String uid, Instant since, Part part
         if (manifest.isEmpty() && signature.isEmpty()) {
             return new Found.Nothing();
         }
-        if (store.head(key).isPresent()) { // written since the first look
+        if (store.head(key).isPresent()) { // written since the first check
             return look(key);
         }
-        // It names no owner, and needs none: a signature of nothing is worth nothing to anybody.
+        // A signature names no owner, but without its manifest it is useless to anybody.
         return manifest.isEmpty()
                 ? new Found.Unfinished(signature.orElseThrow())
                 : lookAtManifest(key, manifest.get(), signature);
@@ -170,15 +165,15 @@ record Remains(OpenDestination destination, String uid, Instant since, Part part
         if (!(reading instanceof Reading.Parsed parsed)
                 || !parsed.signature().permits()
                 || !isOurs(parsed.manifest())) {
-            return new Found.Foreign("a manifest without its object, which is not of this backup");
+            return new Found.Foreign("a manifest without an object that does not belong to this backup");
         }
-        // An attempt before the destination's encoding was changed has another key, at which it is looked for as well.
+        // An attempt from before a change of encoding has another key, which is checked separately.
         return parsed.manifest().object().key().equals(key.value())
                 ? new Found.Unfinished(manifest)
                 : new Found.Nothing();
     }
 
-    /** Removes exactly what {@link #look} has found to be unfinished: the signature first, since without the rest nobody would find it. */
+    /** Deletes what {@link #look} found incomplete. The signature is first, since nothing would find it afterwards. */
     void remove(StoredObject unfinished) throws IOException {
         ObjectStore store = destination.store();
         for (ObjectKey manifest : manifests(unfinished.key())) {
@@ -190,7 +185,7 @@ record Remains(OpenDestination destination, String uid, Instant since, Part part
         delete(store, unfinished);
     }
 
-    /** Whose signatures go with what stands at this key. */
+    /** Returns the manifests whose signatures are deleted with this key. */
     private static List<ObjectKey> manifests(ObjectKey key) {
         if (BackupKeys.isSignature(key)) {
             return List.of();
@@ -220,13 +215,16 @@ record Remains(OpenDestination destination, String uid, Instant since, Part part
                 : owner.equals(uid) && !isAnotherPart(object);
     }
 
-    /** What says nothing of itself may be either: a person has put it there, or it lies on a volume. */
+    /**
+     * Detects the original when a copy is expected. An object without metadata may be either: it was uploaded manually
+     * or is on a volume.
+     */
     private boolean isAnotherPart(StoredObject object) {
         Map<String, String> said = object.metadata().values();
         return part == Part.COPY && said.containsKey(BackupRequest.OWNER) && !said.containsKey(COPY_OF);
     }
 
-    /** Volumes alone keep no metadata; a bucket that shows none at an object shows that it is not ours. */
+    /** Returns whether the store keeps no metadata. In a bucket, an object without metadata is foreign. */
     static boolean isOnAVolume(OpenDestination destination) {
         return destination.store().location().startsWith("pvc:");
     }

@@ -1,36 +1,33 @@
 package dev.rekindle.controller.backup;
 
-/** Work on one backup that waits for its turn in {@link Runs}. {@link #cancel} may be called by any thread. */
+/** Work on one backup that waits for a slot. Any thread may call {@link #cancel}. */
 interface Run {
 
-    /** Why work is ended from outside. */
     enum Cancel {
         /** The resource is being deleted, or is gone. */
         DELETED,
         /** {@code spec.timeout} has passed. */
         DEADLINE,
-        /** This process ends. */
+        /** This process is shutting down. */
         SHUTDOWN,
-        /** This process stood still for so long that another controller took the work for dead. */
+        /** This process stalled for so long that another controller took over. */
         TAKEN_OVER
     }
 
-    /** What it tells of the store that it writes to, for those who wait behind it. */
+    /** What the task learned about its store. It affects the order of the queue. */
     enum Store {
-        /** It did not answer, or with errors of its own. */
+        /** The store did not respond, or returned server errors. */
         AWAY,
-        /** It took what it was given. */
         THERE,
-        /** It was not asked, or something else went wrong. */
+        /** The store was not contacted, or something else failed. */
         UNKNOWN
     }
 
-    /** Whose it is. */
     BackupId id();
 
-    /** Does it, if the live object still asks for it. */
+    /** Does the work if the live object still calls for it. */
     Store run();
 
-    /** Ends it soon; the first reason counts. */
+    /** Requests cancellation. The first reason wins. */
     void cancel(Cancel why);
 }

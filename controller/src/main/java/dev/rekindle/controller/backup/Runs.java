@@ -16,30 +16,29 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the attempts of this process, a few at a time. Namespaces take turns, and while one has all turns another gets a spare one. A store that is unavailable is
- * tried by one attempt at a time, and after all others. Thread-safe.
+ * Runs attempts in a fixed number of slots. Namespaces are served round-robin, and while one holds all slots, another
+ * gets a spare slot. An unavailable store is tried by one attempt at a time, after all others. Thread-safe.
  */
 final class Runs implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Runs.class);
 
-    /** How many of those who wait are told when one begins; the rest look by themselves. */
+    /** How many queued backups are notified when the queue moves. The rest poll. */
     private static final int TOLD = 8;
 
     private static final Duration GRACE = Duration.ofSeconds(15);
 
-    /** After a store was found to be away, others go first for so long, and one at a time tries it. */
+    /** How long a store counts as unavailable after a failure. */
     private static final Duration AWAY = Duration.ofMinutes(5);
 
-    /** What the API server did not let begin is looked at again after this; most often it comes to nothing again. */
+    /** The delay after an API error at the start of an attempt, since an immediate retry usually fails too. */
     private static final Duration NOT_BEGUN = Duration.ofSeconds(10);
 
     private final int concurrency;
     private final Consumer<BackupId> changed;
     private final ArrayDeque<Waiting> waiting = new ArrayDeque<>(); // guarded by this
     private final Map<BackupId, Running> running = new HashMap<>(); // guarded by this
-    private final Map<String, Long> away =
-            new HashMap<>(); // ways, and when their store was found to be; guarded by this
-    /** Namespaces with work, the one that started an attempt last at the end. */
+    private final Map<String, Long> away = new HashMap<>(); // when each route was found unavailable; guarded by this
+    /** Namespaces with work, least recently served first. */
     private final List<String> served = new ArrayList<>(); // guarded by this
 
     private boolean closed; // guarded by this
@@ -58,10 +57,9 @@ final class Runs implements AutoCloseable {
     private record Running(Waiting from, Thread thread) {}
 
     /**
-     * Runs.
+     * Creates the executor.
      *
-     * @param concurrency how many at a time
-     * @param changed hears of every backup whose run has ended or whose position may have changed
+     * @param changed called when a backup's task ends or its queue position may have changed
      */
     Runs(int concurrency, Consumer<BackupId> changed) {
         this.concurrency = concurrency;
@@ -69,9 +67,10 @@ final class Runs implements AutoCloseable {
     }
 
     /**
-     * Takes a run, unless one of this backup is there already or everything is about to end.
+     * Queues a task, unless the backup already has one or the executor is stopped.
      *
-     * @param way by which its bytes go: the EtcdBackupDestination, or two of them. Where one run finds a store to be away, others by the same way will, too.
+     * @param way the destination, or both destinations of a copy; tasks on one route share the availability of its
+     *     stores
      */
     synchronized void submit(String way, Run run) {
         if (!closed && !knows(run.id())) {
@@ -80,13 +79,13 @@ final class Runs implements AutoCloseable {
         }
     }
 
-    /** Whether a run of this backup waits or works. */
+    /** Returns whether the backup has a queued or running task. */
     synchronized boolean knows(BackupId id) {
         return running.containsKey(id)
                 || waiting.stream().anyMatch(one -> one.id().equals(id));
     }
 
-    /** Returns how many start first if namespaces take turns; empty for a backup that does not wait. */
+    /** Returns how many tasks start earlier in round-robin order; empty if the backup is not queued. */
     synchronized Optional<Integer> position(BackupId id) {
         int round = waiting.stream()
                 .map(Waiting::id)
@@ -109,7 +108,7 @@ final class Runs implements AutoCloseable {
         return Optional.of(position);
     }
 
-    /** Ends a run, whether it waits or works; what works ends soon afterwards, and is heard of then. */
+    /** Removes a queued task or cancels a running one, without waiting. */
     synchronized void cancel(BackupId id, Run.Cancel why) {
         waiting.removeIf(one -> one.id().equals(id));
         Running found = running.get(id);
@@ -164,10 +163,10 @@ final class Runs implements AutoCloseable {
         } catch (KubernetesClientException e) {
             LOG.atWarn()
                     .addKeyValue("backup", id)
-                    .log("an attempt cannot begin yet: the Kubernetes API answers {}", e.getCode());
+                    .log("cannot start the attempt yet: the Kubernetes API returned {}", e.getCode());
             refused = true;
         } catch (RuntimeException e) {
-            LOG.atError().setCause(e).addKeyValue("backup", id).log("a backup's run ended in a defect");
+            LOG.atError().setCause(e).addKeyValue("backup", id).log("a backup task failed unexpectedly");
         }
         ended(one, store).forEach(changed);
         if (refused) {
@@ -176,7 +175,7 @@ final class Runs implements AutoCloseable {
         changed.accept(id);
     }
 
-    /** Returns those who wait and are to be told. */
+    /** Frees the slot and returns the queued backups to notify. */
     private synchronized List<BackupId> ended(Waiting one, Run.Store store) {
         running.remove(one.id());
         if (running.isEmpty() && waiting.isEmpty()) {
@@ -204,7 +203,7 @@ final class Runs implements AutoCloseable {
         }
     }
 
-    /** Interrupts everything, and does not wait; nothing begins afterwards. */
+    /** Cancels all tasks without waiting, and accepts no more. */
     synchronized void stop() {
         if (!closed) {
             closed = true;
@@ -214,7 +213,7 @@ final class Runs implements AutoCloseable {
         }
     }
 
-    /** {@linkplain #stop Stops}, and waits until everything has cleaned up, until 15 s after that at most. */
+    /** Calls {@link #stop} and waits for the tasks to clean up, until 15 s after the first stop. */
     @Override
     public void close() {
         stop();

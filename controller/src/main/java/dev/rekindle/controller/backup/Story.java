@@ -32,7 +32,7 @@ record Story(EtcdBackup backup, Instant now) {
     EtcdBackup queued(int position) {
         String message = position == 0
                 ? "next to run"
-                : position + (position == 1 ? " backup comes" : " backups come") + " first";
+                : position + (position == 1 ? " backup is" : " backups are") + " ahead in the queue";
         return progressing(status().queuePosition(position), BackupPhase.QUEUED, Reason.QUEUED, message);
     }
 
@@ -56,7 +56,7 @@ record Story(EtcdBackup backup, Instant now) {
                 .startTime(startTime())
                 .queuePosition(null)
                 .progress(new Progress("Begin", null, null, null, null, now));
-        return progressing(status, BackupPhase.RUNNING, Reason.RUNNING, "attempt " + number + " runs");
+        return progressing(status, BackupPhase.RUNNING, Reason.RUNNING, "attempt " + number + " is running");
     }
 
     /** Records the object key before the attempt writes to it. */
@@ -68,15 +68,14 @@ record Story(EtcdBackup backup, Instant now) {
         BackupAttemptBuilder attempt = runningAttempt();
         member.ifPresent(attempt::member);
         String message =
-                "attempt " + attempt.number() + " runs" + (progress.step() == null ? "" : ": " + progress.step());
+                "attempt " + attempt.number() + " is running" + (progress.step() == null ? "" : ": " + progress.step());
         return progressing(put(status(), attempt).progress(progress), BackupPhase.RUNNING, Reason.RUNNING, message);
     }
 
     /** Fails the attempt; another follows. */
     EtcdBackup retrying(ProblemException problem) {
         var status = endAttempt(problem.reason(), problem.sentence());
-        return progressing(
-                status, BackupPhase.RETRYING, Reason.RETRYING, "another attempt follows: " + problem.sentence());
+        return progressing(status, BackupPhase.RETRYING, Reason.RETRYING, "will retry: " + problem.sentence());
     }
 
     /** Fails the attempt, and the backup too if no attempts or no time remain. */
@@ -125,7 +124,7 @@ record Story(EtcdBackup backup, Instant now) {
     }
 
     private EtcdBackupStatusBuilder cutOff() {
-        return endAttempt(Reason.CUT_OFF, "the process that made it ended without a word");
+        return endAttempt(Reason.CUT_OFF, "the process running this attempt died without reporting a result");
     }
 
     private EtcdBackupStatusBuilder endAttempt(Reason reason, String message) {

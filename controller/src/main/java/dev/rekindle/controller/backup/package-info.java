@@ -1,12 +1,11 @@
 /**
- * Takes backups.
+ * Takes, copies and deletes backups.
  *
- * <pre>
- *  EtcdBackup ─▶ BackupReconciler ─▶ NextStep (pure) ─▶ Runs (queue) ─▶ BackupRun (a thread of its own) ─▶ Ending ─▶ status
- * </pre>
+ * <p>{@link BackupReconciler} asks {@link NextStep} what is due and queues a task in {@link Runs}. {@link AttemptTask} claims the attempt, sends
+ * heartbeats and writes the outcome; its subclasses {@link BackupRun} and {@link CopyRun} do the work.
  *
- * An attempt stands in the status before it touches anything, and the key of its object follows from that status. So whoever comes after a controller
- * that died finds what it left under the same key: {@link dev.rekindle.controller.backup.Remains} adopts what is complete and removes what is not.
+ * <p>An attempt is recorded in the status before it writes anything, and its object key is derived from that status. After a crash the next attempt
+ * checks the same key with {@link Remains}, adopts a complete backup and deletes an incomplete one.
  */
 @NullMarked
 package dev.rekindle.controller.backup;

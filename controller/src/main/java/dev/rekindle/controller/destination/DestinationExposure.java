@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What a destination's settings let others read or plant. */
+/** Security warnings about a destination's settings: what others could read or plant. */
 public record DestinationExposure(String name, EtcdBackupDestinationSpec spec) {
     static DestinationExposure of(EtcdBackupDestination destination) {
         return new DestinationExposure(destination.getMetadata().getName(), destination.getSpec());
@@ -31,20 +31,20 @@ public record DestinationExposure(String name, EtcdBackupDestinationSpec spec) {
                     new Finding(
                             "Encryption",
                             Verdict.WARNING,
-                            "Rekindle does not encrypt: whoever can read these objects reads every key of each etcd; set encryption.recipients"));
+                            "client-side encryption is off: anyone who can read these objects can read every key of each etcd; set encryption.recipients"));
         }
         if (spec.signing() == null || !Boolean.TRUE.equals(spec.signing().required())) {
             findings.add(
                     new Finding(
                             "Signatures",
                             Verdict.WARNING,
-                            "discovery and latest.destination trust unsigned manifests: whoever can write to the store decides what they restore; set signing.trustedKeys and signing.required"));
+                            "discovery and latest.destination trust unsigned manifests: anyone who can write to the store decides what they restore; set signing.trustedKeys and signing.required"));
         }
         customerKeyWarning().ifPresent(warning -> findings.add(new Finding("CustomerKey", Verdict.WARNING, warning)));
         return findings;
     }
 
-    /** The store needs its customer key with each read, so tickets contain it. */
+    /** Returns a warning if the store needs a customer key with each read, since tickets then contain it. */
     public Optional<String> customerKeyWarning() {
         return Optional.ofNullable(spec.s3())
                 .map(S3Destination::encryption)
@@ -52,16 +52,18 @@ public record DestinationExposure(String name, EtcdBackupDestinationSpec spec) {
                 .or(() -> Optional.ofNullable(spec.gcs()).map(GcsDestination::customerKeySecret))
                 .map(
                         _ -> "the ticket of a restore holds the customer key of all objects in destination " + name
-                                + ", and whoever reads Secrets in the restore's namespace can read it; encryption.recipients has a key for each object");
+                                + ", and anyone who can read Secrets in the restore's namespace can read it; use encryption.recipients for a separate key per object");
     }
 
-    /** Returns a warning if the backup is older than the namespace whose name it has, or fails if the destination refuses such backups. */
+    /**
+     * Returns a warning if the backup is older than its namespace, or throws if the destination rejects such backups.
+     */
     public Optional<String> checkInheritance(Manifest manifest, Namespace namespace) throws ProblemException {
         Instant created = Instant.parse(namespace.getMetadata().getCreationTimestamp());
         if (!manifest.time().finished().isBefore(created)) {
             return Optional.empty();
         }
-        String warning = "the backup is of an earlier namespace "
+        String warning = "the backup is from an earlier namespace "
                 + namespace.getMetadata().getName() + ", since this one was created at " + created;
         if (spec.inheritedBackups() == InheritedBackups.REFUSED) {
             throw new ProblemException(

@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the ConfigMap {@value #NAME} in each namespace that has let Rekindle in: the names of the destinations that the namespace may use, and whether each is
- * ready. It is for people; nothing reads it back.
+ * Maintains the ConfigMap {@value #NAME} in each enabled namespace. It shows users which destinations they may use and
+ * whether each is ready. The controller never reads it.
  */
 public final class DestinationLists implements AutoCloseable {
     private static final String NAME = "rekindle-destinations";
@@ -38,7 +38,7 @@ public final class DestinationLists implements AutoCloseable {
     /** Namespaces are not watched, so they are listed every 30 s. */
     private static final int LIST_EVERY = 15;
 
-    /** Once an hour all are written, in case that somebody has changed one. */
+    /** All ConfigMaps are rewritten hourly, in case one was edited. */
     private static final int WRITE_EVERY = 1800;
 
     private final KubernetesClient client;
@@ -47,7 +47,7 @@ public final class DestinationLists implements AutoCloseable {
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofVirtual().name("destination-lists").factory());
 
-    /** By the uid of the RoleBinding. */
+    /** Keyed by the UID of the RoleBinding. */
     private final Map<String, Map<String, String>> written = new HashMap<>();
 
     private Map<String, String> lastStates = Map.of();
@@ -60,7 +60,7 @@ public final class DestinationLists implements AutoCloseable {
         this.watched = watched;
     }
 
-    /** Begins once the informers have their first lists. The client stays the caller's. */
+    /** Starts the updates; call it after the informers have synced. The caller closes the client. */
     public static DestinationLists start(
             KubernetesClient client, Destinations destinations, Watched<EtcdBackupDestination> watched) {
         var lists = new DestinationLists(client, destinations, watched);
@@ -89,7 +89,7 @@ public final class DestinationLists implements AutoCloseable {
                         .forEach(binding -> publish(binding, all));
             }
         } catch (RuntimeException e) {
-            LOG.warn("cannot show namespaces their destinations: {}", e.getMessage());
+            LOG.warn("cannot publish the destination lists: {}", e.getMessage());
         }
     }
 
@@ -114,8 +114,8 @@ public final class DestinationLists implements AutoCloseable {
             if (NoAnswer.is(e)) {
                 throw e;
             }
-            // A quota, or a namespace that is being deleted. The others go on.
-            LOG.debug("namespace {} does not accept its list of destinations: {}", namespace, e.getMessage());
+            // A quota or a terminating namespace must not block other namespaces.
+            LOG.debug("cannot write the destination list in namespace {}: {}", namespace, e.getMessage());
         }
     }
 

@@ -28,18 +28,21 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tries every destination when its spec has changed and at its interval, and says what was found. Those on volumes have a keeper first. */
+/**
+ * Probes each destination after a spec change and at its interval, and reports the findings. For a volume, it first
+ * deploys the volume server.
+ */
 @RecordBuilder.Include(EtcdBackupDestinationStatus.class)
 @RecordBuilder.Options(enableWither = false)
 public final class DestinationReconciler implements Reconciler<EtcdBackupDestination> {
     private static final Logger LOG = LoggerFactory.getLogger(DestinationReconciler.class);
 
-    /** No upload lives longer than the longest {@code spec.timeout} of a backup, which is a day. */
+    /** No upload outlives the maximum {@code spec.timeout} of a backup, which is one day. */
     private static final Duration LEFT_BEHIND = Duration.ofHours(25);
 
     private static final Duration SOON = Duration.ofSeconds(1);
 
-    /** Between the first tries of one that fails. */
+    /** The minimum delay between probes of a failing destination. */
     private static final Duration RETRY = Duration.ofSeconds(15);
 
     private static final Duration KEEPER_STARTS = Duration.ofMinutes(2);
@@ -51,7 +54,7 @@ public final class DestinationReconciler implements Reconciler<EtcdBackupDestina
     private final Keepers keepers;
     private final InstantSource clock;
 
-    /** A reconciler that reads and writes by this client, which stays the caller's. */
+    /** Creates the reconciler. The caller closes the client. */
     public DestinationReconciler(
             KubernetesClient client, Destinations destinations, Keepers keepers, InstantSource clock) {
         this.client = client;
@@ -67,12 +70,12 @@ public final class DestinationReconciler implements Reconciler<EtcdBackupDestina
             return look(seen);
         } catch (KubernetesClientException e) {
             if (e.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {
-                return UpdateControl.noUpdate(); // deleted while it was tried
+                return UpdateControl.noUpdate(); // deleted during the probe
             }
             if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
                 throw e;
             }
-            // Whoever looks through the destination has written its part of the status first.
+            // Discovery wrote its part of the status first.
             return UpdateControl.<EtcdBackupDestination>noUpdate().rescheduleAfter(SOON);
         }
     }
@@ -94,12 +97,12 @@ public final class DestinationReconciler implements Reconciler<EtcdBackupDestina
         }
         var trial = new Trial(live, clock.instant());
         EtcdBackupDestinationStatus status = tried(live, trial);
-        LOG.atInfo().addKeyValue("destination", live.getMetadata().getName()).log("tried: {}", status.message());
+        LOG.atInfo().addKeyValue("destination", live.getMetadata().getName()).log("probed: {}", status.message());
         write(live, status);
         return nothing.rescheduleAfter(atMost(live, pause(live)));
     }
 
-    /** One that fails is tried again soon, since somebody may be mending it; the longer it fails, the more rarely. */
+    /** Returns the probe interval. It is shorter after a recent failure, since a user may be fixing the destination. */
     private Duration pause(EtcdBackupDestination live) {
         Duration interval = DurationText.parse(live.getSpec().probeInterval());
         Duration soon = Optional.ofNullable(live.getStatus()).stream()
@@ -114,12 +117,12 @@ public final class DestinationReconciler implements Reconciler<EtcdBackupDestina
         return soon.compareTo(interval) < 0 ? soon : interval;
     }
 
-    /** Nobody tells when somebody has taken a part of a keeper away. */
+    /** Caps the delay for volumes, because the volume server's objects are not watched. */
     private static Duration atMost(EtcdBackupDestination live, Duration time) {
         return live.getSpec().pvc() == null || time.compareTo(KEEPER_LOOK) < 0 ? time : KEEPER_LOOK;
     }
 
-    /** Why its volume is not served yet; empty where it is, or is no volume. */
+    /** Deploys the volume server, if any, and returns why it is not ready. */
     private Optional<ProblemException> notKept(EtcdBackupDestination live) {
         try {
             keepers.ensure(live);
@@ -131,7 +134,7 @@ public final class DestinationReconciler implements Reconciler<EtcdBackupDestina
         }
     }
 
-    /** A pod is there within seconds; what has not come after minutes waits for a person. */
+    /** Polls quickly at first. A pod that is not ready after minutes needs a user's help. */
     private Duration keeperPause(EtcdBackupDestination live) {
         boolean isNew = live.getStatus().conditions().stream()
                 .filter(condition -> condition.type().equals(Condition.READY))
@@ -156,27 +159,25 @@ public final class DestinationReconciler implements Reconciler<EtcdBackupDestina
         } catch (ProblemException | ObjectStoreException | RuntimeException e) {
             ProblemException problem = Problems.of(e, Reason.BUCKET_NOT_FOUND);
             if (problem.reason() == Reason.INTERNAL) {
-                LOG.atError().setCause(e).log("a destination could not be tried");
+                LOG.atError().setCause(e).log("cannot probe the destination");
             }
             return trial.failed(problem);
         }
     }
 
-    /** Parts of uploads whose controller was killed cost money and are seen by nobody. */
+    /** Deletes the partial uploads of killed controllers, which are invisible but cost money. */
     private static void sweep(OpenDestination open) {
         try {
             int swept = open.store().sweep(ObjectPrefix.ROOT, LEFT_BEHIND);
             if (swept > 0) {
-                LOG.atInfo().addKeyValue("destination", open.name()).log("removed what {} uploads had left", swept);
+                LOG.atInfo().addKeyValue("destination", open.name()).log("deleted {} stale uploads", swept);
             }
         } catch (ObjectStoreException e) {
-            LOG.atWarn()
-                    .addKeyValue("destination", open.name())
-                    .log("what uploads have left cannot be removed: {}", e.getMessage());
+            LOG.atWarn().addKeyValue("destination", open.name()).log("cannot delete stale uploads: {}", e.getMessage());
         }
     }
 
-    /** How long until it is tried again; nothing, where that is due. */
+    /** Returns the time until the next probe; zero if it is due. */
     static Duration left(EtcdBackupDestination live, Duration interval, Instant now) {
         return Optional.ofNullable(live.getStatus())
                 .filter(status -> live.getMetadata().getGeneration().equals(status.observedGeneration()))

@@ -22,12 +22,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Opens destinations for the namespaces that may use them. Everything is read live, by name. Safe for use by several threads. */
+/**
+ * Opens destinations for the namespaces that may use them. It reads from the API server, not from a cache. Thread-safe.
+ */
 public final class Destinations {
-    /** What an attempt would not notice by itself: that the store lets an object be replaced. */
+    /** These checks detect a store that allows overwrites, which an attempt would not notice. */
     private static final Set<String> SAFETY = Set.of("CreateOnly", "CreateOnlyParts");
 
-    /** Of the 64 threads that lead everything (Controller) one destination never holds more. */
+    /** One destination holds at most this many of the controller's 64 reconciler threads. */
     private static final int AT_ONCE = 8;
 
     private static final Duration PATIENCE = Duration.ofSeconds(1);
@@ -37,7 +39,7 @@ public final class Destinations {
     private final Secrets secrets;
     private final Turnstile turnstile = new Turnstile(AT_ONCE, PATIENCE);
 
-    /** Destinations as this client, which stays the caller's, sees them. */
+    /** Creates the instance. The caller closes the client. */
     public Destinations(KubernetesClient client, Install install) {
         this.client = client;
         this.install = install;
@@ -45,22 +47,16 @@ public final class Destinations {
     }
 
     /**
-     * Opens a destination, without asking its store anything.
+     * Opens a destination without contacting its store. The caller closes it.
      *
-     * @param destinationName of an EtcdBackupDestination
-     * @param forNamespace of the object that names it, which has to be one that the destination permits
-     * @return to be closed by the caller
-     * @throws ProblemException {@code DestinationNotFound}, {@code DestinationNotPermitted}, {@code SecretNotFound}, or whatever keeps its store from
-     *     being opened
+     * @throws ProblemException {@code DestinationNotFound}, {@code DestinationNotPermitted}, {@code SecretNotFound}, or
+     *     another reason why the store cannot be opened
      */
     public OpenDestination open(String destinationName, String forNamespace) throws ProblemException {
         return open(permitted(destinationName, forNamespace));
     }
 
-    /**
-     * The same for who is going to write: refuses a store whose last probe has shown that it does not keep objects from being replaced, which
-     * would go unnoticed until one is.
-     */
+    /** Opens a destination for writing. Rejects a store whose last probe showed that it allows overwrites. */
     public OpenDestination openToWrite(String destinationName, String forNamespace) throws ProblemException {
         EtcdBackupDestination destination = permitted(destinationName, forNamespace);
         Optional<Finding> unsafe = unsafe(destination);
@@ -74,9 +70,9 @@ public final class Destinations {
     }
 
     /**
-     * Opens a destination for itself.
+     * Opens a destination without a namespace check.
      *
-     * @throws ProblemException {@code SecretNotFound}, or whatever keeps its store from being opened
+     * @throws ProblemException {@code SecretNotFound}, or another reason why the store cannot be opened
      */
     public OpenDestination open(EtcdBackupDestination destination) throws ProblemException {
         UnknownValues.refuseIn(destination);
@@ -98,11 +94,10 @@ public final class Destinations {
     }
 
     /**
-     * Waits for a turn, for a second at most. Who leads resources, of which there may be hundreds, asks no store without one: a store that is silent would hold up
-     * everything.
+     * Waits up to one second for a permit. Reconcilers need one to call a store, so that a hanging store cannot block
+     * all their threads.
      *
-     * @param open whose store will be asked
-     * @throws ProblemException {@link Reason#QUEUED} where others are there already; to be tried again soon
+     * @throws ProblemException {@link Reason#QUEUED} if none is free; retry soon
      */
     public Turn enter(OpenDestination open) throws ProblemException {
         return turnstile.enter(open.name());
@@ -126,12 +121,12 @@ public final class Destinations {
         return destination;
     }
 
-    /** Whether objects of this namespace may name a destination. */
+    /** Returns whether the namespace may use the destination. */
     public boolean permits(EtcdBackupDestination destination, String namespace) {
         return permitting(List.of(destination), namespace).findAny().isPresent();
     }
 
-    /** Those that objects of this namespace may name. */
+    /** Returns the destinations that the namespace may use. */
     Stream<EtcdBackupDestination> permitting(List<EtcdBackupDestination> all, String namespace) {
         boolean byLabels =
                 all.stream().anyMatch(one -> one.getSpec().namespaces().from() == NamespaceAccess.From.LABELS);

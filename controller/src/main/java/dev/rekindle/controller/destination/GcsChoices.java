@@ -11,19 +11,19 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** What a destination says of Google Cloud Storage, as the store takes it. */
+/** Maps a destination's {@code gcs} spec to store options. */
 final class GcsChoices {
     private GcsChoices() {}
 
     /**
-     * What was read for it from Secrets and ConfigMaps.
+     * Values from Secrets and ConfigMaps.
      *
      * @param authorities PEM file
      * @param customerKey Base64
      */
     record Material(GcsCredentials credentials, Optional<Path> authorities, Optional<String> customerKey) {}
 
-    /** The options. Fails with {@link IllegalArgumentException}, for people, where they make no sense together. */
+    /** Throws {@link IllegalArgumentException}, with a message for users, if the options conflict. */
     static GcsOptions options(GcsDestination spec, Material material, AddressPolicy addresses) {
         GcsOptions options = GcsOptions.of(spec.bucket())
                 .withPrefix(spec.prefix() == null ? ObjectPrefix.ROOT : new ObjectPrefix(spec.prefix()))

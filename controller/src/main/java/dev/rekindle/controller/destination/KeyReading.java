@@ -26,7 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads the keys that a destination's objects are encrypted and its manifests are signed with. */
+/** Loads a destination's encryption and signing keys. */
 final class KeyReading {
     private static final String PRIVATE_KEY = "privateKey";
 
@@ -94,7 +94,7 @@ final class KeyReading {
         } catch (ManifestException e) {
             throw values.unusable(
                     PRIVATE_KEY,
-                    "is not an unencrypted private key of Ed25519 in PEM; make one with rekindle key generate --signing");
+                    "is not an unencrypted Ed25519 private key in PEM; create one with rekindle key generate --signing");
         }
     }
 
@@ -110,7 +110,7 @@ final class KeyReading {
             return Optional.of(ManifestVerifier.of(pems, signing.required() ? Demand.REQUIRED : Demand.IF_PRESENT));
         } catch (ManifestException e) {
             throw new ProblemException(
-                    Reason.BAD_REQUEST, "one of signing.trustedKeys is not a public key of Ed25519 in PEM", e);
+                    Reason.BAD_REQUEST, "one of signing.trustedKeys is not an Ed25519 public key in PEM", e);
         }
     }
 }

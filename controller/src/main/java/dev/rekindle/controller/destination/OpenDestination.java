@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A destination that is open for one namespace. Keys of its store are relative to its prefix. Whoever opened it closes it, which removes the keys
- * and certificates that it needed on disk. Shows no secret.
+ * An open store with its encryption and signing keys. Object keys are relative to the destination's prefix. Closing it
+ * deletes its temporary key and certificate files.
  */
 public final class OpenDestination implements AutoCloseable {
     private final String name;
@@ -29,12 +29,11 @@ public final class OpenDestination implements AutoCloseable {
     private final PrivateFiles files;
 
     /**
-     * What is done to objects, and checked of them.
+     * How objects are encoded, signed and checked.
      *
-     * @param encoding of new objects
-     * @param signer of new manifests; empty where they are not signed
-     * @param verifier of manifests; empty where no key is trusted, and then nothing can be checked
-     * @param privateKeys that decrypt; empty where the destination can write and cannot read
+     * @param signer empty if manifests are not signed
+     * @param verifier empty if no key is trusted
+     * @param privateKeys empty if the destination cannot decrypt
      */
     record Keys(
             ObjectEncoding encoding,
@@ -54,37 +53,34 @@ public final class OpenDestination implements AutoCloseable {
         this.files = files;
     }
 
-    /** Name of the EtcdBackupDestination. */
+    /** Returns the name of the EtcdBackupDestination. */
     public String name() {
         return name;
     }
 
-    /** What its settings let others read or plant. */
     public DestinationExposure exposure() {
         return exposure;
     }
 
-    /** Where the objects lie. */
     public ObjectStore store() {
         return store;
     }
 
-    /** What is done to the bytes of new objects. */
+    /** Returns the compression and encryption of new objects. */
     public ObjectEncoding encoding() {
         return keys.encoding();
     }
 
-    /** Signs new manifests. */
     public Optional<ManifestSigner> signer() {
         return keys.signer();
     }
 
-    /** Checks manifests; demands a signature where the destination requires one. */
+    /** Returns the manifest verifier, which requires a signature if the destination does. */
     public Optional<ManifestVerifier> verifier() {
         return keys.verifier();
     }
 
-    /** Whether nothing is restored from here that has no signature. */
+    /** Returns whether unsigned backups are rejected. */
     public boolean demandsSignatures() {
         return verifier()
                 .filter(verifier ->
@@ -93,10 +89,10 @@ public final class OpenDestination implements AutoCloseable {
     }
 
     /**
-     * The key of one object; empty where that is not encrypted.
+     * Returns the data key of an object; empty if it is not encrypted.
      *
-     * @throws ProblemException {@code EncryptionKeyUnavailable} where the destination has no private key of one of its recipients, {@code DecryptionFailed}
-     *     where the manifest is not the one that was written for this object
+     * @throws ProblemException {@code EncryptionKeyUnavailable} if the destination has no matching private key, {@code
+     *     DecryptionFailed} if the manifest was not written for this object
      */
     public Optional<DataKey> dataKey(Manifest manifest) throws ProblemException {
         try {
@@ -108,8 +104,8 @@ public final class OpenDestination implements AutoCloseable {
             }
             throw new ProblemException(
                     problem.reason(),
-                    problem.sentence() + ": put it under privateKey into a Secret of the namespace that Rekindle is"
-                            + " installed in, and name that in encryption.privateKeySecret of EtcdBackupDestination/"
+                    problem.sentence() + ": store it as privateKey in a Secret in Rekindle's namespace,"
+                            + " and name that Secret in encryption.privateKeySecret of EtcdBackupDestination/"
                             + name,
                     e);
         }

@@ -32,20 +32,20 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Optional;
 
-/** Opens the store of one destination, with what its spec names in the namespace of the install. */
+/** Opens a destination's store, with the Secrets and ConfigMaps that it names in the install namespace. */
 final class Opening {
     private final Secrets secrets;
     private final Install install;
     private final PrivateFiles files;
 
-    /** What has to be on disk is put into these files, which have to live as long as the store. */
+    /** The files must stay open as long as the store. */
     Opening(Secrets secrets, Install install, PrivateFiles files) {
         this.secrets = secrets;
         this.install = install;
         this.files = files;
     }
 
-    /** The store. Fails with {@link IllegalArgumentException}, for people, where the spec makes no sense. */
+    /** Opens the store. Throws {@link IllegalArgumentException}, with a message for users, if the spec is invalid. */
     ObjectStore store(EtcdBackupDestination destination) throws ProblemException, ObjectStoreException {
         EtcdBackupDestinationSpec spec = destination.getSpec();
         if (spec.s3() != null) {
@@ -57,10 +57,10 @@ final class Opening {
         if (spec.pvc() != null) {
             return volume(spec, KeeperAccess.of(destination.getMetadata().getName(), install.namespace(), secrets));
         }
-        throw new ProblemException(Reason.BAD_REQUEST, "the destination names neither s3 nor gcs nor pvc");
+        throw new ProblemException(Reason.BAD_REQUEST, "the destination must set one of s3, gcs and pvc");
     }
 
-    /** Where it is, for people, told from the spec alone. */
+    /** Returns the URL to show to users. */
     static String location(EtcdBackupDestinationSpec spec) {
         if (spec.s3() != null) {
             return "s3://" + spec.s3().bucket() + "/"
@@ -141,7 +141,7 @@ final class Opening {
 
     private SecretValues named(Optional<SecretReference> reference, String field) throws ProblemException {
         SecretReference present = reference.orElseThrow(
-                () -> new ProblemException(Reason.BAD_REQUEST, "the destination does not say which Secret: " + field));
+                () -> new ProblemException(Reason.BAD_REQUEST, "the destination names no Secret; set " + field));
         return secrets.secret(install.namespace(), present.name());
     }
 

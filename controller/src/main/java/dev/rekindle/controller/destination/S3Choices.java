@@ -18,19 +18,19 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 
-/** What a destination says of S3, as the store takes it. */
+/** Maps a destination's {@code s3} spec to store options. */
 final class S3Choices {
     private S3Choices() {}
 
     /**
-     * What was read for it from Secrets and ConfigMaps.
+     * Values from Secrets and ConfigMaps.
      *
      * @param authority PEM file
      * @param customerKey Base64
      */
     record Material(S3Credentials credentials, Optional<Path> authority, Optional<String> customerKey) {}
 
-    /** The options. Fails with {@link IllegalArgumentException}, for people, where they make no sense together. */
+    /** Throws {@link IllegalArgumentException}, with a message for users, if the options conflict. */
     static S3Options options(S3Destination spec, Material material, AddressPolicy addresses) {
         return S3Options.of(spec.bucket(), connection(spec, material, addresses))
                 .withPrefix(spec.prefix() == null ? ObjectPrefix.ROOT : new ObjectPrefix(spec.prefix()))
@@ -38,7 +38,10 @@ final class S3Choices {
                 .withWriting(writing(spec, material));
     }
 
-    /** The options without checksums that the last probe has found lacking. The condition is sent in any case: a store may honour it for some objects. */
+    /**
+     * Turns off checksums that the last probe found unsupported. The write condition is always sent, since a store may
+     * honour it for some objects.
+     */
     static S3Options asProbed(S3Options options, EtcdBackupDestination destination) {
         boolean lacksChecksums = Trial.currentFindings(destination)
                 .anyMatch(finding -> finding.check().equals("Checksum")

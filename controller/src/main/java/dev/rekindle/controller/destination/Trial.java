@@ -22,29 +22,28 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What a trial of a destination means for its status. A function of the destination, the time, and what was found. */
+/** Derives a destination's status from the result of a probe. */
 record Trial(EtcdBackupDestination destination, Instant time) {
 
     Trial {
         time = time.truncatedTo(ChronoUnit.SECONDS);
     }
 
-    /** What the last probe found; nothing if the spec has changed since. */
+    /** Returns the findings of the last probe; none if the spec has changed since. */
     static Stream<Finding> currentFindings(EtcdBackupDestination destination) {
         return Stream.ofNullable(destination.getStatus())
                 .filter(status -> destination.getMetadata().getGeneration().equals(status.observedGeneration()))
                 .flatMap(status -> status.findings().stream());
     }
 
-    /** The store could be asked. */
     EtcdBackupDestinationStatus told(StoreProbe probe) {
         List<StoreProbe.Finding> bad = with(probe, StoreProbe.Verdict.BAD);
 
         if (bad.isEmpty()) {
             List<StoreProbe.Finding> notable = with(probe, StoreProbe.Verdict.WARNING);
             String message = notable.isEmpty()
-                    ? "everything that a backup needs works"
-                    : "everything that a backup needs works; to know: " + listed(notable);
+                    ? "all operations that backups need work"
+                    : "all operations that backups need work; warnings: " + listed(notable);
             return probed(probe, message, conditions().ready(Reason.AVAILABLE, message));
         }
         String message = listed(bad);
@@ -62,20 +61,20 @@ record Trial(EtcdBackupDestination destination, Instant time) {
                 .build();
     }
 
-    /** Nothing could be learned. */
+    /** Reports that the probe could not run. */
     EtcdBackupDestinationStatus failed(ProblemException problem) {
         return status(problem.sentence(), conditions().by(problem.reason(), problem.sentence()))
                 .lastProbeTime(time)
                 .build();
     }
 
-    /** Its volume is not served yet: it is tried as soon as that is. */
+    /** Reports that the volume server is not ready. The probe time is cleared, so the probe runs as soon as it is. */
     EtcdBackupDestinationStatus notTried(ProblemException problem) {
         return status(problem.sentence(), conditions().by(problem.reason(), problem.sentence()))
                 .build();
     }
 
-    /** Whether it is the store that cannot do this, and no right or space that is missing. */
+    /** Returns whether a failure means a missing store feature rather than missing permission or space. */
     private static boolean isOfTheStore(Check check) {
         return switch (check) {
             case PINNED_READ, CREATE_ONLY, CREATE_ONLY_PARTS, CHECKSUM -> true;
@@ -94,7 +93,7 @@ record Trial(EtcdBackupDestination destination, Instant time) {
                 .discovery(discovery());
     }
 
-    /** Somebody else's, and kept for as long as it is asked for. */
+    /** Keeps discovery's part of the status while discovery is enabled. */
     private @Nullable DiscoveryReport discovery() {
         return destination.getStatus() == null || destination.getSpec().discovery() == null
                 ? null
@@ -135,7 +134,7 @@ record Trial(EtcdBackupDestination destination, Instant time) {
                 .toList();
     }
 
-    /** {@code CREATE_ONLY} as {@code CreateOnly}. */
+    /** Converts {@code CREATE_ONLY} to {@code CreateOnly}. */
     private static String spelled(Check check) {
         return Arrays.stream(check.name().split("_"))
                 .map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))

@@ -1,6 +1,6 @@
 package dev.rekindle.controller.destination;
 
-/** A turn to ask the store of a destination something, which ends when it is closed. */
+/** A permit to call a destination's store. Closing releases it. */
 public interface Turn extends AutoCloseable {
     @Override
     void close();

@@ -9,11 +9,10 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Lets a few at a time into each destination. A store that answers nothing holds each for minutes, and the threads that they stand on lead every other
- * resource, too.
+ * Limits concurrent calls per destination. A hanging store blocks each caller for minutes, and all reconcilers share
+ * their threads.
  *
- * @param atOnce into one destination
- * @param patience how long one waits for its turn, where a store that is well lets hundreds in
+ * @param patience how long to wait for a permit; a healthy store serves hundreds of callers in that time
  */
 record Turnstile(int atOnce, Duration patience, Map<String, Semaphore> turns) {
 
@@ -22,10 +21,10 @@ record Turnstile(int atOnce, Duration patience, Map<String, Semaphore> turns) {
     }
 
     /**
-     * Waits for a turn.
+     * Waits for a permit.
      *
-     * @param destination one that exists, as each is remembered
-     * @throws ProblemException {@link Reason#QUEUED} where none came
+     * @param destination must exist, since its semaphore is never removed
+     * @throws ProblemException {@link Reason#QUEUED} on timeout
      */
     Turn enter(String destination) throws ProblemException {
         Semaphore free = turns.computeIfAbsent(destination, _ -> new Semaphore(atOnce, true));
@@ -35,10 +34,11 @@ record Turnstile(int atOnce, Duration patience, Map<String, Semaphore> turns) {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new ProblemException(Reason.INTERRUPTED, "the controller ends", e);
+            throw new ProblemException(Reason.INTERRUPTED, "the controller is shutting down", e);
         }
         throw new ProblemException(
                 Reason.QUEUED,
-                "destination " + destination + " is slow, and " + atOnce + " others wait for it already");
+                "destination " + destination + " is slow, and " + atOnce
+                        + " other requests are already waiting for it");
     }
 }

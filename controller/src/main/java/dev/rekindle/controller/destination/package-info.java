@@ -1,4 +1,4 @@
-/** Destinations: opened for who may use them, and probed. */
+/** Opens and probes destinations, and checks which namespaces may use them. */
 @NullMarked
 package dev.rekindle.controller.destination;
 

@@ -13,9 +13,9 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 
-/** Makes EtcdBackups for what was found. Two at once, or one after another that was killed, make what one would. */
+/** Creates EtcdBackups for discovered objects. Idempotent, even with concurrent or killed controllers. */
 final class Backups {
-    /** What is created has its status a moment later, unless its controller was ended in between. */
+    /** The status follows the creation within moments, unless the controller died in between. */
     private static final Duration ABANDONED = Duration.ofMinutes(1);
 
     private final KubernetesClient client;
@@ -26,19 +26,15 @@ final class Backups {
         this.clock = clock;
     }
 
-    /** What became of one. */
     sealed interface Made {
-        /** It was created. */
         record Created() implements Made {}
 
-        /** It was there before. */
         record There() implements Made {}
 
-        /** It cannot be. */
         record Refused(String why) implements Made {}
     }
 
-    /** Makes sure that there is an EtcdBackup for this object, and that it says what was found. Fails only where the API server does not answer. */
+    /** Ensures that the object has an EtcdBackup with a status. Throws only if the API server is unavailable. */
     Made make(Recreation wanted, CatalogueEntry entry) {
         for (String name : wanted.names()) {
             Optional<EtcdBackup> found = live(wanted, name).filter(wanted::isMadeAs);
@@ -54,7 +50,7 @@ final class Backups {
                 return settled(wanted, created, entry, new Made.Created());
             } catch (KubernetesClientException e) {
                 if (isOfThisOne(e)) {
-                    return new Made.Refused("the API server refuses an EtcdBackup for it: " + Refusal.said(e));
+                    return new Made.Refused("the API server rejected its EtcdBackup: " + Refusal.said(e));
                 }
                 if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
                     throw e;
@@ -69,18 +65,18 @@ final class Backups {
                 "the names " + String.join(" and ", wanted.names()) + " are taken by other EtcdBackups");
     }
 
-    /** Whether the API server answers about this one object, or its namespace, rather than of itself. */
+    /** Returns whether the error concerns this object or its namespace rather than the API server. */
     private static boolean isOfThisOne(KubernetesClientException failure) {
         return Refusal.isForAPerson(failure) || failure.getCode() == HttpURLConnection.HTTP_NOT_FOUND;
     }
 
-    /** Whether nobody will say any more what it is: its store may be lost, or looked through no longer. */
+    /** Returns whether the status is overdue. The other store may be lost, or its discovery disabled. */
     private boolean isAbandoned(EtcdBackup mark) {
         return Instant.parse(mark.getMetadata().getCreationTimestamp())
                 .isBefore(clock.instant().minus(ABANDONED));
     }
 
-    /** Removes exactly what was read. Where somebody has changed it meanwhile, it stays for the next run. */
+    /** Deletes the EtcdBackup unless it has changed since it was read; the next run then handles it. */
     void remove(EtcdBackup read) {
         try {
             client.resource(read)
@@ -93,7 +89,7 @@ final class Backups {
         }
     }
 
-    /** Writes what was found, where nothing is said yet. A mark that cannot say it is taken away again. */
+    /** Writes the initial status if it is missing. Deletes the EtcdBackup if the status is rejected. */
     private Made settled(Recreation wanted, EtcdBackup made, CatalogueEntry entry, Made good) {
         if (!Discovered.awaitsStatus(made) || wanted.isOfAnother(made)) {
             return good;
@@ -106,7 +102,7 @@ final class Backups {
         } catch (KubernetesClientException e) {
             if (isOfThisOne(e)) {
                 remove(made);
-                return new Made.Refused("the API server does not take what was found of it: " + Refusal.said(e));
+                return new Made.Refused("the API server rejected the status of its EtcdBackup: " + Refusal.said(e));
             }
             Optional<EtcdBackup> now = live(wanted, made.getMetadata().getName());
             if (e.getCode() != HttpURLConnection.HTTP_CONFLICT

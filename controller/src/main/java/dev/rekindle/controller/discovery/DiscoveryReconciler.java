@@ -30,22 +30,24 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Looks through every destination that asks for it, when its spec has changed and at its interval, and says what was found. */
+/** Scans each destination that enables discovery, after a spec change and at its interval, and reports the result. */
 @RecordBuilder.Include(DiscoveryReport.class)
 @RecordBuilder.Options(enableWither = false)
 public final class DiscoveryReconciler implements Reconciler<EtcdBackupDestination> {
     private static final Logger LOG = LoggerFactory.getLogger(DiscoveryReconciler.class);
 
-    /** A restore may wait for a run that broke off. Where that took its time, as in a large bucket, so does the next: it begins four times as long after it. */
+    /**
+     * A restore may be waiting, so a failed scan is retried soon: after four times its duration, within these bounds.
+     */
     private static final Duration SOONEST_AFTER_FAILURE = Duration.ofSeconds(15);
 
     private static final Duration LATEST_AFTER_FAILURE = Duration.ofMinutes(1);
     private static final int SHARE_AFTER_FAILURE = 4;
 
-    /** A namespace that is not there yet, as after the loss of everything, comes soon. */
+    /** A missing namespace is likely to be created soon, as in disaster recovery. */
     private static final Duration WHILE_ELSEWHERE = Duration.ofMinutes(1);
 
-    /** Of a bucket that takes long to list, this part of the time at most is spent on it. */
+    /** Such early rescans take at most one sixtieth of the time, however large the bucket is. */
     private static final int SHARE_ELSEWHERE = 60;
 
     private static final int TRIES = 5;
@@ -54,7 +56,7 @@ public final class DiscoveryReconciler implements Reconciler<EtcdBackupDestinati
     private final Destinations destinations;
     private final InstantSource clock;
 
-    /** A reconciler that reads and writes by this client, which stays the caller's. */
+    /** Creates the reconciler. The caller closes the client. */
     public DiscoveryReconciler(KubernetesClient client, Destinations destinations, InstantSource clock) {
         this.client = client;
         this.destinations = destinations;
@@ -78,7 +80,7 @@ public final class DiscoveryReconciler implements Reconciler<EtcdBackupDestinati
         DiscoveryReport report = looked(live.get());
         LOG.atInfo()
                 .addKeyValue("destination", live.get().getMetadata().getName())
-                .log("looked through: {}", report.message());
+                .log("discovery finished: {}", report.message());
         write(live.get(), report);
         return nothing.rescheduleAfter(
                 report.lastFailureTime() == null
@@ -99,7 +101,7 @@ public final class DiscoveryReconciler implements Reconciler<EtcdBackupDestinati
                 Optional.ofNullable(report.durationMilliseconds()).orElse(0L));
     }
 
-    /** How long after a run that came to its end the next is due. */
+    /** Returns the delay after a successful scan. */
     static Duration pause(DiscoveryReport report, Duration interval) {
         if (report.elsewhere() == null || report.elsewhere() == 0) {
             return interval;
@@ -116,23 +118,23 @@ public final class DiscoveryReconciler implements Reconciler<EtcdBackupDestinati
         } catch (ProblemException | IOException | RuntimeException e) {
             ProblemException problem = Problems.of(e, Reason.BUCKET_NOT_FOUND);
             if (problem.reason() == Reason.INTERNAL) {
-                LOG.atError().setCause(e).log("a destination could not be looked through");
+                LOG.atError().setCause(e).log("discovery failed unexpectedly");
             }
             return brokenOff(report(live), problem, Duration.between(begun, clock.instant()));
         }
     }
 
-    /** What was known stays. */
+    /** Adds the failure to the previous report. */
     private DiscoveryReport brokenOff(Optional<DiscoveryReport> before, ProblemException problem, Duration took) {
         return before.map(DiscoveryReportBuilder::builder)
                 .orElseGet(DiscoveryReportBuilder::builder)
                 .lastFailureTime(clock.instant().truncatedTo(ChronoUnit.SECONDS))
                 .durationMilliseconds(Math.max(0, took.toMillis()))
-                .message(Sentences.fitted("broke off (" + problem.reason() + "): " + problem.sentence()))
+                .message(Sentences.fitted("scan failed (" + problem.reason() + "): " + problem.sentence()))
                 .build();
     }
 
-    /** Beside what the trials of the destination say, whoever of the two writes first. */
+    /** Writes the report and keeps the probe's part of the status. */
     private void write(EtcdBackupDestination looked, DiscoveryReport report) {
         for (int i = 1; ; i++) {
             Optional<EtcdBackupDestination> live = live(looked);
@@ -154,7 +156,7 @@ public final class DiscoveryReconciler implements Reconciler<EtcdBackupDestinati
         }
     }
 
-    /** How long until it is looked through again; nothing, where that is due. */
+    /** Returns the time until the next scan; zero if it is due. */
     static Duration left(EtcdBackupDestination live, Duration interval, Instant now) {
         Optional<DiscoveryReport> report = report(live);
         Optional<Duration> again = report.filter(

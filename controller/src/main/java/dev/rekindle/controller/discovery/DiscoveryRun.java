@@ -30,8 +30,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * One look through a destination. The listing is read page by page; manifests are read of the newest snapshots of each etcd that have no EtcdBackup. Belongs
- * to one thread.
+ * One scan of a destination. It lists the store page by page, and reads the manifests of each etcd's newest snapshots
+ * that have no EtcdBackup. Not thread-safe.
  */
 final class DiscoveryRun {
     private final KubernetesClient client;
@@ -65,7 +65,10 @@ final class DiscoveryRun {
         this.newest = new Newest(wanted.limit(), namespaces::admits, notes);
     }
 
-    /** Looks, and makes what is missing. Fails where the store or the API server does not answer; what was made stays, and is found by the next run. */
+    /**
+     * Creates the missing EtcdBackups. Throws if the store or the API server is unavailable; the next scan finds what
+     * this one created.
+     */
     DiscoveryReport run() throws IOException {
         Instant begun = clock.instant();
         list();
@@ -79,7 +82,7 @@ final class DiscoveryRun {
             look(key, known, reader);
         }
         if (!answered && found == 0 && refusal.isPresent()) {
-            // Not one object is the odd one then, but who asks.
+            // Every read failed, so the cause is the controller's access and not one object.
             throw refusal.get();
         }
         Instant ended = clock.instant();
@@ -102,7 +105,7 @@ final class DiscoveryRun {
         ObjectPage page = open.store().list(ObjectPrefix.ROOT);
         while (true) {
             page.objects().forEach(newest::add);
-            page.unnameable().forEach(name -> newest.foreign(name, "no object of Rekindle can have this name"));
+            page.unnameable().forEach(name -> newest.foreign(name, "the name is not a valid Rekindle object key"));
             Optional<PageToken> next = page.next();
             if (next.isEmpty()) {
                 return;
@@ -111,7 +114,8 @@ final class DiscoveryRun {
             if (page.next().equals(next)) {
                 throw new ObjectStoreException(
                         Kind.UNAVAILABLE,
-                        "the listing of " + open.store().location() + " does not go on: the same page comes again");
+                        "the listing of " + open.store().location()
+                                + " does not advance: the store returned the same page again");
             }
         }
     }
@@ -136,31 +140,30 @@ final class DiscoveryRun {
         }
     }
 
-    /** What lies at a key. */
+    /** What is stored at a key. */
     private sealed interface Read {
-        /** Nothing; it was removed since it was listed. */
+        /** The object was deleted after the listing. */
         record Gone() implements Read {}
 
-        /** Nothing that an EtcdBackup can be made for. */
+        /** No EtcdBackup can be created for the object. */
         record Unfit(String why) implements Read {}
 
-        /** A backup. */
         record Backup(Recreation recreation, CatalogueEntry entry) implements Read {}
     }
 
-    /** Fails only where the store answers nobody; what is wrong with this one object is an answer. */
+    /** Throws only if the whole store fails. A problem with this object is returned as a result. */
     private Read read(ObjectKey key, CatalogueReader reader) throws IOException {
         Optional<CatalogueEntry> there;
         try {
             there = reader.readOne(key);
             answered = true;
         } catch (IllegalArgumentException e) {
-            return new Read.Unfit("no manifest can lie beside it: " + e.getMessage());
+            return new Read.Unfit("no manifest key can be derived from its key: " + e.getMessage());
         } catch (ObjectStoreException e) {
             return switch (e.kind()) {
                 case DENIED, UNSUPPORTED, NOT_FOUND, CHANGED, INVALID_RANGE -> {
                     refusal = Optional.of(e);
-                    yield new Read.Unfit("the store does not let it be read: " + e.getMessage());
+                    yield new Read.Unfit("cannot read it from the store: " + e.getMessage());
                 }
                 case UNAVAILABLE, INTERRUPTED, OUTCOME_UNKNOWN, ALREADY_EXISTS, NO_SPACE -> throw e;
             };
@@ -199,7 +202,7 @@ final class DiscoveryRun {
         }
     }
 
-    /** Of what is no backup any more no EtcdBackup is left behind that was never said to be one. */
+    /** Deletes the key's EtcdBackup if its status was never written. */
     private void forget(ObjectKey key, KnownBackups known) {
         Optional.ofNullable(known.unsettled().get(key)).ifPresent(backups::remove);
     }
@@ -211,10 +214,12 @@ final class DiscoveryRun {
     }
 
     private String story(long strange) {
-        return newest.listed() + (newest.listed() == 1 ? " snapshot" : " snapshots") + ", of the newest "
+        return newest.listed() + (newest.listed() == 1 ? " snapshot" : " snapshots") + "; among the newest "
                 + wanted.limit()
-                + " of each etcd " + newest.bound() + found + " found, " + created + " created"
+                + " per etcd: " + newest.bound() + found + " found, " + created + " created"
                 + (strange == 0 ? "" : ", " + strange + " foreign")
-                + (newest.elsewhere() == 0 ? "" : ", " + newest.elsewhere() + " of namespaces that are not admitted");
+                + (newest.elsewhere() == 0
+                        ? ""
+                        : ", " + newest.elsewhere() + " in namespaces that are missing or not permitted");
     }
 }

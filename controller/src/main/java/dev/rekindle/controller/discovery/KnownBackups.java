@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The objects of one destination, and the writers of any, that have an EtcdBackup. To be made after the store was listed: whatever was written before had
- * its EtcdBackup then, so what has none now has lost it.
+ * Indexes existing EtcdBackups by their keys in one destination and by writer UID. Build it after listing the store:
+ * every listed object had an EtcdBackup when it was written, so one without has lost it.
  */
 final class KnownBackups {
     private final String destination;
@@ -30,7 +30,6 @@ final class KnownBackups {
         this.destination = destination;
     }
 
-    /** From all that there are. */
     static KnownBackups of(String destination, Stream<EtcdBackup> all) {
         var known = new KnownBackups(destination);
         all.forEach(known::add);
@@ -39,7 +38,7 @@ final class KnownBackups {
 
     private void add(EtcdBackup backup) {
         if (Discovered.awaitsStatus(backup)) {
-            // Its creator was ended before it could say what it found: its object is to be looked at again.
+            // The controller died before it wrote the status, so the object must be read again.
             Discovered.key(backup, destination).ifPresent(key -> unsettled.put(key, backup));
             return;
         }
@@ -63,17 +62,20 @@ final class KnownBackups {
         }
     }
 
-    /** Whether an EtcdBackup has written to this key, or stands for what lies there. */
+    /** Returns whether an EtcdBackup wrote to this key or was discovered at it. */
     boolean hasKey(String key) {
         return keys.contains(key);
     }
 
-    /** By their keys, those that were made for objects of the destination and say nothing yet. */
+    /** Returns this destination's discovered backups that have no status yet. */
     Map<ObjectKey, EtcdBackup> unsettled() {
         return Collections.unmodifiableMap(unsettled);
     }
 
-    /** Whether the EtcdBackup of this uid is in the namespace, or another there stands for what it has written and was not found to be anything else. */
+    /**
+     * Returns whether the namespace has the EtcdBackup with this UID, or a discovered one for it that has not failed
+     * verification.
+     */
     boolean hasWriter(String namespace, String uid) {
         return writers.contains(new Writer(namespace, uid));
     }

@@ -8,11 +8,14 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** In which namespaces backups may be made again: they are there, may use the destination, and let Rekindle work in them. Each is asked about once. */
+/**
+ * Decides in which namespaces backups may be recreated: they exist, may use the destination and have Rekindle enabled.
+ * Caches each result.
+ */
 final class Namespaces {
     private static final String ENABLED = "rekindle.dev/restore";
 
-    /** A store that others write to too may hold any number of first names. */
+    /** A shared store may have any number of top-level directories. */
     private static final int MOST = 1000;
 
     private final KubernetesClient client;
@@ -42,7 +45,7 @@ final class Namespaces {
         if (known.size() + 1 == MOST) {
             notes.add(
                     "/",
-                    "there are backups of more than " + MOST + " namespaces; those after " + name + " are left out");
+                    "there are backups of more than " + MOST + " namespaces; those after " + name + " are skipped");
         }
         known.put(name, obstacle.isEmpty());
         return obstacle.isEmpty();
@@ -55,7 +58,7 @@ final class Namespaces {
 
     private Optional<String> obstacle(String name) {
         if (!name.matches("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")) {
-            return Optional.of("no namespace can have this name");
+            return Optional.of("not a valid namespace name");
         }
         Namespace found = client.namespaces().withName(name).get();
         if (found == null) {
@@ -69,7 +72,7 @@ final class Namespaces {
                 Optional.ofNullable(found.getMetadata().getLabels()).orElse(Map.of());
         return "enabled".equals(labels.get(ENABLED))
                 ? Optional.empty()
-                : Optional.of("namespace " + name + " does not let Rekindle work in it; run: kubectl label namespace "
-                        + name + " " + ENABLED + "=enabled");
+                : Optional.of("namespace " + name + " is not enabled for Rekindle; run: kubectl label namespace " + name
+                        + " " + ENABLED + "=enabled");
     }
 }

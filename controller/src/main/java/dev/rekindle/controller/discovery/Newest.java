@@ -15,20 +15,21 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Takes a listing one object after the other and keeps the newest snapshots of each etcd, by the times in their names, so that memory does not grow with
- * the number of objects. Where those were too many in all, each etcd has an equal share, so that none with many takes the place of one with few. Backups of an EtcdBackup lie at {@code <namespace>/<cluster>/<name>}; everything else is only counted.
+ * Keeps each etcd's newest snapshots from a listing, by the timestamps in their names, in bounded memory. If the total
+ * exceeds the limit, each etcd gets an equal share. Objects that are not at {@code <namespace>/<cluster>/<name>} are
+ * only counted.
  */
 final class Newest {
     private static final Comparator<Kept> OLDEST_FIRST =
             Comparator.comparing(Kept::time).thenComparing(Kept::key);
 
-    /** A store that others write to too may hold any number of second names. */
+    /** A shared store may have any number of second-level directories. */
     private static final int MOST_OF_A_NAMESPACE = 1000;
 
-    /** The most EtcdBackups that a look makes or finds there. etcd keeps them all, and each of them has some kilobytes. */
+    /** The limit of EtcdBackups per scan. Each takes a few kilobytes in the cluster's etcd. */
     private static final int MOST_IN_ALL = 5000;
 
-    /** How far a clock may be off, in a store or where a name was given. */
+    /** Tolerated between the store and the writer that named the object. */
     private static final Duration CLOCKS = Duration.ofDays(1);
 
     private final int limit;
@@ -47,16 +48,15 @@ final class Newest {
     private record Kept(Instant time, ObjectKey key) {}
 
     /**
-     * Keeps so many of each etcd.
+     * Keeps {@code limit} snapshots per etcd.
      *
-     * @param admitted whether backups may be made in the namespace of this name
-     * @param notes hears of what is left out
+     * @param admitted tests whether backups may be created in a namespace
+     * @param notes receives what is skipped
      */
     Newest(int limit, Predicate<String> admitted, Notes notes) {
         this(limit, MOST_IN_ALL, admitted, notes);
     }
 
-    /** With another bound of all. */
     Newest(int limit, int most, Predicate<String> admitted, Notes notes) {
         this.limit = limit;
         this.share = limit;
@@ -65,7 +65,6 @@ final class Newest {
         this.notes = notes;
     }
 
-    /** The next object of the listing. */
     void add(StoredObject object) {
         ObjectKey key = object.key();
         if (BackupKeys.isManifest(key)
@@ -76,7 +75,7 @@ final class Newest {
         }
         String[] parts = key.value().split("/", -1);
         if (!BackupKeys.isSnapshot(key) || parts.length != 3) {
-            foreign(key.value(), "not named as the backup of an EtcdBackup: <namespace>/<cluster>/<name>.db");
+            foreign(key.value(), "the key does not match <namespace>/<cluster>/<name>.db");
             return;
         }
         listed++;
@@ -87,13 +86,13 @@ final class Newest {
         }
     }
 
-    /** A name that no key can have. */
+    /** Counts an object whose name is not that of a backup. */
     void foreign(String name, String why) {
         foreign++;
         notes.add(name, why);
     }
 
-    /** By its name, unless that says that it was made long after it was stored. */
+    /** Returns the time in the name, unless that is long after the object was stored. */
     private static Instant time(StoredObject object) {
         return BackupKeys.stamp(object.key())
                 .filter(stamp -> !stamp.isAfter(object.lastModified().plus(CLOCKS)))
@@ -106,8 +105,8 @@ final class Newest {
                 beyond++;
                 notes.add(
                         directory + "/",
-                        "left out: there are backups of more than " + MOST_OF_A_NAMESPACE
-                                + " etcds of this namespace, or of more than " + most + " in all");
+                        "skipped: there are backups of more than " + MOST_OF_A_NAMESPACE
+                                + " etcds in this namespace, or of more than " + most + " in total");
                 return;
             }
             directoriesOf.merge(namespace, 1, Integer::sum);
@@ -130,31 +129,29 @@ final class Newest {
         }
     }
 
-    /** What a look of so many leaves out beyond that, for its message; empty where that is nothing. */
+    /** Describes the total limits that applied, if any. */
     String bound() {
-        return (share == limit
-                        ? ""
-                        : "at most " + share + " each, since one look goes through no more than " + most + " in all, ")
-                + (beyond == 0 ? "" : beyond + " of too many etcds left out, ");
+        return (share == limit ? "" : "at most " + share + " each, since a scan is limited to " + most + " in total, ")
+                + (beyond == 0 ? "" : beyond + " skipped because there are too many etcds, ");
     }
 
-    /** Those that were kept, the newest of each etcd first. */
+    /** Returns the kept keys, each etcd's newest first. */
     Stream<ObjectKey> keys() {
         return directories.values().stream()
                 .flatMap(there -> there.stream().sorted(OLDEST_FIRST.reversed()).map(Kept::key));
     }
 
-    /** All snapshots by their names and places. */
+    /** Counts the objects whose keys match the backup layout. */
     long listed() {
         return listed;
     }
 
-    /** What is no snapshot of an EtcdBackup by its name. */
+    /** Counts the objects whose keys do not. */
     long foreign() {
         return foreign;
     }
 
-    /** Snapshots of namespaces for which no backup may be made. */
+    /** Counts the snapshots of ineligible namespaces. */
     long elsewhere() {
         return elsewhere;
     }

@@ -6,7 +6,7 @@ import dev.rekindle.controller.status.Sentences;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Says of some things why there is no EtcdBackup for them; of more than a status takes, the first. */
+/** Collects why objects were skipped, up to the limit of the status. */
 final class Notes {
     private final List<Note> notes = new ArrayList<>();
 

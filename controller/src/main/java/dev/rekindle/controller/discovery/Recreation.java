@@ -25,18 +25,16 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The EtcdBackup that is made for one object. A function of the object and its manifest, so that whoever makes it, and however often, comes to the same.
+ * The desired EtcdBackup for a discovered object. It depends only on the object and its manifest, so every controller
+ * derives the same one.
  *
- * @param destination name of the EtcdBackupDestination
- * @param key of the object
- * @param manifest that describes it
- * @param warning for its status
+ * @param warning to show in its status
  */
 record Recreation(String destination, ObjectKey key, Manifest manifest, Optional<String> warning) {
     private static final int LONGEST_NAME = 63;
     private static final int LONGEST_SUBDOMAIN = 253;
 
-    /** RFC 1123, as Kubernetes takes it for names. */
+    /** RFC 1123, as Kubernetes applies it to names. */
     private static final Pattern LABEL = Pattern.compile("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?");
 
     private static final Pattern SUBDOMAIN =
@@ -44,15 +42,15 @@ record Recreation(String destination, ObjectKey key, Manifest manifest, Optional
 
     private static final int TOLD = 8;
 
-    /** How far a clock may be off, in a store or beside an etcd. */
+    /** Tolerated between the store and the manifest's writer. */
     private static final Duration CLOCKS = Duration.ofDays(1);
 
-    /** As the definition has them; nobody will make an attempt. */
+    /** The CRD's defaults. No attempt ever runs. */
     private static final int ATTEMPTS = 3;
 
     private static final String TIMEOUT = "1h";
 
-    /** Why no EtcdBackup can be made; empty where one can. */
+    /** Returns why no EtcdBackup can be created, if so. */
     Optional<String> obstacle() {
         Manifest.Subject taken = manifest.backup();
         if (taken.name().isEmpty()
@@ -60,20 +58,19 @@ record Recreation(String destination, ObjectKey key, Manifest manifest, Optional
                 || taken.uid().isEmpty()
                 || taken.cluster().isEmpty()) {
             return Optional.of(
-                    "its manifest names no EtcdBackup, so another tool has taken it; restore it by source.object");
+                    "its manifest names no EtcdBackup, so another tool created it; restore it with source.object");
         }
         String namespace = taken.namespace().get();
         String cluster = taken.cluster().get();
         if (!LABEL.matcher(namespace).matches()
                 || !isName(cluster)
                 || !isName(taken.name().get())) {
-            return Optional.of(
-                    "its manifest has names of a namespace, an etcd or an EtcdBackup that nothing in Kubernetes can have");
+            return Optional.of("the namespace, etcd or EtcdBackup in its manifest is not a valid Kubernetes name");
         }
         return key.value().startsWith(namespace + "/" + cluster + "/")
                 ? Optional.empty()
-                : Optional.of("its manifest says that it is of etcd " + cluster + " in namespace " + namespace
-                        + ", but it does not lie below " + namespace + "/" + cluster + "/");
+                : Optional.of("its manifest names etcd " + cluster + " in namespace " + namespace
+                        + ", but it is not stored under " + namespace + "/" + cluster + "/");
     }
 
     private static boolean isName(String text) {
@@ -81,28 +78,28 @@ record Recreation(String destination, ObjectKey key, Manifest manifest, Optional
     }
 
     /**
-     * Why its manifest cannot be true of an object of this age; empty where it can. Who claims to be the newest for ever would be what {@code latest} means.
+     * Rejects a completion time long after the object was stored. Such a backup would remain the {@code latest}
+     * forever.
      */
     Optional<String> obstacle(Instant stored, Instant now) {
         Instant finished = manifest.time().finished();
         Instant known = stored.isBefore(now) ? stored : now;
         return finished.isAfter(known.plus(CLOCKS))
-                ? Optional.of("its manifest says that it was complete at " + finished + ", but it was in the store at "
-                        + known + " already")
+                ? Optional.of(
+                        "its manifest has the completion time " + finished + ", but it was already stored at " + known)
                 : Optional.empty();
     }
 
-    /** In which namespace. */
     String namespace() {
         return manifest.backup().namespace().orElseThrow();
     }
 
-    /** Uid of the EtcdBackup that took it. */
+    /** Returns the UID of the original EtcdBackup. */
     String writer() {
         return manifest.backup().uid().orElseThrow();
     }
 
-    /** Its name as it was; and one that follows from uid and key, for where that is another's. */
+    /** Returns the original name, and a fallback derived from UID and key. */
     List<String> names() {
         String name = manifest.backup().name().orElseThrow();
         String suffix = "-" + digest(writer() + " " + key.value()).substring(0, TOLD);
@@ -111,20 +108,20 @@ record Recreation(String destination, ObjectKey key, Manifest manifest, Optional
         return List.of(name, head + suffix);
     }
 
-    /** Whether an EtcdBackup stands for this object: the one that took it, or one that was made for it. */
+    /** Returns whether the EtcdBackup wrote this object or was discovered for it. */
     boolean isMadeAs(EtcdBackup found) {
         return Discovered.key(found, destination).equals(Optional.of(key))
                 || Discovered.awaitsStatus(found, writer())
                 || (!Discovered.isRefuted(found) && Discovered.writer(found).equals(writer()));
     }
 
-    /** Whether it was made for a copy of this object in another destination, whose look has yet to say what it found. */
+    /** Returns whether the EtcdBackup was created for a copy in another destination and still awaits its status. */
     boolean isOfAnother(EtcdBackup found) {
         return Discovered.awaitsStatus(found)
                 && Discovered.key(found, destination).isEmpty();
     }
 
-    /** To be created under one of its names. Deleting it never deletes the object, unless somebody changes the policy. */
+    /** Builds the EtcdBackup. Deleting it keeps the object, unless a user changes the policy. */
     EtcdBackup resource(String name) {
         var backup = new EtcdBackup();
         backup.setMetadata(new ObjectMetaBuilder()
@@ -149,7 +146,10 @@ record Recreation(String destination, ObjectKey key, Manifest manifest, Optional
         return backup;
     }
 
-    /** The manifest tells the name of the cluster and the URL that was read, and not what that was named by. Only a StatefulSet's name may have dots. */
+    /**
+     * Approximates the source, since the manifest records only the cluster name and a URL. Only a StatefulSet source
+     * allows dots in its name.
+     */
     private BackupSource source() {
         String cluster = manifest.backup().cluster().orElseThrow();
         return cluster.contains(".")
@@ -167,7 +167,7 @@ record Recreation(String destination, ObjectKey key, Manifest manifest, Optional
             return HexFormat.of()
                     .formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is unavailable", e);
         }
     }
 }

@@ -32,7 +32,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Reads the object of a backup from its first byte to its last, and says whether it is what was recorded. Safe for use by several threads. */
+/** Reads a backup's whole object and compares it with its manifest. Thread-safe. */
 final class StoredBytes {
     private static final int BUFFER_BYTES = 1 << 20;
     private static final long ROW_BUDGET_BYTES = 32L << 20;
@@ -43,19 +43,17 @@ final class StoredBytes {
         this.destinations = destinations;
     }
 
-    /** What is so of the bytes. */
     sealed interface Verdict {
-        /** They are what the manifest says. */
         record Proved(Manifest manifest, SnapshotReport report) implements Verdict {}
 
-        /** They are not, or are not there any more. */
+        /** The object is missing or differs from its manifest. */
         record Refuted(Layer layer, ProblemException problem) implements Verdict {}
 
-        /** Nobody can tell. */
+        /** The object could not be read. */
         record Unknown(ProblemException problem) implements Verdict {}
     }
 
-    /** Looks at the very version that the status names. */
+    /** Verifies the exact version that the status names. */
     Verdict look(EtcdBackup backup) {
         StoredObjectReport stored = Objects.requireNonNull(backup.getStatus().object());
         try (OpenDestination open =
@@ -63,14 +61,14 @@ final class StoredBytes {
             Optional<CatalogueEntry> entry =
                     new CatalogueReader(open.store(), open.verifier()).readOne(new ObjectKey(stored.key()));
             if (entry.isEmpty()) {
-                return refuted(Layer.STORE, Reason.OBJECT_NOT_FOUND, stored.key() + " is not there any more");
+                return refuted(Layer.STORE, Reason.OBJECT_NOT_FOUND, stored.key() + " no longer exists");
             }
             StoredObject object = entry.get().object().orElseThrow();
             if (!object.version().value().equals(stored.version())) {
                 return refuted(
                         Layer.STORE,
                         Reason.OBJECT_CHANGED,
-                        stored.key() + " is another version than was found: expected " + stored.version() + ", found "
+                        stored.key() + " has changed since discovery: expected version " + stored.version() + ", found "
                                 + object.version());
             }
             if (!entry.get().signatureCheck().permits()) {
@@ -82,7 +80,7 @@ final class StoredBytes {
                 return refuted(
                         Layer.MANIFEST,
                         Reason.OBJECT_CHANGED,
-                        "the manifest beside " + stored.key() + " is not the one that was found: "
+                        "the manifest of " + stored.key() + " has changed since discovery: "
                                 + entry.get().explanation());
             }
             return scanned(open.store(), object, manifest, open.dataKey(manifest));
@@ -107,7 +105,10 @@ final class StoredBytes {
                 manifest.verify(report).stream().map(Object::toString).collect(Collectors.joining("; "));
         return differences.isEmpty()
                 ? new Verdict.Proved(manifest, report)
-                : refuted(Layer.MANIFEST, Reason.OBJECT_CHANGED, "it is not what its manifest says: " + differences);
+                : refuted(
+                        Layer.MANIFEST,
+                        Reason.OBJECT_CHANGED,
+                        "the object does not match its manifest: " + differences);
     }
 
     private static Verdict judged(Exception failure) {

@@ -23,13 +23,13 @@ import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads and proves what was discovered, when a person asks for it by {@link Discovered#VERIFY}. One that is cut off begins anew. */
+/** Verifies a discovered backup when a user sets {@link Discovered#VERIFY}. An interrupted verification starts over. */
 public final class VerificationReconciler implements Reconciler<EtcdBackup> {
     private static final Logger LOG = LoggerFactory.getLogger(VerificationReconciler.class);
     private static final Duration AGAIN = Duration.ofSeconds(30);
     private static final Duration TURN = Duration.ofSeconds(3);
 
-    /** How many are read at a time; each takes some 40 MiB. */
+    /** Each verification needs about 40 MiB. */
     private static final int AT_ONCE = 2;
 
     private static final int TRIES = 5;
@@ -40,12 +40,11 @@ public final class VerificationReconciler implements Reconciler<EtcdBackup> {
     private final Semaphore turns;
     private final NamespaceLimit limit = new NamespaceLimit(AT_ONCE - 1);
 
-    /** A reconciler that reads and writes by this client, which stays the caller's. */
+    /** Creates the reconciler. The caller closes the client. */
     public VerificationReconciler(KubernetesClient client, Destinations destinations, InstantSource clock) {
         this(client, destinations, clock, new Semaphore(AT_ONCE));
     }
 
-    /** With other turns. */
     VerificationReconciler(KubernetesClient client, Destinations destinations, InstantSource clock, Semaphore turns) {
         this.client = client;
         this.bytes = new StoredBytes(destinations);
@@ -53,7 +52,7 @@ public final class VerificationReconciler implements Reconciler<EtcdBackup> {
         this.turns = turns;
     }
 
-    /** Hears of annotations, and of nothing but what was discovered. */
+    /** Watches only discovered backups, including changes of their annotations. */
     public static void configure(ControllerConfigurationOverrider<EtcdBackup> controller) {
         new LeanStore<EtcdBackup>().configure(controller);
         controller
@@ -74,7 +73,7 @@ public final class VerificationReconciler implements Reconciler<EtcdBackup> {
     UpdateControl<EtcdBackup> verify(EtcdBackup seen) {
         UpdateControl<EtcdBackup> nothing = UpdateControl.noUpdate();
 
-        // The threads of all reconcilers are one pool: whoever waits for a turn must not hold one of them.
+        // All reconcilers share one thread pool, so do not block here.
         if (!turns.tryAcquire()) {
             return nothing.rescheduleAfter(TURN);
         }
@@ -89,7 +88,7 @@ public final class VerificationReconciler implements Reconciler<EtcdBackup> {
         }
     }
 
-    /** Whether there is an answer, or it is to be looked at again. */
+    /** Returns false if the verification must be retried. */
     private boolean answer(EtcdBackup asked, String request) {
         StoredBytes.Verdict verdict = bytes.look(asked);
         if (verdict instanceof StoredBytes.Verdict.Unknown(ProblemException problem) && isPassing(problem)) {
@@ -138,7 +137,7 @@ public final class VerificationReconciler implements Reconciler<EtcdBackup> {
         }
     }
 
-    /** As it is now; empty where it is gone, goes, or has nothing that could be read. */
+    /** Reads the backup; empty if it is deleted, is being deleted or has no discovered object. */
     private Optional<EtcdBackup> live(EtcdBackup seen) {
         return Optional.ofNullable(client.resources(EtcdBackup.class)
                         .inNamespace(seen.getMetadata().getNamespace())

@@ -1,4 +1,4 @@
-/** Finds backups that lie in a destination and have no EtcdBackup, and makes one for each. */
+/** Creates EtcdBackups for stored backups that have none. */
 @NullMarked
 package dev.rekindle.controller.discovery;
 

@@ -16,34 +16,25 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The last backup of one EtcdCluster. Pure.
- *
- * @param cluster that is being deleted
- * @param destination that it names
- */
+/** The desired final backup of an EtcdCluster that is being deleted. */
 record FinalBackup(HasMetadata cluster, String destination) {
     private static final int LONGEST_NAME = 63;
     private static final int UID_DIGITS = 8;
     private static final int ATTEMPTS = 10;
     private static final String TIMEOUT = "24h";
 
-    /** By how much the clocks of several API servers may differ. */
+    /** Tolerated between API servers. */
     private static final Duration CLOCKS = Duration.ofSeconds(10);
 
-    /** What is known of it. */
     enum Standing {
-        /** It waits or runs. */
         UNDER_WAY,
-        /** It is stored and proved. */
         COMPLETE,
-        /** It will not be. */
         FAILED,
-        /** What bears its name is another's, or older than the deletion. */
+        /** The EtcdBackup with this name has another source or predates the deletion. */
         ANOTHER
     }
 
-    /** Follows from the cluster, and not only from its name, so that one is taken of each. */
+    /** Derives the name from the cluster's UID, so that a recreated cluster gets its own final backup. */
     String name() {
         String suffix = "-final-" + cluster.getMetadata().getUid().substring(0, UID_DIGITS);
         String name = cluster.getMetadata().getName();
@@ -52,7 +43,7 @@ record FinalBackup(HasMetadata cluster, String destination) {
                 + suffix;
     }
 
-    /** An ordinary one, which stays. */
+    /** Builds an ordinary EtcdBackup that outlives the cluster. */
     EtcdBackup resource() {
         var backup = new EtcdBackup();
         backup.setMetadata(new ObjectMetaBuilder()
@@ -71,7 +62,6 @@ record FinalBackup(HasMetadata cluster, String destination) {
         return backup;
     }
 
-    /** How one of its name stands to it. */
     Standing standing(EtcdBackup found) {
         Instant asked =
                 Instant.parse(cluster.getMetadata().getDeletionTimestamp()).minus(CLOCKS);
@@ -85,7 +75,7 @@ record FinalBackup(HasMetadata cluster, String destination) {
         return found.getStatus().phase() == BackupPhase.COMPLETED ? Standing.COMPLETE : Standing.FAILED;
     }
 
-    /** Why its latest attempt that is over failed; empty as long as none did. */
+    /** Returns the message of the latest failed attempt, if any. */
     static Optional<String> lastFailure(EtcdBackup found) {
         return Optional.ofNullable(found.getStatus()).stream()
                 .flatMap(status -> status.attempts().reversed().stream())

@@ -31,17 +31,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks every few seconds for EtcdClusters that are being deleted and are held by {@link #MARK}, has an EtcdBackup taken of each, and lets it go once that is
- * complete. A policy puts the finalizer there and takes it away with the annotation ({@code config/final-backup}); where that is not installed, nobody is asked
- * for anything. Two at once do what one would: the EtcdBackup's name follows from the cluster.
+ * Polls for deleted EtcdClusters with the finalizer {@link #MARK}, creates an EtcdBackup for each, and removes the
+ * finalizer when it completes.
+ *
+ * <p>The admission policy in {@code config/final-backup} adds and removes the finalizer with the annotation. Without
+ * that policy this class does nothing. Concurrent controllers are safe, because the backup's name is derived from the
+ * cluster.
  */
 public final class FinalBackups implements AutoCloseable {
-    /** The annotation, whose value is the name of a destination, and the finalizer. */
+    /** The name of both the finalizer and the annotation, whose value is a destination. */
     static final String MARK = "rekindle.dev/final-backup";
 
     private static final Logger LOG = LoggerFactory.getLogger(FinalBackups.class);
 
-    /** In pauses: how often is looked whether the policy was installed. */
+    /** The number of polls between checks whether the policy is installed. */
     private static final int INSTALLED_EVERY = 10;
 
     private static final int QUOTED = 400;
@@ -54,7 +57,7 @@ public final class FinalBackups implements AutoCloseable {
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofVirtual().name("final-backups").factory());
 
-    /** By uid, what was last said of a cluster. Only its thread looks. */
+    /** The last message per cluster UID. Only the polling thread uses it. */
     private final Map<String, String> told = new HashMap<>();
 
     private int looks;
@@ -65,7 +68,7 @@ public final class FinalBackups implements AutoCloseable {
         this.events = events;
     }
 
-    /** Begins to look, with this pause between two looks. Client and events stay the caller's. */
+    /** Starts polling. The caller closes the client and the events. */
     public static FinalBackups start(KubernetesClient client, Events events, Duration pause) {
         var backups = new FinalBackups(client, events);
         var _ = backups.thread.scheduleWithFixedDelay(
@@ -90,8 +93,8 @@ public final class FinalBackups implements AutoCloseable {
                 held.forEach(cluster -> safely(cluster, this::lead));
             }
         } catch (RuntimeException e) {
-            installed = false; // asked again after a while, so that the log does not fill
-            LOG.atWarn().log("cannot look for EtcdClusters that wait for a final backup: {}", e.getMessage());
+            installed = false; // pauses polling, so that the log does not fill up
+            LOG.atWarn().log("cannot list the EtcdClusters that wait for a final backup: {}", e.getMessage());
         }
     }
 
@@ -107,7 +110,7 @@ public final class FinalBackups implements AutoCloseable {
                 && cluster.getMetadata().getFinalizers().contains(MARK);
     }
 
-    /** One that was annotated before the policy was in force, if only by a second. */
+    /** Detects a cluster that was annotated before the policy took effect. */
     private static boolean isOverlooked(HasMetadata cluster) {
         return cluster.getMetadata().getDeletionTimestamp() == null
                 && destination(cluster).isPresent()
@@ -118,16 +121,16 @@ public final class FinalBackups implements AutoCloseable {
         return Optional.ofNullable(cluster.getMetadata().getAnnotations()).map(all -> all.get(MARK));
     }
 
-    /** One that fails holds up no other. */
+    /** Keeps one cluster's failure from blocking the others. */
     private static void safely(GenericKubernetesResource cluster, Consumer<GenericKubernetesResource> step) {
         try {
             step.accept(cluster);
         } catch (RuntimeException e) {
-            LOG.atWarn().addKeyValue("cluster", name(cluster)).log("its final backup waits: {}", e.getMessage());
+            LOG.atWarn().addKeyValue("cluster", name(cluster)).log("the final backup is delayed: {}", e.getMessage());
         }
     }
 
-    /** A write that changes nothing has the policy look at it, which alone sets finalizers. */
+    /** Triggers the admission policy with an empty patch. Only the policy adds the finalizer. */
     private void hold(GenericKubernetesResource cluster) {
         patch(cluster, "{}");
     }
@@ -135,7 +138,7 @@ public final class FinalBackups implements AutoCloseable {
     private void lead(GenericKubernetesResource cluster) {
         String destination = destination(cluster).orElse("");
         if (destination.isEmpty()) {
-            letGo(cluster, Reason.CANCELLED, "nobody asks for a final backup any more");
+            letGo(cluster, Reason.CANCELLED, "a final backup is no longer requested");
             return;
         }
         var wanted = new FinalBackup(cluster, destination);
@@ -155,23 +158,25 @@ public final class FinalBackups implements AutoCloseable {
                                 failure -> tell(
                                         cluster,
                                         Reason.BACKUP_REFUSED,
-                                        "it does not go yet, since " + name + " has failed and is tried again: "
-                                                + quoted(failure) + "; mend that, or " + wayOut(cluster)),
-                                () -> tell(cluster, Reason.RUNNING, "it goes as soon as " + name + " is complete"));
+                                        "deletion is delayed: " + name + " failed and is being retried: "
+                                                + quoted(failure) + "; fix that, or " + wayOut(cluster)),
+                                () -> tell(
+                                        cluster, Reason.RUNNING, "deletion continues when " + name + " is complete"));
             case COMPLETE -> letGo(cluster, Reason.COMPLETED, name + " is its final backup");
             case FAILED ->
                 tell(
                         cluster,
                         Reason.BACKUP_REFUSED,
-                        "it does not go, since " + name + " failed: "
-                                + quoted(found.get().getStatus().message()) + "; delete that to have another taken, or "
+                        "deletion is blocked: " + name + " failed: "
+                                + quoted(found.get().getStatus().message())
+                                + "; delete that EtcdBackup to try again, or "
                                 + wayOut(cluster));
             case ANOTHER ->
                 tell(
                         cluster,
                         Reason.BACKUP_REFUSED,
-                        "it does not go, since " + name + " is none of now and of this cluster; delete that with"
-                                + " deletionPolicy: Retain, so that its snapshot stays, or "
+                        "deletion is blocked: " + name + " predates the deletion or has another source; delete it with"
+                                + " deletionPolicy: Retain to keep its snapshot, or "
                                 + wayOut(cluster));
         }
     }
@@ -180,7 +185,9 @@ public final class FinalBackups implements AutoCloseable {
         HasMetadata cluster = wanted.cluster();
         try {
             client.resource(wanted.resource()).create();
-            LOG.atInfo().addKeyValue("cluster", name(cluster)).log("is being deleted; {} is asked for", wanted.name());
+            LOG.atInfo()
+                    .addKeyValue("cluster", name(cluster))
+                    .log("the cluster is being deleted; created final backup {}", wanted.name());
         } catch (KubernetesClientException e) {
             if (e.getCode() == HttpURLConnection.HTTP_CONFLICT) {
                 return; // another controller was faster
@@ -195,7 +202,7 @@ public final class FinalBackups implements AutoCloseable {
             tell(
                     cluster,
                     Reason.BACKUP_REFUSED,
-                    "it does not go, since its final backup is refused: "
+                    "deletion is blocked: the final backup was rejected: "
                             + NamespaceRights.missing(e)
                                     .map(ProblemException::sentence)
                                     .orElseGet(() -> quoted(Refusal.said(e)) + "; correct the annotation")
@@ -203,11 +210,14 @@ public final class FinalBackups implements AutoCloseable {
         }
     }
 
-    /** Its pods are deleted with everything else there, and nothing can be created any more: to hold it would only hold the namespace, for ever. */
+    /**
+     * Skips the backup. A terminating namespace deletes the pods and accepts no new objects, so the finalizer would
+     * block it forever.
+     */
     private void goesWithItsNamespace(HasMetadata cluster) {
         String namespace = cluster.getMetadata().getNamespace();
         String sentence = "EtcdCluster " + cluster.getMetadata().getName()
-                + " went with its namespace, in which no final backup could be taken; delete clusters before their namespace";
+                + " was deleted with its namespace, so no final backup could be taken; delete clusters before their namespace";
         Namespace place = client.namespaces().withName(namespace).get();
         if (place != null) {
             events.tell(place, "FinalBackup", Reason.BACKUP_REFUSED, sentence);
@@ -218,7 +228,7 @@ public final class FinalBackups implements AutoCloseable {
 
     private void letGo(HasMetadata cluster, Reason reason, String why) {
         takeFinalizer(cluster);
-        tell(cluster, reason, "it is let go: " + why);
+        tell(cluster, reason, "deletion continues: " + why);
     }
 
     private void takeFinalizer(HasMetadata cluster) {
@@ -234,7 +244,6 @@ public final class FinalBackups implements AutoCloseable {
         patch(cluster, patch);
     }
 
-    /** Where it is gone already there is nothing to do. */
     private void patch(HasMetadata cluster, String patch) {
         try {
             client.genericKubernetesResources(EtcdClusters.CONTEXT)
@@ -248,7 +257,7 @@ public final class FinalBackups implements AutoCloseable {
         }
     }
 
-    /** Once, as long as nothing else is to be said of it. */
+    /** Emits an Event unless it repeats the previous one. */
     private void tell(HasMetadata cluster, Reason reason, String sentence) {
         if (!sentence.equals(told.put(cluster.getMetadata().getUid(), sentence))) {
             LOG.atInfo().addKeyValue("cluster", name(cluster)).log("{}", sentence);
@@ -264,13 +273,13 @@ public final class FinalBackups implements AutoCloseable {
                 .isPresent();
     }
 
-    /** Short enough for an Event to end with what to do. */
+    /** Truncates a message so that the Event has room for the next step. */
     private static String quoted(@Nullable String message) {
         return Sentences.fitted(String.valueOf(message), QUOTED);
     }
 
     private static String wayOut(HasMetadata cluster) {
-        return "let it go without one: kubectl -n " + cluster.getMetadata().getNamespace()
+        return "skip the final backup: kubectl -n " + cluster.getMetadata().getNamespace()
                 + " annotate etcdclusters.operator.etcd.io "
                 + cluster.getMetadata().getName() + " " + MARK + "-";
     }

@@ -1,4 +1,4 @@
-/** Takes a last backup of an EtcdCluster that asks for one before it goes. Part of an install with {@code config/final-backup}. */
+/** Takes a final backup before an annotated EtcdCluster is deleted. Requires {@code config/final-backup}. */
 @NullMarked
 package dev.rekindle.controller.farewell;
 

@@ -14,36 +14,36 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What serves the volume of one destination: a Deployment of one pod, a Service and a Secret, all of one name, which go with the destination.
+ * The volume server of one destination: a single-pod Deployment, a Service and a Secret. They share one name and are
+ * owned by the destination.
  *
- * @param namespace that Rekindle is installed in
+ * @param namespace the install namespace
  */
 record Keeper(EtcdBackupDestination destination, PvcDestination volume, String namespace) {
     static final String LABEL = "rekindle.dev/volume-of";
     static final String APP = "rekindle-volume";
     private static final String PREFIX = "volume-";
-    /** Of a Service's name, which is a DNS label (RFC 1035). */
+    /** A Service name is a DNS label (RFC 1035). */
     private static final int LONGEST = 63;
 
     private static final int DIGITS = 10;
 
-    /** Of a destination that lies on a volume; empty for others. */
+    /** Returns empty unless the destination is a volume. */
     static Optional<Keeper> of(EtcdBackupDestination destination, String namespace) {
         return Optional.ofNullable(destination.getSpec().pvc()).map(pvc -> new Keeper(destination, pvc, namespace));
     }
 
-    /** Whether more than one namespace may use the volume. */
+    /** Returns whether more than one namespace may use the volume. */
     boolean isShared() {
         NamespaceAccess access = destination.getSpec().namespaces();
         return access.from() != NamespaceAccess.From.NAMES || access.names().size() > 1;
     }
 
-    /** Of its objects. */
     String name() {
         return name(destination.getMetadata().getName());
     }
 
-    /** For a destination of this name; two destinations never have one. */
+    /** Returns a valid Service name that is unique to the destination. */
     static String name(String destination) {
         String whole = PREFIX + destination;
         if (whole.length() <= LONGEST && !destination.contains(".")) {
@@ -53,35 +53,33 @@ record Keeper(EtcdBackupDestination destination, PvcDestination volume, String n
         return begin + "-" + digits(destination);
     }
 
-    /** Ten hex digits of a text's SHA-256. */
+    /** Returns the first ten hex digits of the text's SHA-256. */
     static String digits(String text) {
         try {
             byte[] digest = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
             return HexFormat.of().formatHex(digest).substring(0, DIGITS);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is unavailable", e);
         }
     }
 
-    /** What its pod, and no other, is found by. */
     Map<String, String> selector() {
         return Map.of("app.kubernetes.io/name", APP, LABEL, name());
     }
 
-    /** Whether an object of its name is a keeper's, of this destination or of an earlier one of its name. */
+    /** Returns whether Rekindle created the object, for this destination or an earlier one with its name. */
     boolean made(HasMetadata object) {
         Map<String, String> labels = object.getMetadata().getLabels();
         return labels != null && name().equals(labels.get(LABEL));
     }
 
-    /** Whether it goes with this very destination, and not with an earlier one of its name. */
+    /** Returns whether this destination owns the object, by UID. */
     boolean owns(HasMetadata object) {
         return object.getMetadata().getOwnerReferences().stream()
                 .anyMatch(
                         owner -> owner.getUid().equals(destination.getMetadata().getUid()));
     }
 
-    /** Of its objects. */
     ObjectMeta metadata() {
         return new ObjectMetaBuilder()
                 .withName(name())

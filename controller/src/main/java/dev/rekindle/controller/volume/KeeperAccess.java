@@ -6,19 +6,18 @@ import dev.rekindle.controller.status.ProblemException;
 import java.net.URI;
 
 /**
- * How the keeper of a destination is reached. Its text shows no secret.
+ * How to reach a volume server. {@code toString} omits the secret.
  *
- * @param certificate in PEM, which alone is to be trusted
- * @param requestSecret in Base64, to sign requests with
+ * @param certificate in PEM; the only one to trust
+ * @param requestSecret in Base64; signs requests
  */
 public record KeeperAccess(URI url, String certificate, String requestSecret) {
 
     /**
-     * As the Secret of the keeper says.
+     * Reads the volume server's Secret.
      *
-     * @param destination name of an EtcdBackupDestination that lies on a volume
-     * @param namespace that Rekindle is installed in
-     * @throws ProblemException {@code DestinationNotReady} before there is a keeper
+     * @param namespace the install namespace
+     * @throws ProblemException {@code DestinationNotReady} if the Secret does not exist yet
      */
     public static KeeperAccess of(String destination, String namespace, Secrets secrets) throws ProblemException {
         try {
@@ -30,8 +29,8 @@ public record KeeperAccess(URI url, String certificate, String requestSecret) {
             }
             throw new ProblemException(
                     Reason.DESTINATION_NOT_READY,
-                    "the pod that serves its volume has not been started yet; kubectl describe etcdbackupdestinations.rekindle.dev "
-                            + destination + " tells why",
+                    "the volume server has not started yet; run kubectl describe etcdbackupdestinations.rekindle.dev "
+                            + destination + " for details",
                     e);
         }
     }

@@ -19,7 +19,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The objects of a keeper, as they should be. Pure. Its pod keeps to what PSA calls restricted and has no token of the API server. */
+/**
+ * The desired objects of a volume server. The pod meets the restricted Pod Security Standard and has no service account
+ * token.
+ */
 record KeeperObjects(Keeper keeper) {
     static final int PORT = 8443;
     private static final String VOLUME = "volume";

@@ -18,16 +18,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The program of a keeper: serves a directory of the volume that is mounted into its pod. It knows no API server.
+ * The main program of a volume server. It serves a directory of the mounted volume and never calls the API server.
  *
  * <ul>
- *   <li>{@code REKINDLE_VOLUME_PREFIX}: the directory on the volume. Left out: its root.
+ *   <li>{@code REKINDLE_VOLUME_PREFIX}: the directory on the volume. Default: its root.
  *   <li>{@code REKINDLE_VOLUME_SHARED}: {@code true} if several namespaces may write to it.
  *   <li>{@value #VOLUME}: where the volume is mounted; {@value #CREDENTIALS}: certificate, key and secret.
  * </ul>
  */
 public final class KeeperProcess implements AutoCloseable {
-    /** What the image is started with. */
+    /** The container argument that selects this program. */
     public static final String ARGUMENT = "keep-volume";
 
     static final String PREFIX = "REKINDLE_VOLUME_PREFIX";
@@ -43,7 +43,7 @@ public final class KeeperProcess implements AutoCloseable {
         this.server = server;
     }
 
-    /** Serves from now on. Fails for people where the volume cannot be written to, or something is not mounted. */
+    /** Starts the server. Throws, with a message for users, if the volume is not writable or a mount is missing. */
     public static KeeperProcess start(Map<String, String> environment) throws IOException {
 
         String prefix = Optional.ofNullable(environment.get(PREFIX)).orElse("");
@@ -55,7 +55,7 @@ public final class KeeperProcess implements AutoCloseable {
                 new InetSocketAddress(KeeperObjects.PORT));
     }
 
-    /** The same with other places; port 0 is any that is free. */
+    /** Starts the server with other paths. Port 0 selects a free port. */
     static KeeperProcess start(Path volume, String prefix, boolean shared, Path credentials, InetSocketAddress address)
             throws IOException {
         Path directory = directory(volume, prefix);
@@ -71,7 +71,7 @@ public final class KeeperProcess implements AutoCloseable {
         LOG.atInfo()
                 .addKeyValue("directory", directory)
                 .addKeyValue("port", server.address().getPort())
-                .log("serves the volume");
+                .log("serving the volume");
         return new KeeperProcess(server);
     }
 
@@ -95,7 +95,7 @@ public final class KeeperProcess implements AutoCloseable {
     private static IOException notWritable(Path directory, @Nullable IOException cause) {
         return new IOException(
                 "the directory " + directory
-                        + " cannot be written to by user and group 65532; give it to them, or use a volume that heeds fsGroup",
+                        + " is not writable by user and group 65532; change its owner, or use a volume that supports fsGroup",
                 cause);
     }
 
@@ -103,12 +103,11 @@ public final class KeeperProcess implements AutoCloseable {
         return Files.readString(credentials.resolve(name));
     }
 
-    /** Where it listens. */
     int port() {
         return server.address().getPort();
     }
 
-    /** Ends connections; uploads that are not complete leave nothing. */
+    /** Closes all connections and discards incomplete uploads. */
     @Override
     public void close() {
         server.close();

@@ -16,12 +16,11 @@ import java.util.TreeMap;
 import okhttp3.tls.HeldCertificate;
 
 /**
- * What a keeper and its callers share: its certificate, which is trusted by itself alone, and the secret that requests are signed with. Its text shows neither.
+ * The credentials that a volume server shares with its clients. {@code toString} omits them.
  *
- * @param url of the keeper
- * @param certificate in PEM; good for the host of the URL and for nothing else
+ * @param certificate in PEM; self-signed and valid only for the URL's host
  * @param privateKey in PEM, PKCS #8
- * @param requestSecret a {@link SharedSecret} in Base64
+ * @param requestSecret a {@link SharedSecret} in Base64 that signs requests
  */
 record KeeperSecret(URI url, String certificate, String privateKey, String requestSecret) {
     static final String URL = "url";
@@ -30,12 +29,11 @@ record KeeperSecret(URI url, String certificate, String privateKey, String reque
     static final String REQUEST_SECRET = "request-secret";
 
     private static final Duration LIFE = Duration.ofDays(365);
-    /** A restore's ticket may have been signed just before. */
+    /** Renewal is early, because a restore's ticket may have just been signed. */
     private static final Duration RENEWED_BEFORE = Duration.ofDays(30);
 
     private static final Duration CLOCKS_MAY_DIFFER = Duration.ofHours(1);
 
-    /** A new one. */
     static KeeperSecret fresh(URI url, Instant now) {
         HeldCertificate held = new HeldCertificate.Builder()
                 .commonName("rekindle-volume")
@@ -52,7 +50,7 @@ record KeeperSecret(URI url, String certificate, String privateKey, String reque
                 SharedSecret.random().base64());
     }
 
-    /** From a Secret; fails with {@code SecretNotFound} where a value is missing or makes no sense. */
+    /** Parses a Secret. Fails with {@code SecretNotFound} if a value is missing or invalid. */
     static KeeperSecret read(SecretValues values) throws ProblemException {
         try {
             return new KeeperSecret(
@@ -61,11 +59,14 @@ record KeeperSecret(URI url, String certificate, String privateKey, String reque
                     new String(values.bytes(PRIVATE_KEY), StandardCharsets.UTF_8),
                     values.text(REQUEST_SECRET));
         } catch (IllegalArgumentException e) {
-            throw values.unusable(URL, "is no URL");
+            throw values.unusable(URL, "is not a URL");
         }
     }
 
-    /** Whether it is that of a keeper which is there, and is good now and for a while; not yet, where the clock was ahead when it was made. */
+    /**
+     * Returns whether the certificate is for this URL, is valid now and is not due for renewal. It may not be valid yet
+     * if the clock was ahead.
+     */
     boolean isGoodFor(URI at, Instant now) {
         try {
             var parsed = (X509Certificate) CertificateFactory.getInstance("X.509")
@@ -78,13 +79,15 @@ record KeeperSecret(URI url, String certificate, String privateKey, String reque
         }
     }
 
-    /** The same secret of requests with a new certificate. Tickets that are out trust the old one, and are written anew when half of their time is over. */
+    /**
+     * Replaces the certificate and keeps the request secret. Issued tickets trust the old certificate until they are
+     * reissued at half their lifetime.
+     */
     KeeperSecret renewed(URI at, Instant now) {
         KeeperSecret fresh = fresh(at, now);
         return new KeeperSecret(fresh.url(), fresh.certificate(), fresh.privateKey(), requestSecret);
     }
 
-    /** As the values of a Secret. */
     Map<String, String> values() {
         var values = new TreeMap<String, String>();
         values.put(URL, url.toString());
@@ -94,7 +97,7 @@ record KeeperSecret(URI url, String certificate, String privateKey, String reque
         return values;
     }
 
-    /** Changes when the pod has to be started anew to have it. */
+    /** Returns a hash that changes when the pod must restart. */
     String fingerprint() {
         return Keeper.digits(certificate + requestSecret);
     }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Has a keeper run for each destination that lies on a volume. Safe for use by several threads. */
+/** Deploys a volume server for each volume destination. Thread-safe. */
 public final class Keepers {
     private static final Logger LOG = LoggerFactory.getLogger(Keepers.class);
     private static final String MANAGER = "rekindle";
@@ -34,7 +34,7 @@ public final class Keepers {
     private final Install install;
     private final InstantSource clock;
 
-    /** Reads and writes by this client, which stays the caller's. */
+    /** Creates the instance. The caller closes the client. */
     public Keepers(KubernetesClient client, Install install, InstantSource clock) {
         this.client = client;
         this.install = install;
@@ -42,8 +42,8 @@ public final class Keepers {
     }
 
     /**
-     * Makes what is missing and puts right what is not as it should be; nothing for a destination that does not lie on a volume. Fails with
-     * {@code DestinationNotReady}, and with what Kubernetes says, until its pod serves.
+     * Creates or repairs the volume server, if the destination is a volume. Fails with {@code DestinationNotReady} and
+     * the cause until the pod is ready.
      */
     public void ensure(EtcdBackupDestination destination) throws ProblemException {
         Optional<Keeper> found = Keeper.of(destination, install.namespace());
@@ -62,14 +62,13 @@ public final class Keepers {
         if (!serves(deployment)) {
             throw new ProblemException(
                     Reason.DESTINATION_NOT_READY,
-                    "the pod that serves its volume is not ready: "
-                            + trouble(keeper).orElse("it is being started"));
+                    "the volume server is not ready: " + trouble(keeper).orElse("its pod is starting"));
         }
     }
 
     /**
-     * The one that is there, if it is good. Of several controllers at once one writes it, and the others find it: a pod that has been given another than its callers
-     * have serves nobody.
+     * Returns the existing Secret if it is valid, or writes a new one. Only one of several controllers wins the write,
+     * because the pod and its clients must use the same credentials.
      */
     private KeeperSecret secret(Keeper keeper, KeeperObjects objects, URI url) throws ProblemException {
         for (int tries = 0; tries < SECRET_TRIES; tries++) {
@@ -88,14 +87,14 @@ public final class Keepers {
             KeeperSecret fresh = known.map(secret -> secret.renewed(url, clock.instant()))
                     .orElseGet(() -> KeeperSecret.fresh(url, clock.instant()));
             if (isWritten(objects.secret(fresh), there)) {
-                LOG.atInfo().addKeyValue("keeper", keeper.name()).log("has a new certificate");
+                LOG.atInfo().addKeyValue("keeper", keeper.name()).log("issued a new certificate for the volume server");
                 return fresh;
             }
         }
         throw new ProblemException(
                 Reason.DESTINATION_NOT_READY,
                 "Secret " + install.namespace() + "/" + keeper.name()
-                        + " is changed by somebody again and again; find out who does");
+                        + " keeps changing; check what else writes to it");
     }
 
     private void requireOurs(Keeper keeper, Optional<Secret> there) throws ProblemException {
@@ -103,11 +102,11 @@ public final class Keepers {
             throw new ProblemException(
                     Reason.DESTINATION_NOT_READY,
                     "Secret " + install.namespace() + "/" + keeper.name()
-                            + " is there and is not Rekindle's; it is left alone: rename it, or the destination");
+                            + " exists and is not managed by Rekindle; rename it or the destination");
         }
     }
 
-    /** On top of exactly what was read; not, where somebody was faster. */
+    /** Writes with optimistic locking. Returns false on a conflict. */
     private boolean isWritten(Secret wanted, Optional<Secret> there) {
         try {
             if (there.isEmpty()) {
@@ -126,7 +125,7 @@ public final class Keepers {
         }
     }
 
-    /** Empty where somebody has taken values from it: then it is made anew. */
+    /** Returns empty if values are missing; the Secret is then regenerated. */
     private static Optional<KeeperSecret> read(Secret secret) {
         try {
             return Optional.of(KeeperSecret.read(SecretValues.of(secret)));
@@ -157,7 +156,7 @@ public final class Keepers {
                 .withLabels(keeper.selector())
                 .list()
                 .getItems();
-        // What it said when it ended is worth more than that it is started again and again.
+        // The termination message is more useful than CrashLoopBackOff.
         Optional<String> end = pods.stream()
                 .flatMap(pod -> PodTrouble.end(pod, KeeperObjects.CONTAINER).stream())
                 .findFirst();

@@ -28,8 +28,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A volume that several namespaces write to, each into the directory of its name. Its last quarter is for namespaces that have less than an equal share. While
- * only one has backups, the last tenth stays free for the next. Files are counted, so backups without an EtcdBackup count too.
+ * A volume that several namespaces write to, each in its own directory. The last quarter is reserved for namespaces
+ * that use less than an equal share. While only one has backups, the last tenth stays free. Usage is measured from
+ * files, so backups without an EtcdBackup count too.
  */
 record SharedVolume(ObjectStore store, Path root) implements ObjectStore {
     private void requireRoom(ObjectKey key, long bytes) throws ObjectStoreException {
@@ -48,7 +49,7 @@ record SharedVolume(ObjectStore store, Path root) implements ObjectStore {
                     ObjectStoreException.Kind.NO_SPACE,
                     "no space is left for namespace " + namespace + ": it needs " + Sizes.of(own)
                             + ", its share of the volume is " + Sizes.of(share)
-                            + ", and the rest is kept for other namespaces; delete backups of it, or enlarge the volume");
+                            + ", and the rest is reserved for other namespaces; delete some of its backups, or enlarge the volume");
         }
     }
 
@@ -82,7 +83,7 @@ record SharedVolume(ObjectStore store, Path root) implements ObjectStore {
         return new LimitedUpload(store.create(key, metadata, expectedBytes), this);
     }
 
-    /** Checks each piece, since an etcd can announce any size. */
+    /** Checks each write, since an etcd can announce any size. */
     private record LimitedUpload(Upload upload, SharedVolume volume) implements Upload {
         @Override
         public void write(ByteBuffer bytes) throws ObjectStoreException {

@@ -14,13 +14,13 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
-/** Of two controllers that want to make the same attempt one does, whoever is faster at whatever moment. */
+/** Only one of two competing controllers claims an attempt. */
 @ApiServer
 class ClaimTest {
     private static final Instant NOW = Instant.parse("2026-11-27T03:00:00Z");
 
     @Test
-    void whoeverComesSecondHasNotGotIt(KubernetesApi api, TestNamespace namespace) {
+    void secondClaimFails(KubernetesApi api, TestNamespace namespace) {
         try (Site site = Site.of(api, namespace)) {
             var statuses = new BackupStatuses(api.server().client(new InstalledApi(api, namespace.name()).user()));
             BackupId id = BackupId.of(site.backup("wanted", "nowhere", "http://127.0.0.1:1"));

@@ -25,13 +25,13 @@ class CopyStepTest {
     private final EtcdBackup complete = complete("b", "c");
 
     @Test
-    void aBackupThatAsksForNoneNeedsNothing() {
+    void doesNothingWithoutCopies() {
         assertThat(next(complete(), 0)).isEqualTo(new CopyStep.Nothing());
         assertThat(condition(complete())).isEmpty();
     }
 
     @Test
-    void oneIsMadeAfterTheOther() {
+    void copiesSequentially() {
         assertThat(next(complete, 0)).isEqualTo(new CopyStep.Copy("b"));
 
         EtcdBackup begun = at(complete, 0).begun("b");
@@ -49,7 +49,7 @@ class CopyStepTest {
     }
 
     @Test
-    void whoIsSilentIsTakenForDead() {
+    void takesOverSilentAttempt() {
         EtcdBackup begun = at(complete, 0).begun("b");
         EtcdBackup heard =
                 at(begun, 20).progressed("b", new Progress("Copy", 1L, 2L, 50, null, COMPLETE.plusSeconds(20)));
@@ -59,9 +59,9 @@ class CopyStepTest {
         assertThat(next(at(heard, 36).copied("c", stored("c")), 36)).isEqualTo(new CopyStep.Copy("b"));
     }
 
-    /** One that ends the controller each time would else do so for ever. */
+    /** Otherwise a copy that kills the controller would cause a crash loop. */
     @Test
-    void whatIsCutOffWaitsLikeWhatFails() {
+    void backsOffAfterLostAttempt() {
         EtcdBackup begun = at(complete("b"), 400).begun("b");
 
         assertThat(next(begun, 415)).isEqualTo(new CopyStep.Wait(Duration.ofSeconds(85)));
@@ -69,7 +69,7 @@ class CopyStepTest {
     }
 
     @Test
-    void afterADayOneMoreLooksAtWhatWasCutOffAndNoThird() {
+    void checksLostAttemptOnceAfterDeadline() {
         EtcdBackup begun = at(complete("b"), 86_000).begun("b");
         assertThat(next(begun, 999_999)).isEqualTo(new CopyStep.Copy("b"));
 
@@ -80,7 +80,7 @@ class CopyStepTest {
 
     /** The clock was a day ahead until now. */
     @Test
-    void aTimeThatLiesAheadIsNotWaitedFor() {
+    void ignoresFutureTimestamps() {
         int past = -24 * 3600;
         EtcdBackup begun = at(complete("b"), 0).begun("b");
 
@@ -99,7 +99,7 @@ class CopyStepTest {
     }
 
     @Test
-    void oneStoreThatIsDownHoldsTheOtherNotUp() {
+    void unavailableStoreDoesNotBlockOtherCopy() {
         EtcdBackup failed = at(at(complete, 0).begun("b"), 4).ended("b", BackupPhase.RETRYING, down());
 
         assertThat(next(failed, 4)).isEqualTo(new CopyStep.Copy("c"));
@@ -111,7 +111,7 @@ class CopyStepTest {
     }
 
     @Test
-    void theLongerThereIsNoneTheRarerItIsTried() {
+    void backoffGrowsWithBackupAge() {
         EtcdBackup one = complete("b");
 
         assertThat(next(failedAt(one, 4), 4)).isEqualTo(new CopyStep.Wait(Duration.ofSeconds(10)));
@@ -120,7 +120,7 @@ class CopyStepTest {
     }
 
     @Test
-    void afterADayItIsGivenUpWithWhatItFailedFor() {
+    void givesUpAfterOneDayWithLastError() {
         EtcdBackup failed = failedAt(complete("b"), 86_000);
 
         assertThat(next(failed, 86_400)).isEqualTo(new CopyStep.GiveUp("b"));
@@ -135,9 +135,9 @@ class CopyStepTest {
         });
     }
 
-    /** So that no Event tells of the same again with each attempt. */
+    /** Otherwise each attempt would repeat the same Event. */
     @Test
-    void aFurtherAttemptKeepsTheReasonOfTheLast() {
+    void retryKeepsPreviousReason() {
         EtcdBackup failed = failedAt(complete("b"), 4);
 
         assertThat(condition(at(failed, 20).begun("b"))).isEqualTo(condition(failed));

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class JobEndTest {
     @Test
-    void wantOfMemoryIsToldWithWhatToRaise() {
+    void namesSettingToRaiseAfterOutOfMemory() {
         var wanted = new JobEnd(
                 Reason.JOB_FAILED,
                 "its container ran out of memory (OOMKilled); raise spec.jobs.memory of EtcdBackupDestination offsite");
@@ -25,7 +25,7 @@ class JobEndTest {
     }
 
     @Test
-    void aPodThatIsTakenAwayIsNotHeldAgainstTheBackup() {
+    void doesNotCountDisruptedPod() {
         assertThat(
                         end(
                                 "{reason: Evicted, conditions: [{type: DisruptionTarget, status: 'True', reason: TerminationByKubelet, message: The node was low on resource}]}"))
@@ -37,7 +37,7 @@ class JobEndTest {
     }
 
     @Test
-    void whatItDidItselfIsToldInItsOwnWords() {
+    void quotesPodFailureMessage() {
         assertThat(end("{containerStatuses: [" + terminated("exitCode: 1, reason: Error, message: no room") + "]}"))
                 .isEqualTo(new JobEnd(Reason.JOB_FAILED, "it ended with 1: no room"));
         assertThat(end("{reason: Evicted, message: it used more than 16Mi of volume tmp}"))

@@ -32,13 +32,13 @@ class NextStepTest {
             "1h");
 
     @Test
-    void aNewBackupIsTried() {
+    void startsNewBackup() {
         assertThat(next(EtcdBackupStatusBuilder.builder().attempts(List.of()), 0))
                 .isEqualTo(new NextStep.Attempt());
     }
 
     @Test
-    void oneThatIsOverIsLeftAlone() {
+    void ignoresTerminalBackup() {
         EtcdBackupStatusBuilder draft = begun();
         draft.terminal(true);
 
@@ -46,7 +46,7 @@ class NextStepTest {
     }
 
     @Test
-    void anOpenAttemptBelongsToWhoWritesItsProgress() {
+    void takesOverOnlyAfterHeartbeatStops() {
         EtcdBackupStatusBuilder draft = begun();
         put(draft, attempt(1, 0, null, null));
         draft.progress(new Progress("Stream", 1L, 2L, 50, 1L, START.plusSeconds(100)));
@@ -56,7 +56,7 @@ class NextStepTest {
     }
 
     @Test
-    void anOpenAttemptWithoutProgressCountsFromItsStart() {
+    void measuresSilenceFromStartWithoutHeartbeat() {
         EtcdBackupStatusBuilder draft = begun();
         put(draft, attempt(1, 0, null, null));
 
@@ -65,7 +65,7 @@ class NextStepTest {
     }
 
     @Test
-    void aFailedAttemptIsFollowedByLongerAndLongerWaits() {
+    void backsOffAfterFailures() {
         EtcdBackupStatusBuilder draft = begun();
         put(draft, attempt(1, 0, 60, Reason.STREAM_STALLED));
         assertThat(next(draft, 60)).isEqualTo(new NextStep.Wait(Duration.ofSeconds(10)));
@@ -88,7 +88,7 @@ class NextStepTest {
     }
 
     @Test
-    void aControllerThatEndsIsNotHeldAgainstTheBackup() {
+    void doesNotCountControllerShutdowns() {
         EtcdBackupStatusBuilder draft = begun();
         for (int i = 1; i <= 5; i++) {
             put(draft, attempt(i, i * 10L, i * 10 + 1, Reason.INTERRUPTED));
@@ -97,9 +97,9 @@ class NextStepTest {
         assertThat(next(draft, 52)).isEqualTo(new NextStep.Attempt());
     }
 
-    /** It may be killed ten times for reasons of its own; what is cut off more often in a row is taken for the reason. */
+    /** Beyond ten lost attempts, the backup itself is assumed to kill the process. */
     @Test
-    void anAttemptMayBeCutOffTenTimesInARow() {
+    void allowsTenLostAttemptsInARow() {
         EtcdBackupStatusBuilder draft = begun();
         for (int i = 1; i <= 10; i++) {
             put(draft, attempt(i, i * 10L, i < 10 ? i * 10 + 1 : null, i < 10 ? Reason.CUT_OFF : null));
@@ -112,9 +112,9 @@ class NextStepTest {
         assertThat(next(draft, 500)).isEqualTo(new NextStep.Fail(Reason.ATTEMPTS_EXHAUSTED, NextStep.ALL_CUT_OFF));
     }
 
-    /** It may have stored everything. */
+    /** The lost attempt may have stored everything. */
     @Test
-    void afterTheTimeIsUpOneMoreLooksAtWhatWasCutOffAndNoThird() {
+    void checksLostAttemptOnceAfterDeadline() {
         EtcdBackupStatusBuilder draft = begun();
         put(draft, attempt(1, 3500, null, null));
         assertThat(next(draft, 999_999)).isEqualTo(new NextStep.Attempt());
@@ -131,7 +131,7 @@ class NextStepTest {
     }
 
     @Test
-    void theTimeIsForAllAttemptsTogether() {
+    void timeoutCoversAllAttempts() {
         EtcdBackupStatusBuilder draft = begun();
         put(draft, attempt(1, 0, 10, Reason.INTERRUPTED));
 
@@ -139,9 +139,9 @@ class NextStepTest {
         assertThat(next(draft, 3600)).isInstanceOf(NextStep.Fail.class);
     }
 
-    /** Else it would wait for as long as the clock was ahead, and its schedule with it. */
+    /** Otherwise the backup and its schedule would wait for as long as the clock was ahead. */
     @Test
-    void aTimeThatLiesAheadIsNotWaitedFor() {
+    void ignoresFutureTimestamps() {
         int ahead = 24 * 3600;
         EtcdBackupStatusBuilder failed = begun();
         put(failed, attempt(1, ahead, ahead + 60, Reason.STREAM_STALLED));
@@ -157,7 +157,7 @@ class NextStepTest {
     }
 
     @Test
-    void oneThatLivesByAClockThatDiffersALittleIsLeftAlone() {
+    void toleratesSmallClockSkew() {
         EtcdBackupStatusBuilder draft = begun();
         put(draft, attempt(1, 160, null, null));
         draft.progress(new Progress("Stream", 1L, 2L, 50, 1L, START.plusSeconds(160)));
@@ -166,7 +166,7 @@ class NextStepTest {
     }
 
     @Test
-    void noneHasMoreThanAllOfItsTimeThoughItsBeginningLiesAhead() {
+    void futureStartTimeDoesNotExtendTimeout() {
         EtcdBackupStatusBuilder draft = begun();
 
         Instant right = START.minus(Duration.ofDays(1));
@@ -180,12 +180,12 @@ class NextStepTest {
     }
 
     @Test
-    void theLongestWaitIsNotExceeded() {
+    void capsBackoff() {
         assertThat(Attempts.delay(30, PACE)).isEqualTo(PACE.longestRetry());
     }
 
     @Test
-    void elevenAttemptsAreTenInTheStatus() {
+    void keepsTenAttemptsInStatus() {
         EtcdBackupStatusBuilder draft = begun();
         for (int i = 1; i <= 11; i++) {
             put(draft, attempt(i, i, i, Reason.NO_LEADER));

@@ -15,7 +15,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Who is next. The work is played here; {@code BackupControllerTest} and {@code CopyControllerTest} have real one. */
+/**
+ * Tests the queue order with simulated tasks. {@code BackupControllerTest} and {@code CopyControllerTest} run real
+ * ones.
+ */
 class RunsTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
@@ -30,7 +33,7 @@ class RunsTest {
     }
 
     @Test
-    void aStoreThatIsAwayIsTriedByOneAtATimeAndAfterAllOthers() {
+    void triesUnavailableStoreLastAndOneAtATime() {
         submit("one", "silent");
         submit("two", "silent");
         submit("three", "silent");
@@ -51,7 +54,7 @@ class RunsTest {
     }
 
     @Test
-    void oneNamespaceNeverHasAllTurnsWhileAnotherWaits() {
+    void sharesSlotsBetweenNamespaces() {
         Stream.of("a/1", "a/2", "a/3", "a/4", "b/1", "b/2", "c/1").forEach(name -> submit(name, "sound"));
         awaitBegun("a/1", "a/2", "b/1");
         assertThat(runs.position(new BackupId("a", "a/4", "a/4"))).hasValue(3);
@@ -64,9 +67,9 @@ class RunsTest {
         awaitBegun("a/1", "a/2", "b/1", "c/1", "b/2");
     }
 
-    /** The API server refuses what it would write first. If it were looked at again at once, it would be refused as often as a request takes. */
+    /** The API server rejects the first write. An immediate requeue would be a busy loop. */
     @Test
-    void whoCannotBeginHoldsNobodyUpAndIsNotHeardOfAtOnce() {
+    void failedStartFreesSlotAndDelaysRequeue() {
         submit("refused", "sound");
         submit("one", "sound");
         submit("two", "sound");

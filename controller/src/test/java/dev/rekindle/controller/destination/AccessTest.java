@@ -11,13 +11,13 @@ import org.junit.jupiter.api.Test;
 class AccessTest {
 
     @Test
-    void allIsEveryNamespace() {
+    void allMatchesEveryNamespace() {
         assertThat(Access.permits(new NamespaceAccess(From.ALL, List.of(), null), "team-a", Map.of()))
                 .isTrue();
     }
 
     @Test
-    void namesAreTheseAndNoneThatBeginsLikeOne() {
+    void namesMatchExactly() {
         var access = new NamespaceAccess(From.NAMES, List.of("team-a", "team-b"), null);
 
         assertThat(Access.permits(access, "team-b", Map.of())).isTrue();
@@ -26,7 +26,7 @@ class AccessTest {
     }
 
     @Test
-    void labelsAreAllOfThem() {
+    void requiresAllLabels() {
         var access = new NamespaceAccess(From.LABELS, List.of(), Map.of("tier", "gold", "backup", "yes"));
 
         assertThat(Access.permits(access, "team-a", Map.of("tier", "gold", "backup", "yes", "other", "1")))
@@ -37,7 +37,7 @@ class AccessTest {
     }
 
     @Test
-    void noLabelIsNoNamespace() {
+    void emptySelectorMatchesNothing() {
         assertThat(Access.permits(new NamespaceAccess(From.LABELS, List.of(), Map.of()), "team-a", Map.of()))
                 .isFalse();
         assertThat(Access.permits(new NamespaceAccess(From.LABELS, List.of(), null), "team-a", Map.of()))

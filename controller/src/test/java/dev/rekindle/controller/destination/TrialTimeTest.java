@@ -8,19 +8,18 @@ import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
-/** When a destination is tried again. */
 class TrialTimeTest {
     private static final Instant LAST = Instant.parse("2026-11-27T03:00:00Z");
 
     @Test
-    void afterItsInterval() {
+    void probesAfterInterval() {
         assertThat(left(LAST.plusSeconds(60))).isEqualTo(Duration.ofMinutes(9));
         assertThat(left(LAST.plusSeconds(700))).isZero();
     }
 
-    /** Else a store that is lost would pass for a good one for as long as the clock was ahead. */
+    /** Otherwise a lost store would count as ready for as long as the clock was ahead. */
     @Test
-    void atOnceWhereTheLastTrialLiesAhead() {
+    void probesAtOnceIfLastProbeIsInFuture() {
         assertThat(left(LAST.minus(Duration.ofDays(1)))).isZero();
     }
 

@@ -12,7 +12,7 @@ class TurnstileTest {
     private final Turnstile turnstile = new Turnstile(2, Duration.ofMillis(20));
 
     @Test
-    void letsSoManyIntoOneDestinationAndOthersIntoOthers() throws ProblemException {
+    void limitsEachDestinationSeparately() throws ProblemException {
         try (var _ = turnstile.enter("silent")) {
             Turn second = turnstile.enter("silent");
 

@@ -8,10 +8,9 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What has an EtcdBackup, and which EtcdBackup has nothing to say yet. */
 class KnownBackupsTest {
     @Test
-    void knowsAWriterInItsNamespaceOnly() {
+    void scopesWriterToNamespace() {
         KnownBackups known = KnownBackups.of("offsite", Stream.of(backup("", "")));
 
         assertThat(known.hasWriter("team-a", "own")).isTrue();
@@ -19,7 +18,7 @@ class KnownBackupsTest {
     }
 
     @Test
-    void whatWasRefutedStandsForNothingElsewhere() {
+    void failedVerificationDoesNotHideCopies() {
         String status = "status: {phase: %s, discovered: {backupUid: lost, time: '2026-11-27T00:00:00Z'}}";
 
         assertThat(KnownBackups.of("offsite", Stream.of(backup("", status.formatted("Completed"))))
@@ -31,7 +30,7 @@ class KnownBackupsTest {
     }
 
     @Test
-    void eitherMarkWithoutAStatusIsNobodysToRun() {
+    void labelOrAnnotationAloneMeansAwaitingStatus() {
         assertThat(Discovered.awaitsStatus(backup("labels: {rekindle.dev/discovered: offsite}", "")))
                 .isTrue();
         assertThat(Discovered.awaitsStatus(backup("annotations: {rekindle.dev/discovered-key: a/b/c.db}", "")))

@@ -10,12 +10,11 @@ import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Which objects of a listing a look goes through. */
 class NewestTest {
     private static final Instant STORED = Instant.parse("2026-11-27T00:00:00Z");
 
     @Test
-    void givesEachEtcdAnEqualShareWhereThereAreTooMany() {
+    void sharesTotalLimitEquallyBetweenEtcds() {
         var newest = new Newest(4, 6, _ -> true, new Notes());
         for (int day = 1; day <= 9; day++) {
             add(newest, "a/many/b-2026110" + day + "T000000Z.db");
@@ -35,7 +34,7 @@ class NewestTest {
     }
 
     @Test
-    void countsEtcdsByNamespaceSoThatOneTakesNoOthersPlace() {
+    void limitsEtcdsPerNamespace() {
         var newest = new Newest(1, 5000, _ -> true, new Notes());
         for (int i = 0; i < 1200; i++) {
             add(newest, "a/e" + i + "/b-20261101T000000Z.db");
@@ -50,7 +49,7 @@ class NewestTest {
     }
 
     @Test
-    void takesNoNameAtItsWordThatIsOfTheFuture() {
+    void ignoresFutureTimestampInName() {
         var newest = new Newest(1, 5000, _ -> true, new Notes());
         add(newest, "a/edge/x-99990101T000000Z.db", STORED.minusSeconds(60));
         add(newest, "a/edge/b-20261127T000000Z.db", STORED);

@@ -11,26 +11,25 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** When a destination is looked through again. */
 class PauseTest {
     private static final Duration HOUR = Duration.ofHours(1);
 
     @Test
-    void looksSoonAgainWhileANamespaceIsNotThere() {
+    void rescansSoonWhileNamespaceIsMissing() {
         assertThat(pause(0L, 800)).isEqualTo(HOUR);
         assertThat(pause(null, 800)).isEqualTo(HOUR);
         assertThat(pause(3L, 800)).isEqualTo(Duration.ofMinutes(1));
     }
 
     @Test
-    void spendsNoMoreThanASixtiethOfTheTimeOnThat() {
+    void limitsRescansToOneSixtiethOfTime() {
         assertThat(pause(3L, 10_000)).isEqualTo(Duration.ofMinutes(10));
         assertThat(pause(3L, 100_000)).isEqualTo(HOUR);
     }
 
-    /** Else a clock that was ahead would leave new backups unseen for as long. */
+    /** Otherwise new backups would stay undiscovered for as long as the clock was ahead. */
     @Test
-    void waitsForNoTimeThatLiesAhead() {
+    void ignoresFutureTimestamps() {
         assertThat(left("lastRunTime", "2026-11-27T03:00:00Z")).isEqualTo(Duration.ofMinutes(50));
         assertThat(left("lastRunTime", "2026-11-28T03:00:00Z")).isZero();
         assertThat(left("lastFailureTime", "2026-11-28T03:00:00Z")).isZero();

@@ -20,7 +20,7 @@ import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Many that ask to be verified at once hold up nobody else. */
+/** Concurrent verification requests do not block other reconcilers. */
 class VerificationTurnsTest {
     private static final EtcdBackup ASKS = Serialization.unmarshal("""
             apiVersion: rekindle.dev/v1alpha1
@@ -30,7 +30,7 @@ class VerificationTurnsTest {
 
     @Test
     @Timeout(180)
-    void comesAgainInsteadOfWaitingForATurn() {
+    void requeuesInsteadOfWaitingForPermit() {
         Config nowhere = new ConfigBuilder(Config.empty())
                 .withMasterUrl("https://127.0.0.1:1")
                 .build();

@@ -8,12 +8,12 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import org.junit.jupiter.api.Test;
 
-/** Which EtcdBackup lets a cluster go that was deleted at 03:00:00. */
+/** Tests which EtcdBackup counts as the final backup of a cluster deleted at 03:00:00. */
 class StandingTest {
     private static final String COMPLETED = "{phase: Completed, terminal: true}";
 
     @Test
-    void oneThatWasTakenAfterwardsAndIsComplete() {
+    void acceptsCompleteBackupCreatedAfterDeletion() {
         assertThat(standing("03:00:01", COMPLETED)).isEqualTo(Standing.COMPLETE);
         assertThat(standing("03:00:01", "{phase: Failed, terminal: true}")).isEqualTo(Standing.FAILED);
         assertThat(standing("03:00:01", "{phase: Running, terminal: false}")).isEqualTo(Standing.UNDER_WAY);
@@ -21,13 +21,13 @@ class StandingTest {
     }
 
     @Test
-    void notAnOlderOneAsFarAsTheClocksOfApiServersTell() {
+    void rejectsOlderBackupBeyondClockSkew() {
         assertThat(standing("02:59:59", COMPLETED)).isEqualTo(Standing.COMPLETE);
         assertThat(standing("02:59:00", COMPLETED)).isEqualTo(Standing.ANOTHER);
     }
 
     @Test
-    void itsNameFitsHoweverLongThatOfTheClusterIs() {
+    void truncatesLongClusterName() {
         assertThat(of("prod").name()).isEqualTo("prod-final-5f3a9c1e");
         assertThat(of("a".repeat(47) + "-".repeat(9) + "b").name()).isEqualTo("a".repeat(47) + "-final-5f3a9c1e");
     }

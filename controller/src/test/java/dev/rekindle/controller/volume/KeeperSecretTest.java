@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
-/** How long the certificate of a keeper is used. */
 class KeeperSecretTest {
     private static final URI PLACE = URI.create("https://keeper.rekindle-system.svc:8443");
     private static final Instant MADE = Instant.parse("2026-11-27T03:00:00Z");
@@ -15,14 +14,14 @@ class KeeperSecretTest {
     private final KeeperSecret secret = KeeperSecret.fresh(PLACE, MADE);
 
     @Test
-    void isRenewedAMonthBeforeItsEnd() {
+    void renewsOneMonthBeforeExpiry() {
         assertThat(secret.isGoodFor(PLACE, MADE)).isTrue();
         assertThat(secret.isGoodFor(PLACE, MADE.plus(Duration.ofDays(336)))).isFalse();
     }
 
-    /** Else nobody trusts the keeper for as long as the clock was ahead. */
+    /** Otherwise clients would reject the volume server for as long as the clock was ahead. */
     @Test
-    void isMadeAnewWhereItIsNotGoodYet() {
+    void replacesCertificateThatIsNotYetValid() {
         assertThat(secret.isGoodFor(PLACE, MADE.minus(Duration.ofHours(5)))).isFalse();
     }
 }

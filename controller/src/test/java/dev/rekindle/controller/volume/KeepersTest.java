@@ -36,7 +36,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What the controller writes so that a volume is served, on a real API server. That the pod then serves is shown on a node (test/e2e). */
+/** Tests the volume server's objects against a real API server. test/e2e runs the pod on a node. */
 @ApiServer
 class KeepersTest {
     private static final String IMAGE = "example.com/rekindle/controller:1.2.3";
@@ -93,7 +93,7 @@ class KeepersTest {
     }
 
     @Test
-    void makesAPodThatServesTheClaimAndNothingElse() {
+    void createsPodThatServesOnlyTheClaim() {
         assertThat(refusal(destination)).contains("the pod that serves its volume is not ready: it is being started");
 
         Deployment deployment = deployment();
@@ -115,7 +115,7 @@ class KeepersTest {
     }
 
     @Test
-    void isReadyWhenThePodOfTheNewestSpecIs() throws ProblemException {
+    void isReadyWhenLatestPodIsReady() throws ProblemException {
         refusal(destination);
         serve();
         keepers().ensure(destination);
@@ -125,7 +125,7 @@ class KeepersTest {
 
     /** As on a bare cluster, which has no StorageClass. */
     @Test
-    void saysWhichClaimHasNoVolumeAndWhatToDo() {
+    void reportsUnboundClaimWithFix() {
         removeClaim();
         assertThat(refusal(destination))
                 .contains("PersistentVolumeClaim " + site.namespace() + "/etcd-backups is not there; create it");
@@ -139,7 +139,7 @@ class KeepersTest {
     }
 
     @Test
-    void saysWhatKubernetesSays() {
+    void reportsPodProblems() {
         refusal(destination);
         var pod = new PodBuilder()
                 .withNewMetadata()
@@ -198,7 +198,7 @@ class KeepersTest {
     }
 
     @Test
-    void putsRightWhatSomebodyHasChanged() throws ProblemException {
+    void revertsManualChanges() throws ProblemException {
         refusal(destination);
         serve();
         site.client()
@@ -240,7 +240,7 @@ class KeepersTest {
     }
 
     @Test
-    void renewsTheCertificateInTimeAndKeepsTheSecret() throws ProblemException {
+    void renewsCertificateAndKeepsRequestSecret() throws ProblemException {
         refusal(destination);
         KeeperAccess before = access();
         String fingerprint = fingerprint();
@@ -256,9 +256,9 @@ class KeepersTest {
         assertThat(fingerprint()).as("the pod has to start anew").isNotEqualTo(fingerprint);
     }
 
-    /** A pod that is given another secret than its callers have serves nobody. */
+    /** The pod and its clients must use the same credentials. */
     @Test
-    void severalAtOnceMakeOneSecret() throws Exception {
+    void concurrentControllersCreateOneSecret() throws Exception {
         for (int round = 0; round < 5; round++) {
             site.client().secrets().inNamespace(site.namespace()).withName(name).delete();
             try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -276,7 +276,7 @@ class KeepersTest {
     }
 
     @Test
-    void leavesASecretAloneThatIsNotItsOwn() {
+    void leavesForeignSecretAlone() {
         site.secret(name, Map.of("accessKeyID", "of another destination"));
 
         assertThat(refusal(destination)).contains("is not Rekindle's");
@@ -285,9 +285,9 @@ class KeepersTest {
         assertThat(secret().getMetadata().getOwnerReferences()).isEmpty();
     }
 
-    /** The garbage collector takes what the earlier destination of its name owned. */
+    /** The garbage collector deletes what the previous destination with this name owned. */
     @Test
-    void aDestinationThatIsMadeAnewOwnsItsSecret() {
+    void recreatedDestinationAdoptsSecret() {
         refusal(destination);
         Secret before = secret();
         before.getMetadata().getOwnerReferences().getFirst().setUid("00000000-0000-0000-0000-000000000000");
@@ -301,7 +301,7 @@ class KeepersTest {
     }
 
     @Test
-    void namesAreServicesNamesAndNeverMeet() {
+    void derivesValidUniqueServiceNames() {
         List<String> names = new ArrayList<>();
         for (String one : List.of("a", "a.b", "a-b", "x".repeat(56), "x".repeat(57), "x".repeat(58), "x".repeat(253))) {
             names.add(Keeper.name(one));
@@ -313,7 +313,7 @@ class KeepersTest {
     }
 
     @Test
-    void needsToKnowItsOwnImage() {
+    void requiresImageSetting() {
         assertThat(refusal(destination, install(Optional.empty()))).contains("REKINDLE_IMAGE");
     }
 
@@ -348,7 +348,7 @@ class KeepersTest {
         throw new AssertionError("it is ready");
     }
 
-    /** As the controller of Deployments says when the pod is ready. */
+    /** Writes the status that the Deployment controller writes for a ready pod. */
     private void serve() {
         Deployment deployment = deployment();
         deployment.setStatus(new DeploymentStatusBuilder()

@@ -19,7 +19,9 @@ import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 
-/** Where no node runs the pod that serves a volume, this process is that pod: the program that its image runs, with the Secret that the controller made. */
+/**
+ * Runs the volume server in the test process, with the Secret that the controller created, for tests without a node.
+ */
 public final class PlayedKeeper implements AutoCloseable {
     private static final Duration SOON = Duration.ofMinutes(3);
 
@@ -33,7 +35,7 @@ public final class PlayedKeeper implements AutoCloseable {
         this.credentials = credentials;
     }
 
-    /** One for the volume {@code volume} below a directory of the test. */
+    /** Creates a server for the subdirectory {@code volume}. */
     public static PlayedKeeper below(Path directory) {
         try {
             return new PlayedKeeper(
@@ -44,7 +46,7 @@ public final class PlayedKeeper implements AutoCloseable {
         }
     }
 
-    /** What the controller is to be told of its pods: they are reached here. */
+    /** Returns settings that point the controller to this server. */
     public Install.Pods pods() {
         return new Install.Pods(
                 Optional.of("example.com/rekindle/controller:1.2.3"),
@@ -52,7 +54,7 @@ public final class PlayedKeeper implements AutoCloseable {
                 service -> URI.create("https://127.0.0.1:" + port.number()));
     }
 
-    /** Waits until the controller wants it, serves, and says so as Kubernetes would. */
+    /** Waits for the Deployment, starts the server and reports it as ready. */
     public void serve(KubernetesClient client, String namespace, String destination, String prefix) {
         String name = Keeper.name(destination);
         Await.until(
@@ -94,13 +96,13 @@ public final class PlayedKeeper implements AutoCloseable {
         client.resource(deployment).updateStatus();
     }
 
-    /** Its pod is gone. */
+    /** Simulates the loss of the pod. */
     public void stop() {
         process.ifPresent(KeeperProcess::close);
         process = Optional.empty();
     }
 
-    /** What is served. */
+    /** Returns the served directory. */
     public Path volume() {
         return volume;
     }
