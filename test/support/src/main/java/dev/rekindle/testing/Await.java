@@ -18,9 +18,9 @@ public final class Await {
     }
 
     /**
-     * Waits until {@code condition} holds, and adds {@code details}, such as the last lines of a log, to the failure.
+     * Waits until {@code condition} holds, and adds {@code details}, such as the end of a log, to a failure.
      *
-     * @throws AssertionError if the deadline passes, or the thread is interrupted, which it stays
+     * @throws AssertionError on timeout or interruption; the interrupt flag stays set
      */
     public static void until(String what, Duration deadline, BooleanSupplier condition, Supplier<String> details) {
         until(what, deadline, PAUSE, condition, details);
@@ -32,10 +32,10 @@ public final class Await {
     }
 
     /**
-     * Waits where a look costs something, as it does at a cluster: five looks a second at most, so that waiting does not keep what is waited for
-     * from the processor.
+     * Polls at most five times a second, for expensive checks that would otherwise take the CPU from what they wait
+     * for.
      *
-     * @throws AssertionError if the deadline passes, or the thread is interrupted, which it stays
+     * @throws AssertionError on timeout or interruption; the interrupt flag stays set
      */
     public static void patiently(String what, Duration deadline, BooleanSupplier condition, Supplier<String> details) {
         until(what, deadline, LONG_PAUSE, condition, details);

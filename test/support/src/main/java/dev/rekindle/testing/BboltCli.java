@@ -7,14 +7,14 @@ import java.util.List;
 public final class BboltCli {
     private BboltCli() {}
 
-    /** Runs it and returns how it ended, well or not. */
+    /** Runs the command and returns its result, whatever the exit code. */
     public static CommandResult run(String... arguments) {
         return Command.of(TestCache.binary("bbolt", "bbolt"))
                 .with(List.of(arguments))
                 .run();
     }
 
-    /** Fails unless {@code bbolt check} finds the file in order. */
+    /** Fails unless the file passes {@code bbolt check}. */
     public static void check(Path database) {
         run("check", database.toString()).orFail();
     }

@@ -4,12 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Makes files with the real bbolt, in shapes that etcd will not make: see {@code hack/README.md} for its flags. */
+/**
+ * Generates files with the real bbolt, in shapes that etcd does not produce. See {@code hack/README.md} for the flags.
+ */
 public final class Boltgen {
     private Boltgen() {}
 
     /**
-     * What was made.
+     * Describes a generated file.
      *
      * @param revision main of the last row, 0 if there is none
      * @param rows in bucket {@code key}
@@ -30,7 +32,9 @@ public final class Boltgen {
             long fileBytes,
             long consistentIndex) {}
 
-    /** Makes {@code file}, which must not exist, with flags such as {@code -page-size=512} and {@code -snapshot}. */
+    /**
+     * Generates {@code file}, which must not exist, with flags such as {@code -page-size=512} and {@code -snapshot}.
+     */
     public static Facts make(Path file, String... flags) {
         JsonNode json = Command.of(TestCache.binary("boltgen", "boltgen"), "-out", file.toString())
                 .with(List.of(flags))
@@ -40,7 +44,7 @@ public final class Boltgen {
         return Json.MAPPER.convertValue(json, Facts.class);
     }
 
-    /** Fails unless bbolt 1.5's {@code tx.Check} finds the file in order; a trailer does not matter. */
+    /** Fails unless the file passes bbolt 1.5's {@code tx.Check}. A trailer is ignored. */
     public static void check(Path file) {
         Command.of(TestCache.binary("boltgen", "boltgen"), "-check", file.toString())
                 .run()

@@ -17,46 +17,43 @@ public final class Bytes implements Comparable<Bytes> {
         this.array = array;
     }
 
-    /** A copy of an array. */
+    /** Copies the array. */
     public static Bytes of(byte[] array) {
         return new Bytes(array.clone());
     }
 
-    /** Text in UTF-8. */
+    /** Encodes the text as UTF-8. */
     public static Bytes of(String text) {
         return new Bytes(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Standard base64, as in etcd's JSON. */
+    /** Decodes standard base64, as in etcd's JSON. */
     @JsonCreator
     public static Bytes ofBase64(String base64) {
         return new Bytes(Base64.getDecoder().decode(base64));
     }
 
-    /** A copy as an array. */
     public byte[] toArray() {
         return array.clone();
     }
 
-    /** How many. */
     public int size() {
         return array.length;
     }
 
-    /** As standard base64. */
     @JsonValue
     public String base64() {
         return Base64.getEncoder().encodeToString(array);
     }
 
-    /** As text; bytes that are no UTF-8 are replaced. */
+    /** Decodes the bytes as UTF-8 and replaces invalid ones. */
     public String text() {
         return new String(array, StandardCharsets.UTF_8);
     }
 
     /**
-     * The end of the range of all keys that begin with these bytes, as etcd wants it: the last byte that is not 0xFF is raised by one; a single 0
-     * byte, "to the end of all keys", if there is none.
+     * Returns etcd's range end for this prefix: the last byte below 0xFF is incremented. Without such a byte it is a
+     * single 0, which means no upper bound.
      */
     public Bytes prefixEnd() {
         for (int i = array.length - 1; i >= 0; i--) {
@@ -69,7 +66,7 @@ public final class Bytes implements Comparable<Bytes> {
         return new Bytes(new byte[1]);
     }
 
-    /** The smallest key that is greater than this one. */
+    /** Returns the smallest key greater than this one. */
     public Bytes successor() {
         return new Bytes(Arrays.copyOf(array, array.length + 1));
     }
@@ -89,7 +86,7 @@ public final class Bytes implements Comparable<Bytes> {
         return Arrays.hashCode(array);
     }
 
-    /** Readable text as it is, anything else as hex, long ones cut. */
+    /** Prints readable text as is and anything else as hex, truncated if long. */
     @Override
     public String toString() {
         byte[] shown = array.length > SHOWN ? Arrays.copyOf(array, SHOWN) : array;

@@ -5,7 +5,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * A cluster as it is meant to be: what {@code --initial-cluster} and {@code etcdutl snapshot restore} must be told before any member starts.
+ * The members of a cluster, as {@code --initial-cluster} and {@code etcdutl snapshot restore} need them before any
+ * starts.
  *
  * @param members at least one
  * @param token etcd's {@code --initial-cluster-token}
@@ -18,7 +19,7 @@ public record ClusterPlan(List<MemberPlan> members, String token) implements Aut
         }
     }
 
-    /** Members {@code m1}, {@code m2}, ... on 127.0.0.1, in plain text. */
+    /** Plans the members {@code m1}, {@code m2}, ... on 127.0.0.1, without TLS. */
     public static ClusterPlan loopback(int members) {
         List<MemberPlan> plans = IntStream.rangeClosed(1, members)
                 .mapToObj(i -> MemberPlan.loopback("m" + i))
@@ -26,17 +27,16 @@ public record ClusterPlan(List<MemberPlan> members, String token) implements Aut
         return new ClusterPlan(plans, "rekindle-test");
     }
 
-    /** The same with TLS for clients and peers. */
+    /** Enables TLS for clients and peers. */
     public ClusterPlan withTls() {
         return new ClusterPlan(members.stream().map(MemberPlan::withTls).toList(), token);
     }
 
-    /** The same with another token. */
     public ClusterPlan withToken(String other) {
         return new ClusterPlan(members, other);
     }
 
-    /** The value of {@code --initial-cluster}. */
+    /** Returns the value of {@code --initial-cluster}. */
     public String initialCluster() {
         return members.stream().map(MemberPlan::initialCluster).collect(Collectors.joining(","));
     }
@@ -46,7 +46,7 @@ public record ClusterPlan(List<MemberPlan> members, String token) implements Aut
         return members.stream().map(MemberPlan::clientUrl).collect(Collectors.joining(","));
     }
 
-    /** Lets go of the ports of all members. */
+    /** Releases the ports of all members. */
     @Override
     public void close() {
         members.forEach(MemberPlan::close);

@@ -6,12 +6,9 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * How a command ended.
+ * The result of a command.
  *
- * @param command the program and its arguments; no secrets, those travel by environment
- * @param exit the exit code
- * @param out what it wrote on stdout
- * @param err what it wrote on stderr
+ * @param command the program and its arguments; secrets are passed in the environment instead
  * @param took wall time
  */
 public record CommandResult(List<String> command, int exit, String out, String err, Duration took) {
@@ -19,7 +16,7 @@ public record CommandResult(List<String> command, int exit, String out, String e
         command = List.copyOf(command);
     }
 
-    /** This result, if the command succeeded. */
+    /** Returns this result, or fails if the exit code is not 0. */
     public CommandResult orFail() {
         if (exit != 0) {
             throw new AssertionError(this);
@@ -27,7 +24,7 @@ public record CommandResult(List<String> command, int exit, String out, String e
         return this;
     }
 
-    /** Stdout as JSON. */
+    /** Parses stdout as JSON. */
     public JsonNode json() {
         try {
             return Json.MAPPER.readTree(out);
@@ -36,7 +33,6 @@ public record CommandResult(List<String> command, int exit, String out, String e
         }
     }
 
-    /** The command, its exit code and all that it said. */
     @Override
     public String toString() {
         return String.join(" ", command) + "\nexit code " + exit + " after " + took.toMillis() + " ms\nstdout: " + out

@@ -7,7 +7,10 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 
-/** The few ASN.1 DER types of a certificate (X.690): the JDK can sign one and read one, but not write one down. */
+/**
+ * Encodes the few ASN.1 DER types (X.690) of a certificate. The JDK can sign and parse certificates, but cannot encode
+ * them.
+ */
 final class Der {
     private static final DateTimeFormatter GENERALIZED_TIME =
             DateTimeFormatter.ofPattern("yyyyMMddHHmmss'Z'").withZone(ZoneOffset.UTC);
@@ -37,12 +40,12 @@ final class Der {
         return element(0x04, content);
     }
 
-    /** A bit string of whole bytes. */
+    /** Returns a bit string of whole bytes. */
     static byte[] bits(byte[] content) {
         return element(0x03, new byte[1], content);
     }
 
-    /** A bit string of up to eight named bits, the first in the highest place, as in KeyUsage. */
+    /** Returns a bit string of up to eight named bits, the first in the highest place, as in KeyUsage. */
     static byte[] namedBits(int bits) {
         return element(0x03, new byte[] {(byte) Integer.numberOfTrailingZeros(bits), (byte) bits});
     }

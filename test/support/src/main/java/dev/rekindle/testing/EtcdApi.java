@@ -12,8 +12,8 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A small client of one etcd member over its JSON gateway, the same for every version. What etcd refuses comes back as {@link EtcdApiException}.
- * Safe for several threads.
+ * A small client for one member's JSON gateway, for every etcd version. Errors are thrown as {@link EtcdApiException}.
+ * Thread-safe.
  */
 public final class EtcdApi implements AutoCloseable {
     /** etcd's default for {@code --max-txn-ops}. */
@@ -29,37 +29,32 @@ public final class EtcdApi implements AutoCloseable {
         this.gateway = new Gateway(url, tls);
     }
 
-    /** A client of any etcd in plain text. */
+    /** Creates a client without TLS. */
     public static EtcdApi of(String clientUrl) {
         return new EtcdApi(clientUrl, null);
     }
 
-    /** A client of any etcd with TLS, showing the client certificate. */
+    /** Creates a TLS client that presents the client certificate. */
     public static EtcdApi of(String clientUrl, TestCertificates certificates) {
         return of(clientUrl, certificates.clientContext());
     }
 
-    /** The same with a certificate of another sort. */
     public static EtcdApi of(String clientUrl, SSLContext tls) {
         return new EtcdApi(clientUrl, tls);
     }
 
-    /** Status, hashes, alarms, defragmentation. */
     public EtcdMaintenance maintenance() {
         return new EtcdMaintenance(gateway);
     }
 
-    /** Members of the cluster. */
     public EtcdMembers members() {
         return new EtcdMembers(gateway);
     }
 
-    /** Leases. */
     public EtcdLeases leases() {
         return new EtcdLeases(gateway);
     }
 
-    /** Users, roles, and logging in. */
     public EtcdAuth auth() {
         return new EtcdAuth(gateway);
     }
@@ -85,12 +80,12 @@ public final class EtcdApi implements AutoCloseable {
                 "/kv/deleterange", Gateway.body().put("key", Bytes.of(key).base64())));
     }
 
-    /** Deletes all keys that begin with {@code prefix} and returns the revision after it. */
+    /** Deletes all keys with this prefix and returns the new revision. */
     public long deletePrefix(String prefix) {
         return revision(gateway.post("/kv/deleterange", prefixRange(Bytes.of(prefix))));
     }
 
-    /** Does up to {@value #MAX_TXN_OPERATIONS} operations, each on another key, in one revision, which it returns. */
+    /** Applies up to {@value #MAX_TXN_OPERATIONS} operations on distinct keys and returns their revision. */
     public long txn(List<TxnOperation> operations) {
         ObjectNode body = Gateway.body();
         ArrayNode success = body.putArray("success");
@@ -98,12 +93,11 @@ public final class EtcdApi implements AutoCloseable {
         return revision(gateway.post("/kv/txn", body));
     }
 
-    /** The key as it is now. */
     public Optional<EtcdKeyValue> get(String key) {
         return get(Bytes.of(key), 0);
     }
 
-    /** The key as it was at a revision; 0 means now. */
+    /** Reads a key at a revision; 0 means the current one. */
     public Optional<EtcdKeyValue> get(Bytes key, long revision) {
         JsonNode answer = gateway.post(
                 "/kv/range", Gateway.body().put("key", key.base64()).put("revision", Long.toString(revision)));
@@ -112,19 +106,19 @@ public final class EtcdApi implements AutoCloseable {
                 : Optional.of(EtcdKeyValue.of(answer.path("kvs").path(0)));
     }
 
-    /** All keys that begin with {@code prefix} ("" for all), in order, as of now. */
+    /** Lists the keys with this prefix in order; "" matches all. */
     public List<EtcdKeyValue> list(String prefix) {
         return list(prefix, 0);
     }
 
-    /** All keys that begin with {@code prefix} ("" for all), in order, as of a revision; 0 means now. */
+    /** Lists the keys with this prefix at a revision; 0 means the current one. */
     public List<EtcdKeyValue> list(String prefix, long revision) {
         var all = new ArrayList<EtcdKeyValue>();
         forEach(prefix, revision, all::add);
         return all;
     }
 
-    /** Like {@link #list(String, long)}, one after the other: for keyspaces that need not fit into memory. */
+    /** Streams the result of {@link #list(String, long)}, for keyspaces that may not fit in memory. */
     public void forEach(String prefix, long revision, Consumer<EtcdKeyValue> action) {
         Bytes first = prefix.isEmpty() ? FIRST_KEY : Bytes.of(prefix);
         Bytes end = prefix.isEmpty() ? FIRST_KEY : first.prefixEnd();
@@ -153,7 +147,7 @@ public final class EtcdApi implements AutoCloseable {
         }
     }
 
-    /** How many keys begin with {@code prefix} ("" for all) as of a revision; 0 means now. */
+    /** Counts the keys with this prefix at a revision; 0 means the current one. */
     public long count(String prefix, long revision) {
         ObjectNode body = prefix.isEmpty()
                 ? Gateway.body().put("key", FIRST_KEY.base64()).put("range_end", FIRST_KEY.base64())
@@ -165,7 +159,6 @@ public final class EtcdApi implements AutoCloseable {
                 "count");
     }
 
-    /** The current revision. */
     public long revision() {
         return revision(gateway.post("/kv/range", Gateway.body().put("key", FIRST_KEY.base64())));
     }
@@ -175,12 +168,12 @@ public final class EtcdApi implements AutoCloseable {
         gateway.post("/kv/compaction", compaction(revision).put("physical", true));
     }
 
-    /** Asks for a compaction and does not wait for the rows to go. */
+    /** Requests a compaction without waiting for it. */
     public void scheduleCompaction(long revision) {
         gateway.post("/kv/compaction", compaction(revision));
     }
 
-    /** Whether it can answer: it knows a leader, and reads pass or are refused for a reason of their own. */
+    /** Returns whether the member has a leader, and reads succeed or fail for an unrelated reason. */
     boolean serves() {
         try {
             EtcdStatus status = maintenance().status(PROBE_DEADLINE);

@@ -1,10 +1,10 @@
 package dev.rekindle.testing;
 
-/** What etcd answered instead of doing what was asked. */
+/** An error response from etcd. */
 public final class EtcdApiException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    /** gRPC's code of "cannot be reached or is not ready". */
+    /** The gRPC code for an unreachable or unready server. */
     static final int UNAVAILABLE = 14;
 
     private static final int DEADLINE_EXCEEDED = 4;
@@ -22,17 +22,16 @@ public final class EtcdApiException extends RuntimeException {
         this.code = UNAVAILABLE;
     }
 
-    /** The gRPC status code. */
     public int code() {
         return code;
     }
 
-    /** Whether the answer was larger than the 4 MiB that some gateways accept from their own server. */
+    /** Returns whether the response exceeded the 4 MiB that some gateways accept from their server. */
     boolean isTooLarge() {
         return code == RESOURCE_EXHAUSTED && String.valueOf(getMessage()).contains("larger than max");
     }
 
-    /** Whether the member does not serve now and may do so later. */
+    /** Returns whether a retry may succeed. */
     boolean isTemporary() {
         return code == UNAVAILABLE || code == DEADLINE_EXCEEDED;
     }

@@ -8,12 +8,10 @@ public final class EtcdAuth {
         this.gateway = gateway;
     }
 
-    /** Adds a user with a password. */
     public void addUser(String name, String password) {
         gateway.post("/auth/user/add", Gateway.body().put("name", name).put("password", password));
     }
 
-    /** Gives a user another password. */
     public void changePassword(String name, String password) {
         gateway.post("/auth/user/changepw", Gateway.body().put("name", name).put("password", password));
     }
@@ -23,7 +21,6 @@ public final class EtcdAuth {
         gateway.post("/auth/role/add", Gateway.body().put("name", name));
     }
 
-    /** Gives a user a role. */
     public void grantRole(String user, String role) {
         gateway.post("/auth/user/grant", Gateway.body().put("user", user).put("role", role));
     }
@@ -48,13 +45,12 @@ public final class EtcdAuth {
         login("root", rootPassword);
     }
 
-    /** Turns auth off. */
     public void disable() {
         gateway.post("/auth/disable", Gateway.body());
         gateway.authorize(null);
     }
 
-    /** Lets this client act as a user from now on; etcd's token ends after five minutes without use. */
+    /** Logs this client in. etcd's token expires after five idle minutes. */
     public void login(String user, String password) {
         gateway.authorize(null);
         gateway.authorize(gateway.post(

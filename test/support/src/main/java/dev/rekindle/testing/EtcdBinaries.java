@@ -3,7 +3,7 @@ package dev.rekindle.testing;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Where the binaries of one etcd version lie. */
+/** The paths of one etcd version's binaries. */
 public final class EtcdBinaries {
     private final EtcdVersion version;
     private final String tool;
@@ -19,22 +19,19 @@ public final class EtcdBinaries {
         return binaries;
     }
 
-    /** The directory that holds them all. */
     public Path directory() {
         return TestCache.directory().resolve("bin").resolve(tool);
     }
 
-    /** The server. */
     public Path etcd() {
         return TestCache.binary(tool, "etcd");
     }
 
-    /** The client. */
     public Path etcdctl() {
         return TestCache.binary(tool, "etcdctl");
     }
 
-    /** The offline tool; empty for 3.4, whose etcdctl does its work. */
+    /** Returns empty for 3.4, where etcdctl has these commands. */
     public Optional<Path> etcdutl() {
         return version == EtcdVersion.V3_4 ? Optional.empty() : Optional.of(TestCache.binary(tool, "etcdutl"));
     }

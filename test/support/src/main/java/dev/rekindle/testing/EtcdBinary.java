@@ -8,8 +8,9 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Gives a test or its lifecycle method a real etcd of one version: as {@link EtcdProcess} a member of its own that serves, and is ended after the
- * test (for a parameter of {@code @BeforeAll} after the class), having shown its log where the test failed; as {@link EtcdBinaries} the programs.
+ * Injects a real etcd. An {@link EtcdProcess} parameter gets its own running member, which is stopped after the test
+ * (after the class for {@code @BeforeAll}) and prints its log on failure. An {@link EtcdBinaries} parameter gets the
+ * binaries.
  *
  * <pre>{@code
  * @Test
@@ -23,6 +24,5 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Documented
 @ExtendWith(EtcdBinaryExtension.class)
 public @interface EtcdBinary {
-    /** Which version. */
     EtcdVersion value() default EtcdVersion.V3_6;
 }

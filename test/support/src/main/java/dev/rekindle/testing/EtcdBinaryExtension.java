@@ -8,13 +8,13 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
-/** Does what {@link EtcdBinary} promises. */
+/** Implements {@link EtcdBinary}. */
 public final class EtcdBinaryExtension implements ParameterResolver, AfterEachCallback {
     private static final ExtensionContext.Namespace STORE =
             ExtensionContext.Namespace.create(EtcdBinaryExtension.class);
     private static final Set<Class<?>> TYPES = Set.of(EtcdProcess.class, EtcdBinaries.class);
 
-    /** What a constructor is given belongs to the test that the object is for. */
+    /** Scopes constructor parameters to the test method. */
     @Override
     public ExtensionContextScope getTestInstantiationExtensionContextScope(ExtensionContext root) {
         return ExtensionContextScope.TEST_METHOD;
@@ -49,7 +49,7 @@ public final class EtcdBinaryExtension implements ParameterResolver, AfterEachCa
         }
     }
 
-    /** What was started for one test or class; JUnit closes it with the store that it is in. */
+    /** The resources of one test or class. JUnit closes them with their store. */
     record Started(Queue<EtcdProcess> etcds) implements AutoCloseable {
         EtcdProcess add(EtcdProcess etcd) {
             etcds.add(etcd);

@@ -8,8 +8,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes a member before it starts. By default: a member {@code m1} alone in a new cluster, on free loopback ports, in a temporary data
- * directory, in plain text. A data directory that already holds a member is started as it is. Used once, by one thread.
+ * Configures a member. The default is a single member {@code m1} on free loopback ports, with a temporary data
+ * directory and no TLS. An existing data directory is used as is. For single use by one thread.
  */
 public final class EtcdBuilder {
     private static final int BIND_ATTEMPTS = 5;
@@ -26,37 +26,37 @@ public final class EtcdBuilder {
         this.version = version;
     }
 
-    /** The data directory; it stays when the process is closed. */
+    /** Sets a data directory that is kept when the process is closed. */
     public EtcdBuilder dataDir(Path directory) {
         dataDir = directory;
         return this;
     }
 
-    /** Name and ports; the caller closes the plan. */
+    /** Sets the name and ports. The caller closes the plan. */
     public EtcdBuilder plan(MemberPlan member) {
         plan = member;
         return this;
     }
 
-    /** As one member of a cluster, named by {@link #plan}. */
+    /** Sets the cluster of the member that {@link #plan} names. */
     public EtcdBuilder cluster(ClusterPlan members) {
         cluster = members;
         return this;
     }
 
-    /** TLS for clients and peers, with client certificates demanded. */
+    /** Enables TLS for clients and peers, and requires client certificates. */
     public EtcdBuilder tls(TestCertificates material) {
         certificates = material;
         return this;
     }
 
-    /** Further flags; a later one wins over what is set by default. */
+    /** Adds flags, which override the defaults. */
     public EtcdBuilder flags(String... more) {
         flags.addAll(List.of(more));
         return this;
     }
 
-    /** A variable of its environment, such as one of Go's fail points. */
+    /** Sets an environment variable, such as a Go failpoint. */
     public EtcdBuilder environment(String name, String value) {
         environment.put(name, value);
         return this;
@@ -71,8 +71,8 @@ public final class EtcdBuilder {
             } catch (AssertionError failure) {
                 boolean portWasTaken = etcd.log().contains("address already in use");
                 etcd.close();
-                // Possible only in the blink between the probe of a port and etcd's bind; with ports of the caller's
-                // choice it is final.
+                // Another process can take the port between the probe and etcd's bind. Ports that the caller chose are
+                // not retried.
                 if (!portWasTaken || plan != null || attempt == BIND_ATTEMPTS) {
                     throw failure;
                 }
@@ -80,7 +80,7 @@ public final class EtcdBuilder {
         }
     }
 
-    /** Starts it without waiting: for members that need others before they can serve, and for those that shall refuse. */
+    /** Starts the member without waiting, for one that needs its peers or is expected to fail. */
     public EtcdProcess launch() {
         Runnable atClose = () -> {};
         MemberPlan member = plan;
@@ -116,13 +116,12 @@ public final class EtcdBuilder {
     private List<String> allFlags() {
         var all = new ArrayList<String>();
         if (cluster == null) {
-            // Nobody else can win: it need not wait a second or two for its own election. In clusters on a busy machine
-            // this would be too short.
+            // A single member need not wait seconds for its own election. For clusters on a busy machine this would be
+            // too short.
             all.add("--heartbeat-interval=20");
             all.add("--election-timeout=200");
         } else if (cluster.members().size() > 2) {
-            // A leader that a busy machine keeps waiting for a second, which is the default, would lose its place in
-            // the middle of a test.
+            // With the default of one second, a busy machine would cause leader changes during tests.
             all.add("--election-timeout=5000");
         }
         all.addAll(flags);

@@ -24,17 +24,20 @@ public final class EtcdCluster implements AutoCloseable {
         this.members = List.copyOf(members);
     }
 
-    /** A new, empty cluster of one version in plain text, in {@code root}/&lt;member name&gt;. */
+    /** Starts an empty cluster without TLS, in {@code root}/&lt;member name&gt;. */
     public static EtcdCluster start(EtcdVersion version, int members, Path root) {
         return start(version, ClusterPlan.loopback(members), root, UnaryOperator.identity());
     }
 
-    /** As planned, each member in {@code root}/&lt;its name&gt;, which may have been restored before; {@code more} may add to each. */
+    /**
+     * Starts the planned members in {@code root}/&lt;member name&gt;, which may hold restored data. {@code more}
+     * customizes each.
+     */
     public static EtcdCluster start(EtcdVersion version, ClusterPlan plan, Path root, UnaryOperator<EtcdBuilder> more) {
         return start(plan, root, member -> more.apply(EtcdProcess.of(version)));
     }
 
-    /** As planned, with a builder for each member, so that versions can differ; takes over the plan. */
+    /** Starts each member from its own builder, so that versions can differ. Takes ownership of the plan. */
     public static EtcdCluster start(ClusterPlan plan, Path root, Function<MemberPlan, EtcdBuilder> builders) {
         var members = new ArrayList<EtcdProcess>();
         try {
@@ -57,12 +60,11 @@ public final class EtcdCluster implements AutoCloseable {
         }
     }
 
-    /** What was planned. */
     public ClusterPlan plan() {
         return plan;
     }
 
-    /** The members in the order of the plan. */
+    /** Returns the members in the order of the plan. */
     public List<EtcdProcess> members() {
         return members;
     }
@@ -72,7 +74,7 @@ public final class EtcdCluster implements AutoCloseable {
         return members.get(index);
     }
 
-    /** The member that leads now; waits for an election that is under way. */
+    /** Returns the leader, after waiting for any running election. */
     public EtcdProcess leader() {
         var found = new AtomicReference<Optional<EtcdProcess>>(Optional.empty());
         Await.until("a member to lead", ELECTION, () -> {

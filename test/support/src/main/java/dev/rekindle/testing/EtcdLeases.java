@@ -18,7 +18,6 @@ public final class EtcdLeases {
         return grant(ttl, 0);
     }
 
-    /** Grants a lease with this id. */
     public long grant(Duration ttl, long id) {
         return Json.number(
                 gateway.post(
@@ -29,26 +28,24 @@ public final class EtcdLeases {
                 "ID");
     }
 
-    /** Ends a lease, and with it the keys attached to it. */
+    /** Revokes a lease, which deletes its keys. */
     public void revoke(long id) {
         gateway.post("/lease/revoke", Gateway.body().put("ID", Long.toString(id)));
     }
 
-    /** Ids of all leases. */
     public List<Long> ids() {
         var ids = new ArrayList<Long>();
         gateway.post("/lease/leases", Gateway.body()).path("leases").forEach(json -> ids.add(Json.number(json, "ID")));
         return ids;
     }
 
-    /** The keys attached to a lease. */
+    /** Returns the keys attached to a lease. */
     public List<Bytes> keys(long id) {
         var keys = new ArrayList<Bytes>();
         timeToLive(id).path("keys").forEach(key -> keys.add(Bytes.ofBase64(key.asText())));
         return keys;
     }
 
-    /** The time it was granted for. */
     public Duration grantedTtl(long id) {
         return Duration.ofSeconds(Json.number(timeToLive(id), "grantedTTL"));
     }

@@ -16,12 +16,11 @@ public final class EtcdMaintenance {
         this.gateway = gateway;
     }
 
-    /** What the member says of itself. */
+    /** Returns the member's status, with a timeout of one minute. */
     public EtcdStatus status() {
         return status(DEADLINE);
     }
 
-    /** The same within another deadline than a minute. */
     public EtcdStatus status(Duration deadline) {
         JsonNode answer = gateway.post("/maintenance/status", Gateway.body(), deadline);
         JsonNode header = answer.path("header");
@@ -58,7 +57,7 @@ public final class EtcdMaintenance {
         gateway.post("/maintenance/alarm", alarm("ACTIVATE", memberId, "NOSPACE"), DEADLINE);
     }
 
-    /** All alarms that are raised. */
+    /** Returns all alarms that are raised. */
     public List<EtcdAlarm> alarms() {
         var alarms = new ArrayList<EtcdAlarm>();
         gateway.post("/maintenance/alarm", Gateway.body().put("action", "GET"), DEADLINE)

@@ -13,12 +13,12 @@ public final class EtcdMembers {
         this.gateway = gateway;
     }
 
-    /** All members, as the asked one knows them. */
+    /** Lists the members from this member's local view. */
     public List<EtcdMember> list() {
         return list(Gateway.body());
     }
 
-    /** All members, as a quorum knows them; refused where there is none. From 3.5. */
+    /** Lists the members linearizably, which fails without quorum. Requires 3.5. */
     public List<EtcdMember> listByQuorum() {
         return list(Gateway.body().put("linearizable", true));
     }
@@ -35,7 +35,6 @@ public final class EtcdMembers {
         gateway.post("/cluster/member/promote", Gateway.body().put("ID", Long.toUnsignedString(id)));
     }
 
-    /** Removes a member. */
     public void remove(long id) {
         gateway.post("/cluster/member/remove", Gateway.body().put("ID", Long.toUnsignedString(id)));
     }

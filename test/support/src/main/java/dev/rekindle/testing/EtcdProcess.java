@@ -19,8 +19,7 @@ import java.util.concurrent.TimeUnit;
  * }
  * }</pre>
  *
- * <p>Closing kills the process by its handle and removes the data directory if it was a temporary one. Not for use by several threads, but for
- * {@link #api()}.
+ * <p>Closing kills the process by its handle and removes the data directory if it was a temporary one. Only {@link #api()} is thread-safe.
  */
 public final class EtcdProcess implements AutoCloseable {
     private static final Duration START_DEADLINE = Duration.ofMinutes(3);
@@ -45,7 +44,7 @@ public final class EtcdProcess implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(killedWithTheJvm);
     }
 
-    /** A member of this version, to be described further and then started. */
+    /** Returns a builder for a member of this version. */
     public static EtcdBuilder of(EtcdVersion version) {
         return new EtcdBuilder(version);
     }
@@ -60,37 +59,34 @@ public final class EtcdProcess implements AutoCloseable {
         }
     }
 
-    /** The version that runs. */
     public EtcdVersion version() {
         return settings.version();
     }
 
-    /** Its name and addresses. */
     public MemberPlan plan() {
         return settings.plan();
     }
 
-    /** The value of {@code --data-dir}. */
+    /** Returns the value of {@code --data-dir}. */
     public Path dataDir() {
         return settings.dataDir();
     }
 
-    /** The bbolt file of this member; only whole while it is stopped. */
+    /** Returns the bbolt file, which is consistent only while the member is stopped. */
     public Path database() {
         return settings.dataDir().resolve("member").resolve("snap").resolve("db");
     }
 
-    /** Where clients reach it. */
     public String clientUrl() {
         return settings.plan().clientUrl();
     }
 
-    /** A client of exactly this member. */
+    /** Returns a client of exactly this member. */
     public EtcdApi api() {
         return api;
     }
 
-    /** An etcdctl of the same version, pointed at this member. */
+    /** Returns an etcdctl of the same version, pointed at this member. */
     public Etcdctl etcdctl() {
         Etcdctl etcdctl = Etcdctl.of(settings.version()).endpoints(clientUrl());
         TestCertificates certificates = settings.certificates();
@@ -105,28 +101,29 @@ public final class EtcdProcess implements AutoCloseable {
                 : etcdctl().hashKv(revision);
     }
 
-    /** Operating system's id of the running process. */
     public long pid() {
         return process.pid();
     }
 
-    /** Whether the process runs. */
     public boolean isAlive() {
         return process.isAlive();
     }
 
-    /** Waits until this member serves requests: it knows a leader, and reads pass (or fail for a reason of their own, such as auth). */
+    /**
+     * Waits up to three minutes until the member has a leader, and reads succeed or fail for an unrelated reason such
+     * as auth.
+     */
     public EtcdProcess awaitReady() {
         return awaitReady(START_DEADLINE);
     }
 
-    /** The same with another deadline than three minutes: for one that may well never serve. */
+    /** Waits with another timeout, for a member that may never become ready. */
     public EtcdProcess awaitReady(Duration deadline) {
         Await.until(this + " to serve", deadline, this::serves, this::lastLines);
         return this;
     }
 
-    /** Stops it with SIGTERM and waits for its end; its data directory and ports stay. */
+    /** Sends SIGTERM and waits for the exit. Keeps the data directory and ports. */
     public void stop() {
         process.destroy();
         if (!ends()) {
@@ -134,7 +131,7 @@ public final class EtcdProcess implements AutoCloseable {
         }
     }
 
-    /** Stops it with SIGKILL and waits for its end; its data directory and ports stay. */
+    /** Sends SIGKILL and waits for the exit. Keeps the data directory and ports. */
     public void kill() {
         process.destroyForcibly();
         if (!ends()) {
@@ -142,7 +139,7 @@ public final class EtcdProcess implements AutoCloseable {
         }
     }
 
-    /** Waits for it to end by itself, as an etcd does that refuses its data; returns its exit code. */
+    /** Waits for etcd to exit by itself, as when it rejects its data, and returns the exit code. */
     public int awaitExit(Duration deadline) {
         Await.until(this + " to end", deadline, () -> !process.isAlive(), this::lastLines);
         return process.exitValue();
@@ -154,7 +151,7 @@ public final class EtcdProcess implements AutoCloseable {
         return awaitReady();
     }
 
-    /** The same without waiting. */
+    /** Restarts without waiting. */
     void relaunch() {
         if (process.isAlive()) {
             stop();
@@ -166,7 +163,7 @@ public final class EtcdProcess implements AutoCloseable {
         }
     }
 
-    /** All that it wrote on stdout and stderr, over all its starts. */
+    /** Returns stdout and stderr of all starts. */
     public String log() {
         try {
             return Files.readString(log, StandardCharsets.UTF_8);
@@ -175,7 +172,7 @@ public final class EtcdProcess implements AutoCloseable {
         }
     }
 
-    /** Kills it, and removes what was made for it: the log, and a temporary data directory. */
+    /** Kills the process, and deletes its log and any temporary data directory. */
     @Override
     public void close() {
         Runtime.getRuntime().removeShutdownHook(killedWithTheJvm);

@@ -7,12 +7,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that is needed to start one member, again and again.
+ * The settings to start and restart one member.
  *
  * @param initialCluster the value of {@code --initial-cluster}; etcd ignores it once it has a WAL
  * @param token the value of {@code --initial-cluster-token}
- * @param certificates null for plain text
- * @param atClose undoes what was made for this member alone
+ * @param certificates null without TLS
+ * @param atClose releases the member's own resources
  */
 record EtcdSettings(
         EtcdVersion version,
@@ -41,8 +41,7 @@ record EtcdSettings(
         words.add("--initial-cluster=" + initialCluster);
         words.add("--initial-cluster-token=" + token);
         if (version.atLeast(EtcdVersion.V3_5)) {
-            // Spares the disk. A killed process loses nothing by it, as the page cache outlives the process; only a
-            // power cut would.
+            // Saves disk I/O. A killed process loses nothing, because the page cache outlives it.
             words.add("--unsafe-no-fsync");
         }
         if (certificates != null) {

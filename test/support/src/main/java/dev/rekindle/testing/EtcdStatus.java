@@ -3,7 +3,7 @@ package dev.rekindle.testing;
 import java.util.List;
 
 /**
- * What one member says of itself ({@code StatusResponse}); ids are unsigned.
+ * One member's {@code StatusResponse}. IDs are unsigned.
  *
  * @param version of the server, such as {@code 3.6.16}
  * @param dbSize bytes of the bbolt file

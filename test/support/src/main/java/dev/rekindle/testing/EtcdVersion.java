@@ -18,17 +18,17 @@ public enum EtcdVersion {
         this.full = full;
     }
 
-    /** The release line, such as {@code 3.6}. */
+    /** Returns the release line, such as {@code 3.6}. */
     public String minor() {
         return minor;
     }
 
-    /** The pinned version, such as {@code 3.6.16}, as the binaries report it. */
+    /** Returns the pinned version, such as {@code 3.6.16}, as the binaries report it. */
     public String full() {
         return full;
     }
 
-    /** Whether this line is {@code other} or newer. */
+    /** Returns whether this line is {@code other} or newer. */
     public boolean atLeast(EtcdVersion other) {
         return compareTo(other) >= 0;
     }

@@ -6,7 +6,7 @@ import java.util.List;
 
 /** The etcdctl of one version. */
 public final class Etcdctl {
-    /** Its own are 2 s for a connection and 5 s for an answer. A later flag wins. */
+    /** The defaults are 2 s to connect and 5 s per command. A later flag wins. */
     private static final String[] PATIENCE = {"--dial-timeout=1m", "--command-timeout=5m"};
 
     private final Command command;
@@ -15,17 +15,16 @@ public final class Etcdctl {
         this.command = command;
     }
 
-    /** The etcdctl of this version. */
     public static Etcdctl of(EtcdVersion version) {
         return new Etcdctl(Command.of(version.binaries().etcdctl(), PATIENCE).environment("ETCDCTL_API", "3"));
     }
 
-    /** Pointed at these client URLs, comma-separated. */
+    /** Sets the client URLs, comma-separated. */
     public Etcdctl endpoints(String urls) {
         return new Etcdctl(command.with(List.of("--endpoints=" + urls)));
     }
 
-    /** With a client certificate. */
+    /** Sets the client certificate. */
     public Etcdctl tls(TestCertificates certificates) {
         return new Etcdctl(command.with(List.of(
                 "--cacert=" + certificates.authority(),
@@ -33,12 +32,12 @@ public final class Etcdctl {
                 "--key=" + certificates.client().key())));
     }
 
-    /** As a user; the password travels by environment. */
+    /** Sets the user. The password is passed in the environment. */
     public Etcdctl user(String name, String password) {
         return new Etcdctl(command.environment("ETCDCTL_USER", name).environment("ETCDCTL_PASSWORD", password));
     }
 
-    /** Runs it and returns how it ended, well or not. */
+    /** Runs the command and returns its result, whatever the exit code. */
     public CommandResult run(String... arguments) {
         return command.with(List.of(arguments)).run();
     }

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 
-/** The offline tool of one version: etcdutl, or for 3.4 the etcdctl that did its work. The oracle for what we read and write. */
+/** etcdutl, or etcdctl for 3.4. It is the oracle for what Rekindle reads and writes. */
 public final class Etcdutl {
     private final EtcdVersion version;
     private final Command command;
@@ -18,7 +18,6 @@ public final class Etcdutl {
         this.command = command;
     }
 
-    /** The tool of this version. */
     public static Etcdutl of(EtcdVersion version) {
         EtcdBinaries binaries = version.binaries();
         Path program = binaries.etcdutl().orElseGet(binaries::etcdctl);
@@ -26,17 +25,16 @@ public final class Etcdutl {
                 version, Command.of(program).environment("ETCDCTL_API", "3").environment("ETCD_VERIFY", "all"));
     }
 
-    /** The version of the tool. */
     public EtcdVersion version() {
         return version;
     }
 
-    /** Runs it and returns how it ended, well or not. */
+    /** Runs the command and returns its result, whatever the exit code. */
     public CommandResult run(String... arguments) {
         return command.with(List.of(arguments)).run();
     }
 
-    /** What it says of a snapshot, with or without trailer. */
+    /** Runs {@code snapshot status} on a file with or without a trailer. */
     public SnapshotStatus snapshotStatus(Path file) {
         JsonNode json = run("snapshot", "status", file.toString(), "--write-out=json")
                 .orFail()
@@ -66,8 +64,9 @@ public final class Etcdutl {
     }
 
     /**
-     * HashKV of a bbolt file or snapshot at a revision; 0 means the current one. Ask {@link EtcdVersion#V3_7}: 3.6.16 panics ("no lessor to attach
-     * lease") where a key has a lease. It is shown a copy, because it opens its file for writing and goes on with an unfinished compaction.
+     * Computes HashKV of a bbolt file or snapshot at a revision; 0 means the current one. Use {@link EtcdVersion#V3_7}:
+     * 3.6.16 panics ("no lessor to attach lease") if a key has a lease. The tool gets a copy, because it opens the file
+     * for writing and resumes an unfinished compaction.
      *
      * @throws IllegalStateException before 3.6, which cannot do it
      */

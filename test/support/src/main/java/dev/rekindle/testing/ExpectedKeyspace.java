@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 
 /**
- * What a running etcd held: what must be found again after a restore.
+ * The contents of a running etcd, which a restore must reproduce.
  *
  * @param revision the current one
  * @param compactRevision -1 if never compacted
@@ -44,7 +44,7 @@ public record ExpectedKeyspace(
         members = List.copyOf(members);
     }
 
-    /** A live key with everything that a restore must keep; of the value its size and SHA-256. */
+    /** A live key with everything that a restore must keep. The value is represented by its size and SHA-256. */
     public record Row(
             Bytes key,
             long createRevision,
@@ -65,7 +65,7 @@ public record ExpectedKeyspace(
         }
     }
 
-    /** Reads all of a member that is not being written to; its client is logged in as root where auth is on. */
+    /** Reads everything from an idle member. With auth enabled, its client must be logged in as root. */
     public static ExpectedKeyspace observe(EtcdProcess etcd) {
         EtcdApi api = etcd.api();
         var listing = Listing.of(api);
@@ -88,7 +88,7 @@ public record ExpectedKeyspace(
                 api.members().list());
     }
 
-    /** Fails unless a live etcd holds exactly these keys: same values, revisions, versions and leases, none more, none less. */
+    /** Asserts that etcd holds exactly these keys, with the same values, revisions, versions and leases. */
     public void assertSameKeys(EtcdApi api) {
         var found = Listing.of(api);
         assertThat(found.count).as("live keys").isEqualTo(liveKeys);
@@ -96,14 +96,14 @@ public record ExpectedKeyspace(
         assertThat(found.digest).as("digest over all rows").isEqualTo(digest);
     }
 
-    /** Fails unless a live member hashes every recorded revision alike. Ask before anything is compacted or written. */
+    /** Asserts the same hash at every recorded revision. Call it before any write or compaction. */
     public void assertSameHashes(EtcdProcess etcd) {
         assertThat(hashes.stream().map(hash -> etcd.hashKv(hash.revision())).toList())
                 .as("HashKV at %s", hashes.stream().map(KvHash::revision).toList())
                 .isEqualTo(hashes);
     }
 
-    /** One pass over all keys; every so-many-th row is sampled, more sparsely the more there are. */
+    /** One pass over all keys. The sampling interval grows with their number. */
     private static final class Listing {
         private final MessageDigest rows = sha256();
         private List<Row> sample = new ArrayList<>();

@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** etcd's JSON gateway (grpc-gateway) of one member: POSTs JSON, gets JSON. Safe for several threads. */
+/** etcd's JSON gateway (grpc-gateway) of one member: POSTs JSON, gets JSON. Thread-safe. */
 final class Gateway implements AutoCloseable {
     private static final Duration DEADLINE = Duration.ofMinutes(1);
     private static final int HTTP_OK = 200;
@@ -36,7 +36,7 @@ final class Gateway implements AutoCloseable {
         return Json.MAPPER.createObjectNode();
     }
 
-    /** Sent with every later request, until null. */
+    /** Sets the token for later requests; null clears it. */
     void authorize(@Nullable String newToken) {
         token.set(newToken);
     }

@@ -9,7 +9,7 @@ final class Json {
 
     private Json() {}
 
-    /** An int64 or uint64 field; unsigned ids above 2^63 come out negative. */
+    /** Returns an int64 or uint64 field; unsigned ids above 2^63 come out negative. */
     static long number(JsonNode parent, String field) {
         JsonNode node = parent.path(field);
         if (node.isIntegralNumber()) {

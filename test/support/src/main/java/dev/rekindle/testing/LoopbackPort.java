@@ -15,11 +15,10 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A TCP port of 127.0.0.1 that this process holds for itself until it is closed or the process ends, so that an etcd can be stopped and started
- * again on it.
+ * A TCP port on 127.0.0.1 that stays reserved until it is closed or the JVM exits, so that an etcd can restart on it.
  *
- * <p>Other tests on the machine are kept away by a lock on one byte of a common file, everything else by staying below the range from which
- * kernels hand out ports (32768 on Linux).
+ * <p>A lock on one byte of a shared file excludes other tests. Staying below the ephemeral range (32768 on Linux)
+ * avoids other programs.
  */
 public final class LoopbackPort implements AutoCloseable {
     private static final int FIRST = 20_000;
@@ -48,12 +47,11 @@ public final class LoopbackPort implements AutoCloseable {
         throw new IllegalStateException("no free TCP port between " + FIRST + " and " + LAST + " on 127.0.0.1");
     }
 
-    /** The port's number. */
     public int number() {
         return number;
     }
 
-    /** Lets others have it. */
+    /** Releases the port. */
     @Override
     public void close() {
         try {

@@ -3,7 +3,7 @@ package dev.rekindle.testing;
 import java.util.List;
 
 /**
- * One member as it is meant to be: its name and where it listens. Known before it starts, so that a data directory can be restored for it.
+ * The name and addresses of a member. They are known before it starts, so that a data directory can be restored for it.
  *
  * @param name etcd's {@code --name}
  * @param scheme {@code http} or {@code https}, of both URLs
@@ -18,32 +18,29 @@ public record MemberPlan(
         morePeerUrls = List.copyOf(morePeerUrls);
     }
 
-    /** A plain-text member on reserved ports. */
+    /** Returns a plain-text member on reserved ports. */
     public static MemberPlan loopback(String name) {
         return new MemberPlan(name, "http", LoopbackPort.reserve(), LoopbackPort.reserve(), List.of());
     }
 
-    /** The same with TLS. */
     public MemberPlan withTls() {
         return new MemberPlan(name, "https", clientPort, peerPort, morePeerUrls);
     }
 
-    /** The same, advertising further peer URLs. */
+    /** Adds advertised peer URLs. */
     public MemberPlan advertising(List<String> more) {
         return new MemberPlan(name, scheme, clientPort, peerPort, more);
     }
 
-    /** Where clients reach it. */
     public String clientUrl() {
         return scheme + "://" + clientPort;
     }
 
-    /** Where peers reach it. */
     public String peerUrl() {
         return scheme + "://" + peerPort;
     }
 
-    /** All peer URLs, comma-separated: the value of {@code --initial-advertise-peer-urls}. */
+    /** Returns all peer URLs, comma-separated: the value of {@code --initial-advertise-peer-urls}. */
     public String advertisedPeerUrls() {
         return morePeerUrls.isEmpty() ? peerUrl() : peerUrl() + "," + String.join(",", morePeerUrls);
     }
@@ -55,7 +52,7 @@ public record MemberPlan(
         return items.toString();
     }
 
-    /** Lets go of its ports. Whoever made the plan does this; at the latest the end of the process does. */
+    /** Releases the ports. The plan's creator calls this; otherwise they are held until the JVM exits. */
     @Override
     public void close() {
         clientPort.close();

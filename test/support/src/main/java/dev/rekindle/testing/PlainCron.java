@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * Cron as its manual has it, minute by minute and slowly: what a faster one is held against.
+ * A slow, minute-by-minute cron that follows the manual. It is the oracle for the real implementation.
  *
- * @param fields the five of them
+ * @param fields the five cron fields
  */
 public record PlainCron(List<String> fields) {
     private static final int[] LEAST = {0, 0, 1, 1, 0};
@@ -19,7 +19,7 @@ public record PlainCron(List<String> fields) {
         fields = List.copyOf(fields);
     }
 
-    /** One of every kind of field, by chance. */
+    /** Returns a random expression. */
     public static PlainCron any(Random random) {
         var fields = new ArrayList<String>();
         for (int i = 0; i < LEAST.length; i++) {
@@ -42,12 +42,11 @@ public record PlainCron(List<String> fields) {
         };
     }
 
-    /** Whether it names no hours. */
+    /** Returns whether the hour field is unrestricted. */
     public boolean everyHour() {
         return isOpen(1);
     }
 
-    /** Whether it names this minute. */
     public boolean matches(LocalDateTime time) {
         int weekday = time.getDayOfWeek().getValue() % 7;
         boolean days = values(2).get(time.getDayOfMonth());
@@ -59,7 +58,7 @@ public record PlainCron(List<String> fields) {
                 && day;
     }
 
-    /** POSIX has the days of month and week count together where neither is {@code *}; a step of two or more is a choice. */
+    /** POSIX matches either day field if neither is {@code *}. A step of two or more counts as a restriction. */
     private boolean isOpen(int index) {
         return fields.get(index).equals("*") || fields.get(index).equals("*/1");
     }

@@ -3,11 +3,11 @@ package dev.rekindle.testing;
 import java.nio.file.Path;
 
 /**
- * A snapshot that a real etcd made, and what is known of it.
+ * A snapshot from a real etcd, with its expected contents.
  *
- * @param file in the cache, shared by all tests: read it, copy it, never change it
- * @param expected what the etcd held when it was taken
- * @param status what the tool of the same version says of it
+ * @param file shared by all tests; never modify it
+ * @param expected what etcd held when it was taken
+ * @param status from the tool of the same version
  */
 public record PreparedSnapshot(
         EtcdVersion version, SnapshotShape shape, Path file, ExpectedKeyspace expected, SnapshotStatus status) {

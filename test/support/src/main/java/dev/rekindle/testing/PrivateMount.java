@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A file system that only the programs which are run inside of it can see: a process holds a mount namespace, and takes the mount with it
- * when it ends, however that happens. Needs no root, where the kernel lets users have namespaces of their own.
+ * A file system in a private mount namespace. It disappears with the process that holds the namespace. Needs no root if
+ * the kernel allows user namespaces.
  */
 public final class PrivateMount implements AutoCloseable {
     private final Process holder;
@@ -22,17 +22,17 @@ public final class PrivateMount implements AutoCloseable {
         this.directory = directory;
     }
 
-    /** An empty file system of so many bytes of memory in the place of {@code directory}. */
+    /** Mounts an empty tmpfs of this size at {@code directory}. */
     public static PrivateMount tmpfs(Path directory, long bytes) throws IOException {
         return hold(directory, "mount -t tmpfs -o size=%d rekindle '%s'".formatted(bytes, directory));
     }
 
-    /** {@code directory} as it is, but read-only. */
+    /** Mounts {@code directory} read-only. */
     public static PrivateMount readOnly(Path directory) throws IOException {
         return hold(directory, "mount --bind '%1$s' '%1$s' && mount -o remount,bind,ro '%1$s'".formatted(directory));
     }
 
-    /** The command, run where the mount is. */
+    /** Wraps a command to run in the mount namespace. */
     public Command inside(Command command) {
         var enter = new ArrayList<>(List.of("nsenter", "--target", Long.toString(holder.pid()), "--mount"));
         if (!isRoot()) {
@@ -42,20 +42,20 @@ public final class PrivateMount implements AutoCloseable {
         return command.under(enter);
     }
 
-    /** The mounted directory, as this process can see it. */
+    /** Returns the path through which this process sees the mount. */
     public Path view() {
         return Path.of("/proc", Long.toString(holder.pid()), "root")
                 .resolve(directory.toString().substring(1));
     }
 
-    /** Makes a tmpfs so large, as a person does who enlarges a volume. */
+    /** Resizes the tmpfs, like a user who expands a volume. */
     public void grow(long bytes) {
         inside(Command.of(Path.of("mount"), "-o", "remount,size=" + bytes, directory.toString()))
                 .run()
                 .orFail();
     }
 
-    /** Makes a tmpfs so small that only this many bytes, rounded up to pages, are left of it. */
+    /** Shrinks the tmpfs until this many bytes, rounded up to pages, are free. */
     public void leaveFree(long bytes) throws IOException {
         var store = Files.getFileStore(view());
         grow(store.getTotalSpace() - store.getUnallocatedSpace() + bytes);

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A program that runs. Closing it kills it and what it started. Its output goes to files, not pipes: a child that is killed, or leaves a
- * child of its own behind, can then never block the reader.
+ * A running command. Closing kills it and its descendants. Output goes to files rather than pipes, so a killed or
+ * orphaned child cannot block the reader.
  */
 public final class RunningCommand implements AutoCloseable {
     private final List<String> words;
@@ -44,12 +44,11 @@ public final class RunningCommand implements AutoCloseable {
         }
     }
 
-    /** The process itself, to be waited for or killed. */
     public Process process() {
         return process;
     }
 
-    /** All that it has said so far: stdout, then stderr. */
+    /** Returns stdout so far, followed by stderr. */
     public String output() {
         try {
             return text(out) + text(err);
@@ -58,7 +57,7 @@ public final class RunningCommand implements AutoCloseable {
         }
     }
 
-    /** Waits for its end, however it comes; an {@link AssertionError} with all that it said where the deadline passes. */
+    /** Waits for the exit. On timeout, throws an {@link AssertionError} with the output. */
     public CommandResult await(Duration deadline) {
         try {
             if (!process.waitFor(deadline.toMillis(), TimeUnit.MILLISECONDS)) {
@@ -78,7 +77,7 @@ public final class RunningCommand implements AutoCloseable {
     @Override
     public void close() {
         process.descendants().forEach(ProcessHandle::destroyForcibly);
-        // Until its end it may still make a file in a directory that its test is about to remove.
+        // Until it exits, it may still create files in a directory that the test is about to delete.
         process.destroyForcibly().onExit().join();
         try {
             Files.deleteIfExists(out);

@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Where a server is at home: a directory and ports of loopback that are its own until this is closed.
+ * A server's temporary directory and reserved loopback ports.
  *
- * @param name what the server is called, in messages and in the name of its directory
- * @param ports the first is the one that clients connect to
- * @param elsewhere files outside of the directory that a killed server leaves behind; removed on closing, where there are any
+ * @param name used in messages and in the directory name
+ * @param ports clients connect to the first
+ * @param elsewhere files outside the directory that a killed server leaves; deleted on close
  */
 public record ServerHome(String name, TemporaryDirectory directory, List<LoopbackPort> ports, List<Path> elsewhere)
         implements AutoCloseable {
@@ -22,12 +22,12 @@ public record ServerHome(String name, TemporaryDirectory directory, List<Loopbac
         elsewhere = List.copyOf(elsewhere);
     }
 
-    /** A new directory and one port. */
+    /** Returns a new directory and one port. */
     public static ServerHome reserve(String name) {
         return reserve(name, 1);
     }
 
-    /** A new directory and some ports. */
+    /** Returns a new directory and some ports. */
     public static ServerHome reserve(String name, int ports) {
         return new ServerHome(
                 name,
@@ -36,27 +36,26 @@ public record ServerHome(String name, TemporaryDirectory directory, List<Loopbac
                 List.of());
     }
 
-    /** The same for a server that makes files elsewhere, too. */
+    /** Adds files outside the directory to delete on close. */
     public ServerHome withFilesElsewhere(List<Path> files) {
         return new ServerHome(name, directory, ports, files);
     }
 
-    /** Where clients connect to, such as {@code http://127.0.0.1:20815}. */
+    /** Returns the client URL, such as {@code http://127.0.0.1:20815}. */
     public URI http() {
         return URI.create("http://" + ports.getFirst());
     }
 
-    /** The same with TLS. */
     public URI https() {
         return URI.create("https://" + ports.getFirst());
     }
 
-    /** The number of the n-th port, from zero. */
+    /** Returns the number of the n-th port, from zero. */
     public int port(int n) {
         return ports.get(n).number();
     }
 
-    /** A directory of this name in its own. */
+    /** Returns a subdirectory. */
     public String folder(String folder) {
         return directory.directory(folder).toString();
     }

@@ -6,8 +6,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * A server as a child process in a home of its own, which is there once it serves: what every starter of a server is made of. Closing kills
- * it by its handle and clears its home; the end of the JVM does the same.
+ * A server as a child process with its own {@link ServerHome}. Closing it, or the JVM's exit, kills the process and
+ * deletes its files.
  */
 public final class ServerProcess implements AutoCloseable {
     private static final Duration START_DEADLINE = Duration.ofMinutes(3);
@@ -32,10 +32,10 @@ public final class ServerProcess implements AutoCloseable {
     }
 
     /**
-     * Starts it and waits until it serves; it has failed if it ends before.
+     * Starts the server and waits until it is ready. Fails if it exits first.
      *
-     * @param command without the variables {@code HOME} and {@code TMPDIR}, which name the home's directory
-     * @param serves asked again and again; it may throw nothing
+     * @param command {@code HOME} and {@code TMPDIR} are set to the server's directory
+     * @param serves the readiness check; must not throw
      */
     public static ServerProcess start(ServerHome home, Command command, BooleanSupplier serves) {
         ServerProcess server = launch(home, command);
@@ -48,17 +48,16 @@ public final class ServerProcess implements AutoCloseable {
         }
     }
 
-    /** Starts it without waiting, for one that waits itself for something that starts at the same time. */
+    /** Starts the server without waiting, for one that depends on another that is still starting. */
     public static ServerProcess launch(ServerHome home, Command command) {
         return new ServerProcess(home, command);
     }
 
-    /** Waits until it serves; it has failed if it ends before. The caller closes it even then. */
+    /** Waits until the server is ready. Fails if it exits first; the caller must still close it. */
     public void awaitServing(BooleanSupplier serves) {
         Await.until(home.name() + " to serve", START_DEADLINE, () -> runs() && serves.getAsBoolean(), this::tail);
     }
 
-    /** All that it has said so far. */
     public String log() {
         return running.output();
     }
@@ -97,7 +96,7 @@ public final class ServerProcess implements AutoCloseable {
         home.close();
     }
 
-    /** The end of its log, as a continuation of a message. */
+    /** Returns the end of the log, to append to a message. */
     public String tail() {
         List<String> lines = log().lines()
                 .map(line -> line.length() > LONGEST_LINE ? line.substring(0, LONGEST_LINE) + "..." : line)

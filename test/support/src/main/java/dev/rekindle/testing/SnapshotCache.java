@@ -17,8 +17,8 @@ import java.util.Locale;
 import java.util.Objects;
 
 /**
- * Keeps prepared snapshots in {@code <cache>/snapshots/<version>/<shape>-<recipe>.db} with a JSON file beside each, which is written last: a snapshot
- * counts only with it. The recipe's digest covers the classes that make it and etcd's version, so a changed recipe is made anew.
+ * Caches snapshots as {@code <cache>/snapshots/<version>/<shape>-<recipe>.db}. A JSON file, written last, marks each as
+ * complete. The recipe digest covers the generating classes and the etcd version, so a change regenerates the snapshot.
  */
 final class SnapshotCache {
     private static final int DIGEST_CHARACTERS = 12;
@@ -46,7 +46,7 @@ final class SnapshotCache {
         }
     }
 
-    /** Each once: within this JVM one at a time of a version, among JVMs by the lock on a file. */
+    /** Generates a snapshot once, under a per-version lock in this JVM and a file lock between JVMs. */
     private static void make(EtcdVersion version, SnapshotShape shape, Path file, Path sidecar) throws IOException {
         Path lockFile = file.resolveSibling(file.getFileName() + ".lock");
         try (var channel = FileChannel.open(lockFile, StandardOpenOption.CREATE, StandardOpenOption.WRITE);

@@ -9,7 +9,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
- * What is known of a snapshot without a reader of snapshots: from its bytes, and from the etcd that it was taken of.
+ * Facts about a snapshot that come from its bytes and its etcd, not from a snapshot reader.
  *
  * @param size in bytes
  * @param sha256 of the whole file, in hexadecimal digits
@@ -18,7 +18,7 @@ import java.util.HexFormat;
  */
 public record SnapshotFacts(long size, String sha256, KvHash hash, long clusterId) {
 
-    /** Of a snapshot to whose etcd nothing was written since it was taken. */
+    /** Collects the facts. Nothing may have been written since the snapshot. */
     public static SnapshotFacts of(Path snapshot, EtcdProcess etcd) {
         try {
             byte[] bytes = Files.readAllBytes(snapshot);
@@ -35,7 +35,6 @@ public record SnapshotFacts(long size, String sha256, KvHash hash, long clusterI
         }
     }
 
-    /** The revision that it was taken at. */
     public long revision() {
         return hash.revision();
     }

@@ -16,7 +16,7 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/** How each {@link SnapshotShape} is made, with a real etcd of one version. */
+/** Generates each {@link SnapshotShape} with a real etcd. */
 final class SnapshotRecipes {
     private static final long SEED = 42;
     private static final int KEYS = 100_000;
@@ -24,7 +24,7 @@ final class SnapshotRecipes {
     private static final int MEBIBYTE = 1 << 20;
     private static final int PER_TXN = 100;
     private static final int AT_ONCE = 64;
-    /** By as much as etcd's documentation advises. */
+    /** The revision bump that etcd's documentation recommends. */
     private static final long RAISED = 1_000_000_000;
 
     private final EtcdVersion version;
@@ -35,7 +35,7 @@ final class SnapshotRecipes {
         this.work = work;
     }
 
-    /** Makes {@code file} and returns what the etcd held. */
+    /** Generates {@code file} and returns what etcd held. */
     ExpectedKeyspace make(SnapshotShape shape, Path file) throws IOException {
         return switch (shape) {
             case EMPTY -> single(file, etcd -> {});
@@ -94,8 +94,7 @@ final class SnapshotRecipes {
         // minutes.
         try (EtcdProcess etcd = etcd().environment("ETCD_VERIFY", "").start()) {
             EtcdApi api = etcd.api();
-            // The order in which leases arrive does not matter; that of the keys does, so they come one after the
-            // other.
+            // The order of leases does not matter. That of keys does, so they are written sequentially.
             concurrently(LEASES, i -> api.leases().grant(Duration.ofDays(365), i));
             for (int from = 0; from < LEASES; from += 10 * PER_TXN) {
                 int first = from;
@@ -147,8 +146,8 @@ final class SnapshotRecipes {
     }
 
     /**
-     * Eight long ways to write 127.0.0.1: etcd takes them for different URLs. On ports where nobody listens, as a new member asks each URL in
-     * turn whether it knows the cluster, and waits a second for one that accepts the connection but does not serve yet.
+     * Returns eight long spellings of 127.0.0.1, which etcd treats as different URLs. Their ports are closed, because a
+     * new member queries each URL and waits a second for any that accepts connections but is not ready.
      */
     private static List<String> longUrls(String member) {
         return IntStream.range(0, 8)
@@ -182,8 +181,8 @@ final class SnapshotRecipes {
                         .mapToObj(i -> TxnOperation.put("key-" + i, "value-" + value))
                         .toList());
             }
-            // 9800 rows one by one with a pause of at least 10 ms after each take more than a minute and a half: the
-            // snapshot is taken in between, however busy the machine is.
+            // Compacting 9800 rows one by one, 10 ms apart, takes over 90 s, so the snapshot is taken during it even
+            // on a busy machine.
             api.scheduleCompaction(api.revision() - 1);
             etcd.etcdctl().snapshotSave(file);
             ExpectedKeyspace expected = ExpectedKeyspace.observe(etcd);

@@ -3,7 +3,10 @@ package dev.rekindle.testing;
 import java.util.Arrays;
 import java.util.List;
 
-/** The shapes of a snapshot that every reader and every restore is tried on. {@link #of} makes them with a real etcd, once per machine. */
+/**
+ * The kinds of snapshot that readers and restores are tested with. {@link #of} generates each once per machine with a
+ * real etcd.
+ */
 public enum SnapshotShape {
     /** No key was ever written: no row, revision 1 on boot. */
     EMPTY,
@@ -11,9 +14,12 @@ public enum SnapshotShape {
     ONE_KEY,
     /** 100,000 keys, written 100 to a transaction. */
     MANY_KEYS,
-    /** A seeded life with deletes, transactions, leases, and compactions at several points; rows lie on both sides of the last. */
+    /**
+     * A seeded workload with deletes, transactions, leases and several compactions. Rows exist on both sides of the
+     * last.
+     */
     DELETES_AND_COMPACTIONS,
-    /** The same without any compaction: the whole history is there. */
+    /** The same workload without compactions. */
     NEVER_COMPACTED,
     /** 10,000 leases, so that their bucket is a tree; every tenth with a key. */
     MANY_LEASES,
@@ -27,20 +33,20 @@ public enum SnapshotShape {
     LARGE_VALUES,
     /** Taken while a compaction was under way: scheduled, not finished. */
     UNFINISHED_COMPACTION,
-    /** No snapshot but the db file of a stopped member: no trailer, longer than its pages. */
+    /** The db file of a stopped member: it has no trailer and is longer than its pages. */
     BARE_DB,
-    /** Of an etcd that etcdutl has restored with a raised revision, and that was written to again. */
+    /** From an etcd that etcdutl restored with a revision bump and that was written to afterwards. */
     RESTORED;
 
     /** Root's password in {@link #AUTH}. */
     public static final String ROOT_PASSWORD = "rekindle-test";
 
-    /** This shape as made by that version, from the cache or made now, which takes up to some ten seconds. Never change the file. */
+    /** Returns the cached snapshot, or generates it in up to about ten seconds. Never modify the file. */
     public PreparedSnapshot of(EtcdVersion version) {
         return SnapshotCache.get(version, this);
     }
 
-    /** Every shape of every version. Those that are not in the cache are made side by side for several versions. */
+    /** Returns every shape for every version. Missing ones are generated in parallel. */
     public static List<PreparedSnapshot> ofEveryVersion() {
         return Arrays.stream(EtcdVersion.values())
                 .parallel()
@@ -48,7 +54,7 @@ public enum SnapshotShape {
                 .toList();
     }
 
-    /** Whether the file ends with etcd's SHA-256. */
+    /** Returns whether the file ends with etcd's SHA-256. */
     public boolean hasTrailer() {
         return this != BARE_DB;
     }

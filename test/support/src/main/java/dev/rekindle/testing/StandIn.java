@@ -5,17 +5,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 
-/** Scripts that stand in for programs. */
+/** Creates stub scripts that replace real programs. */
 public final class StandIn {
     private StandIn() {}
 
     /**
-     * Makes {@code file} a program, in place of one that is there, whose directory need not exist.
+     * Creates or replaces an executable bash script, and its directory if needed.
      *
-     * <p>Another process writes it. Of what this one writes, a child that is being started at that moment holds a descriptor for a while, and a
-     * program that somebody may write to cannot be run: "Text file busy".
-     *
-     * @param body for bash
+     * <p>Another process writes the file. A child that this JVM forks at that moment could otherwise inherit the write
+     * descriptor, which causes "Text file busy".
      */
     public static void program(Path file, String body) throws IOException {
         Files.createDirectories(Objects.requireNonNull(file.getParent()));

@@ -9,7 +9,7 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import org.jspecify.annotations.Nullable;
 
-/** A new directory under the system's temporary one; closing removes it with all that it holds. */
+/** A temporary directory that is deleted recursively on close. */
 public final class TemporaryDirectory implements AutoCloseable {
     private final Path path;
 
@@ -17,7 +17,6 @@ public final class TemporaryDirectory implements AutoCloseable {
         this.path = path;
     }
 
-    /** Makes one whose name begins with {@code prefix}. */
     public static TemporaryDirectory create(String prefix) {
         try {
             return new TemporaryDirectory(Files.createTempDirectory(prefix));
@@ -26,12 +25,11 @@ public final class TemporaryDirectory implements AutoCloseable {
         }
     }
 
-    /** Where it is. */
     public Path path() {
         return path;
     }
 
-    /** Makes a directory of this name in it, or finds it there. */
+    /** Returns a subdirectory, and creates it if needed. */
     public Path directory(String name) {
         try {
             return Files.createDirectories(path.resolve(name));

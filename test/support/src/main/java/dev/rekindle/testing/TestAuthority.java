@@ -23,7 +23,9 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
-/** A certificate authority made for one test, P-256 and X.509 v3 (RFC 5280); its certificates are good for 127.0.0.1, ::1 and localhost. */
+/**
+ * A CA for one test, with P-256 and X.509 v3 (RFC 5280). Its certificates are valid for 127.0.0.1, ::1 and localhost.
+ */
 public final class TestAuthority {
     private static final String ECDSA_WITH_SHA256 = "1.2.840.10045.4.3.2";
     private static final String COMMON_NAME = "2.5.4.3";
@@ -48,19 +50,19 @@ public final class TestAuthority {
                 sign(distinguishedName(name, List.of()), keys.getPublic(), Validity.now(), authorityExtensions());
     }
 
-    /** An authority with a key of its own. */
+    /** Creates a CA with a new key. */
     public static TestAuthority create(String name) {
         return new TestAuthority(name);
     }
 
-    /** When a certificate is good. */
+    /** The validity period of a certificate. */
     public record Validity(Instant notBefore, Instant notAfter) {
         /** From an hour ago, for a day. */
         public static Validity now() {
             return from(Instant.now().minus(Duration.ofHours(1)));
         }
 
-        /** Ended yesterday. */
+        /** Expired yesterday. */
         public static Validity expired() {
             return from(Instant.now().minus(Duration.ofDays(2)));
         }
@@ -71,10 +73,10 @@ public final class TestAuthority {
     }
 
     /**
-     * Whom a certificate is for.
+     * The subject of a certificate.
      *
-     * @param organizations Kubernetes takes them as the groups of the user, who is named by the common name
-     * @param dnsNames beside localhost and the loopback addresses
+     * @param organizations Kubernetes uses them as the user's groups
+     * @param dnsNames in addition to localhost and the loopback addresses
      */
     public record Subject(String commonName, List<String> organizations, List<String> dnsNames) {
         public Subject {
@@ -82,41 +84,36 @@ public final class TestAuthority {
             dnsNames = List.copyOf(dnsNames);
         }
 
-        /** A name and nothing else. */
         public static Subject of(String commonName) {
             return new Subject(commonName, List.of(), List.of());
         }
 
-        /** The same in some organizations. */
         public Subject in(List<String> more) {
             return new Subject(commonName, more, dnsNames);
         }
 
-        /** The same for servers of these names. */
         public Subject at(List<String> more) {
             return new Subject(commonName, organizations, more);
         }
     }
 
     /**
-     * A certificate with its private key, as PEM files.
+     * A certificate and its private key as PEM files.
      *
-     * @param certificate signed by the authority
      * @param key in PKCS #8, not encrypted
      */
     public record PemPair(Path certificate, Path key) {
-        /** For a client that shows this certificate and trusts the authority of that file. */
+        /** Returns a context that presents this certificate and trusts the CA in the given file. */
         public SSLContext trusting(Path authority) {
             return PemFiles.context(authority, this);
         }
     }
 
-    /** The authority's own certificate. */
     public X509Certificate certificate() {
         return certificate;
     }
 
-    /** Writes the authority's certificate as PEM into {@code directory}. */
+    /** Writes the CA certificate as PEM into {@code directory}. */
     public Path write(Path directory) {
         return pem(directory.resolve(name + ".crt"), "CERTIFICATE", encoded(certificate));
     }
@@ -126,7 +123,6 @@ public final class TestAuthority {
         return issue(directory, Subject.of(commonName), validity);
     }
 
-    /** The same for more than a name. */
     public PemPair issue(Path directory, Subject subject, Validity validity) {
         KeyPair own = newKeys();
         X509Certificate issued = sign(

@@ -3,7 +3,7 @@ package dev.rekindle.testing;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The directory where {@code hack/tools} puts real binaries, and where tests keep what is slow to make; survives {@code mvn clean}. */
+/** The directory for binaries from {@code hack/tools} and for expensive test data. It survives {@code mvn clean}. */
 public final class TestCache {
     private TestCache() {}
 
@@ -20,9 +20,9 @@ public final class TestCache {
     }
 
     /**
-     * A binary that {@code hack/tools} built.
+     * Returns a binary that {@code hack/tools} built.
      *
-     * @throws IllegalStateException if it is not there; a test that lacks its oracle fails, it is never skipped
+     * @throws IllegalStateException if it is missing; a test without its oracle fails rather than being skipped
      */
     public static Path binary(String tool, String name) {
         Path binary = directory().resolve("bin").resolve(tool).resolve(name);

@@ -10,15 +10,13 @@ import java.util.List;
 import javax.net.ssl.SSLContext;
 
 /**
- * TLS material for a cluster and its clients as PEM files: the good ones, and those that must be refused.
+ * Valid and invalid TLS certificates for a cluster and its clients, as PEM files.
  *
- * @param authority certificate that signed {@code server}, {@code client} and both expired ones
- * @param server of the members, for clients and peers
- * @param client with the common name {@code root}, so that etcd takes it as the user root where auth is on
- * @param expiredServer like {@code server}, but it ended yesterday
- * @param expiredClient like {@code client}, but it ended yesterday
- * @param strangeAuthority certificate of another authority
- * @param strangeClient signed by the other authority
+ * @param authority the CA of {@code server}, {@code client} and both expired certificates
+ * @param server for client and peer connections
+ * @param client has the common name {@code root}, which etcd uses as the user
+ * @param strangeAuthority an unrelated CA
+ * @param strangeClient signed by the unrelated CA
  */
 public record TestCertificates(
         Path authority,
@@ -29,7 +27,7 @@ public record TestCertificates(
         Path strangeAuthority,
         PemPair strangeClient) {
 
-    /** Makes a new set in {@code directory}. */
+    /** Creates a new set in {@code directory}. */
     public static TestCertificates create(Path directory) {
         TestAuthority authority = TestAuthority.create("ca");
         TestAuthority stranger = TestAuthority.create("strange-ca");
@@ -45,13 +43,13 @@ public record TestCertificates(
                 stranger.issue(strange, "root", Validity.now()));
     }
 
-    /** The same, but the members show the expired certificate to clients and peers. */
+    /** Returns a set whose members present the expired certificate. */
     public TestCertificates withExpiredServer() {
         return new TestCertificates(
                 authority, expiredServer, client, expiredServer, expiredClient, strangeAuthority, strangeClient);
     }
 
-    /** etcd's flags: TLS for clients and peers, certificates demanded of both. */
+    /** Returns etcd's flags for mutual TLS with clients and peers. */
     public List<String> serverFlags() {
         return List.of(
                 "--cert-file=" + server.certificate(),
@@ -64,7 +62,7 @@ public record TestCertificates(
                 "--peer-client-cert-auth");
     }
 
-    /** A client that trusts the authority and shows the client certificate. */
+    /** Returns a context that trusts the CA and presents the client certificate. */
     public SSLContext clientContext() {
         return client.trusting(authority);
     }

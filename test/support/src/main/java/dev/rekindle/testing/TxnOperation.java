@@ -7,20 +7,19 @@ public sealed interface TxnOperation {
     /** Sets a key; {@code lease} is 0 for none. */
     record Put(Bytes key, Bytes value, long lease) implements TxnOperation {}
 
-    /** Deletes a key, or nothing if it is not there. */
+    /** Deletes a key if it exists. */
     record Delete(Bytes key) implements TxnOperation {}
 
-    /** A put without lease. */
+    /** Returns a put without lease. */
     static TxnOperation put(String key, String value) {
         return new Put(Bytes.of(key), Bytes.of(value), 0);
     }
 
-    /** A delete. */
     static TxnOperation delete(String key) {
         return new Delete(Bytes.of(key));
     }
 
-    /** As the gateway wants it. */
+    /** Returns the operation in the gateway's format. */
     default ObjectNode json() {
         ObjectNode json = Gateway.body();
         switch (this) {

@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * A life that a keyspace has lived: puts, overwrites, deletes, transactions, leases granted and revoked, compactions; all drawn from a seed, so
- * that a failure can be repeated. It keeps a model of what must be there, independent of etcd. Used by one thread.
+ * A seeded, repeatable workload of puts, overwrites, deletes, transactions, leases and compactions. It keeps its own
+ * model of the expected keyspace. Not thread-safe.
  */
 public final class Workload {
     private static final Duration LEASE = Duration.ofDays(365);
@@ -31,21 +31,21 @@ public final class Workload {
         this.random = new Random(seed);
     }
 
-    /** Of a live key; the lease is 0 for none. */
+    /** The content of a live key; the lease is 0 for none. */
     private record Content(Bytes value, long lease) {}
 
-    /** Whether the history may be cut on the way. */
+    /** Whether the workload compacts the history. */
     public enum Compactions {
         NONE,
         SOME
     }
 
-    /** On an etcd that is empty and stays otherwise unused. */
+    /** Creates a workload for an empty etcd that nothing else writes to. */
     public static Workload on(EtcdApi api, long seed) {
         return new Workload(api, seed);
     }
 
-    /** Goes on in the etcd into which this keyspace was restored. Its revision may be another one. */
+    /** Continues in the etcd that this keyspace was restored to. Its revision may differ. */
     public Workload continueIn(EtcdProcess restored) {
         api = restored.api();
         revision = api.revision();
@@ -53,7 +53,7 @@ public final class Workload {
         return this;
     }
 
-    /** Lives on for so many operations. */
+    /** Runs this many more operations. */
     public Workload run(int operations, Compactions compactions) {
         for (int i = 0; i < operations; i++) {
             int dice = random.nextInt(100);
@@ -83,19 +83,19 @@ public final class Workload {
         return this;
     }
 
-    /** The revision after the last operation. */
+    /** Returns the revision after the last operation. */
     public long revision() {
         return revision;
     }
 
-    /** The values that must be there now, by key. */
+    /** Returns the expected values by key. */
     public Map<Bytes, Bytes> liveValues() {
         return model.entrySet().stream()
                 .collect(Collectors.toMap(
                         Map.Entry::getKey, entry -> entry.getValue().value(), (a, b) -> b, TreeMap::new));
     }
 
-    /** Fails unless a live etcd holds what the model says. */
+    /** Asserts that etcd matches the model. */
     public void assertHeldBy(EtcdApi etcd) {
         Map<Bytes, Content> found = etcd.list("").stream()
                 .collect(Collectors.toMap(
@@ -113,7 +113,7 @@ public final class Workload {
     }
 
     private void putWithLease() {
-        // The id is drawn too: one of etcd's choice would change the rows, and with them every hash, from run to run.
+        // The ID is seeded too. One chosen by etcd would change the rows and hashes between runs.
         long lease = random.nextLong(1, Long.MAX_VALUE);
         api.leases().grant(LEASE, lease);
         leases.add(lease);
@@ -151,7 +151,7 @@ public final class Workload {
         });
     }
 
-    /** From a few hundred names, so that keys get a history; some of one byte, some long, some with bytes that are no text. */
+    /** Picks from a few hundred keys, so that they get a history. Some are one byte, some long, some binary. */
     private Bytes key() {
         int name = random.nextInt(NAMES);
         return switch (name % 10) {

@@ -47,7 +47,7 @@ class BoltgenTest {
 
     @ParameterizedTest
     @MethodSource("freelists")
-    void everyToolAcceptsTreesWhereEtcdHasInlineBuckets(List<String> more) {
+    void everyToolAcceptsNonInlineBuckets(List<String> more) {
         Path file = directory.resolve("trees.db");
         String[] flags = Stream.concat(EVERYTHING.stream(), more.stream()).toArray(String[]::new);
 

@@ -12,7 +12,7 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 class EtcdBinaryTest {
 
     @Test
-    void startsWhatATestAsksFor(
+    void startsRequestedVersion(
             @EtcdBinary EtcdProcess usual,
             @EtcdBinary(EtcdVersion.V3_5) EtcdProcess old,
             @EtcdBinary EtcdBinaries programs) {
@@ -24,7 +24,7 @@ class EtcdBinaryTest {
     }
 
     @Test
-    void endsItWithItsTestOrItsClass() {
+    void stopsEtcdAfterItsTestOrClass() {
         EngineTestKit.engine("junit-jupiter")
                 .selectors(selectClass(Example.class))
                 .execute()
@@ -52,7 +52,7 @@ class EtcdBinaryTest {
             use(own);
         }
 
-        /** The one of the class lives as long as the class, each test's own as long as the test. */
+        /** A class's etcd lives as long as the class, a test's as long as the test. */
         private static void use(EtcdProcess own) {
             SEEN.add(own);
 

@@ -17,7 +17,7 @@ class EtcdClusterTest {
 
     @ParameterizedTest
     @EnumSource
-    void servesFromEveryMemberAndLosesOne(EtcdVersion version) {
+    void servesFromEveryMemberAndSurvivesLossOfOne(EtcdVersion version) {
         try (EtcdCluster cluster = EtcdCluster.start(version, 3, directory)) {
             cluster.member(0).api().put("k", "v");
 
@@ -35,7 +35,7 @@ class EtcdClusterTest {
 
     @ParameterizedTest
     @EnumSource
-    void demandsAClientCertificate(EtcdVersion version) {
+    void requiresClientCertificate(EtcdVersion version) {
         TestCertificates certificates = TestCertificates.create(directory);
         try (EtcdProcess etcd = EtcdProcess.of(version).tls(certificates).start()) {
             etcd.api().put("k", "v");
@@ -65,7 +65,7 @@ class EtcdClusterTest {
     }
 
     @Test
-    void aClientOfAnotherAuthorityOrOfYesterdayIsRefused() {
+    void rejectsUntrustedOrExpiredClient() {
         TestCertificates good = TestCertificates.create(directory);
         try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).tls(good).start()) {
             for (TestAuthority.PemPair bad : List.of(good.expiredClient(), good.strangeClient())) {
@@ -111,7 +111,7 @@ class EtcdClusterTest {
             etcd.api().members().promote(id);
             return true;
         } catch (EtcdApiException notYet) {
-            // Or it is one, and the answer came too late.
+            // The promotion may have succeeded although the response timed out.
             return etcd.api().members().list().stream().noneMatch(member -> member.role() == EtcdMember.Role.LEARNER);
         }
     }

@@ -77,7 +77,7 @@ class EtcdProcessTest {
 
     @ParameterizedTest
     @EnumSource
-    void knowsLeasesAlarmsMembersAndHashes(EtcdVersion version) {
+    void reportsLeasesAlarmsMembersAndHashes(EtcdVersion version) {
         try (EtcdProcess etcd = EtcdProcess.of(version).start()) {
             EtcdApi api = etcd.api();
             long lease = api.leases().grant(Duration.ofHours(1), 4711);
@@ -112,7 +112,7 @@ class EtcdProcessTest {
 
     @ParameterizedTest
     @EnumSource
-    void asksForAPasswordOnceAuthIsOn(EtcdVersion version) {
+    void requiresPasswordWithAuthEnabled(EtcdVersion version) {
         try (EtcdProcess etcd = EtcdProcess.of(version).start()) {
             etcd.api().auth().enable("secret");
             etcd.api().put("k", "v");

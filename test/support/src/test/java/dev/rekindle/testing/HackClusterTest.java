@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What {@code hack/cluster} asks of kind, and when. Docker, kind and kubectl are stand-ins that write down how they were called: this shows the
- * commands, not that kind obeys them. The local driver is shown for real, by {@code hack/cluster check} and {@code hack/cluster.d/soak}.
+ * Tests the commands that {@code hack/cluster} runs, with recording stubs for Docker, kind and kubectl. It does not
+ * test kind itself. {@code hack/cluster check} and {@code hack/cluster.d/soak} test the local driver for real.
  */
 class HackClusterTest {
     private static final String CREATED = "kind create cluster --name rekindle --config ";
@@ -56,7 +56,7 @@ class HackClusterTest {
     }
 
     @Test
-    void takesKindWhereDockerRuns() throws Exception {
+    void usesKindIfDockerRuns() throws Exception {
         CommandResult result = cluster("up").orFail();
 
         assertThat(called())
@@ -69,7 +69,7 @@ class HackClusterTest {
     }
 
     @Test
-    void givesEachApiServerANodeAndThePodsAnother() throws Exception {
+    void createsNodePerApiServerAndOneWorker() throws Exception {
         cluster("up", "--driver", "kind", "--apiservers=2").orFail();
 
         assertThat(Files.readAllLines(state.resolve("kind.yaml")))
@@ -77,7 +77,7 @@ class HackClusterTest {
     }
 
     @Test
-    void takesTheImageOfTheVersionThatIsAskedFor() throws Exception {
+    void usesImageOfRequestedVersion() throws Exception {
         cluster("up", "--k8s", "1.36.9").orFail();
 
         assertThat(called()).anyMatch(call -> call.contains("--image kindest/node:v1.36.9 "));
@@ -94,7 +94,7 @@ class HackClusterTest {
     }
 
     @Test
-    void refusesToTakeAClusterOfOneShapeForAnother() throws Exception {
+    void rejectsRunningClusterWithOtherShape() throws Exception {
         cluster("up").orFail();
 
         CommandResult second = cluster("up", "--apiservers", "2");
@@ -104,7 +104,7 @@ class HackClusterTest {
     }
 
     @Test
-    void removesWhatAnUpLeftThatFailedBeforeItStartsAgain() throws Exception {
+    void cleansUpFailedStartBeforeRetry() throws Exception {
         StandIn.program(directory.resolve("bin/kubectl"), "exit 1\n");
         assertThat(cluster("up").exit()).isNotZero();
         StandIn.program(directory.resolve("bin/kubectl"), "exit 0\n");
@@ -117,7 +117,7 @@ class HackClusterTest {
     }
 
     @Test
-    void leavesAClusterOfTheSameNameToWhoeverMadeIt() throws Exception {
+    void leavesForeignClusterWithSameNameAlone() throws Exception {
         Files.createFile(directory.resolve("running"));
 
         CommandResult result = cluster("up");
@@ -144,7 +144,7 @@ class HackClusterTest {
     }
 
     @Test
-    void printsTheEnvironmentOfARunningClusterAlone() throws Exception {
+    void printsEnvironmentOnlyForRunningCluster() throws Exception {
         CommandResult before = cluster("env");
         cluster("up").orFail();
         CommandResult after = cluster("env").orFail();
@@ -167,7 +167,7 @@ class HackClusterTest {
     }
 
     @Test
-    void emptiesNoDirectoryThatItDidNotFill() throws Exception {
+    void neverEmptiesForeignDirectory() throws Exception {
         Path letter = Files.createFile(Files.createDirectory(state).resolve("letter"));
 
         CommandResult result = cluster("down");
@@ -178,7 +178,7 @@ class HackClusterTest {
     }
 
     @Test
-    void saysWhatIsMissingWhereDockerDoesNotRun() throws Exception {
+    void reportsMissingDocker() throws Exception {
         StandIn.program(directory.resolve("bin/docker"), "exit 1\n");
 
         CommandResult result = cluster("up", "--driver", "kind");
@@ -189,7 +189,7 @@ class HackClusterTest {
     }
 
     @Test
-    void refusesWhatItDoesNotKnow() {
+    void rejectsUnknownArguments() {
         assertThat(cluster("up", "--driver", "minikube").err())
                 .contains("unknown driver 'minikube'; known: kind, local");
         assertThat(cluster("up", "--apiservers", "0").err()).contains("a number from 1 to 9, not '0'");
@@ -197,9 +197,9 @@ class HackClusterTest {
         assertThat(cluster("upp").err()).contains("unknown command 'upp'");
     }
 
-    /** Somebody may have thought that it asks before it ends a cluster, or ends but one of many. */
+    /** A user may have expected the argument to prompt first, or to select one of several clusters. */
     @Test
-    void endsNothingForWordsThatItDoesNotKnow() throws Exception {
+    void stopsNothingOnUnknownArguments() throws Exception {
         cluster("up").orFail();
 
         assertThat(cluster("down", "--dry-run").err()).contains("down takes no '--dry-run'");
@@ -212,7 +212,7 @@ class HackClusterTest {
     }
 
     @Test
-    void doesWithoutAHomeThatIsSaid() {
+    void worksWithoutHomeVariable() {
         CommandResult result = Command.of(
                         Path.of("env"), "-u", "HOME", "-u", "REKINDLE_CACHE", "bash", script.toString())
                 .with(List.of("status"))
@@ -224,7 +224,7 @@ class HackClusterTest {
     }
 
     @Test
-    void saysWhereItCannotWrite() throws Exception {
+    void reportsUnwritableDirectory() throws Exception {
         Path file = Files.createFile(directory.resolve("file"));
 
         CommandResult result = Command.of(Path.of("bash"), script.toString(), "down")

@@ -13,7 +13,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code hack/images} asks for and refuses, with a stand-in for the program in its image. The images themselves are tried out by its {@code --check}. */
+/**
+ * Tests the argument handling of {@code hack/images}, with a stub for the program in the image. Its {@code --check}
+ * tests the images themselves.
+ */
 class HackImagesTest {
     @TempDir
     Path directory;
@@ -46,7 +49,7 @@ class HackImagesTest {
     }
 
     @Test
-    void twoAtOnceWaitForEachOther() {
+    void serializesConcurrentRuns() {
         List<CommandResult> both =
                 Stream.generate(() -> CompletableFuture.supplyAsync(() -> images("writer"))).limit(2).toList().stream()
                         .map(CompletableFuture::join)
@@ -59,7 +62,7 @@ class HackImagesTest {
     }
 
     @Test
-    void refusesBeforeItBuildsAnything() throws IOException {
+    void validatesBeforeBuilding() throws IOException {
         assertThat(images("writer", "nobody").err()).contains("unknown image 'nobody'; known: localize cli");
         assertThat(images("--platform").err()).contains("--platform takes linux/");
         assertThat(images("--check", "--record", "writer").err()).contains("--record builds no image");
@@ -70,7 +73,7 @@ class HackImagesTest {
     }
 
     @Test
-    void saysWhereItCannotWrite() throws IOException {
+    void reportsUnwritableDirectory() throws IOException {
         Files.createFile(repository.resolve("target"));
 
         assertThat(images("writer").err()).contains("target/images is no directory that ");

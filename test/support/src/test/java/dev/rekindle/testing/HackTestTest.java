@@ -14,8 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * What {@code hack/test} does beside the tests themselves, with stand-ins for Maven, Java, the tools and {@code hack/e2e}. Two modules have three classes, each
- * with one test; two more run in pods.
+ * Tests {@code hack/test} with stubs for Maven, Java, the tools and {@code hack/e2e}. Two modules have three classes
+ * with one test each; two more tests run in pods.
  */
 class HackTestTest {
     @TempDir
@@ -52,7 +52,7 @@ class HackTestTest {
     }
 
     @Test
-    void runsAllModulesAndWhatRunsInPodsAndCountsThem() throws IOException {
+    void runsAndCountsModuleAndPodTests() throws IOException {
         CommandResult result = test();
 
         assertThat(result.out()).isEqualTo("5 passed, 0 failed, 0 skipped\n");
@@ -70,7 +70,7 @@ class HackTestTest {
     }
 
     @Test
-    void namesWhatFailedAndHowToRunItAgainAndRunsAllElse() throws IOException {
+    void reportsFailureWithRerunCommandAndContinues() throws IOException {
         java("case $* in *QuickTest*) failed=1 ;; esac\n");
 
         CommandResult result = test();
@@ -81,9 +81,9 @@ class HackTestTest {
         assertThat(ran()).contains("SlowTest");
     }
 
-    /** As the kernel does where memory ends. */
+    /** Simulates the kernel's OOM killer. */
     @Test
-    void countsAJvmThatEndsWithoutAWordAsAFailure() throws IOException {
+    void countsKilledJvmAsFailure() throws IOException {
         java("case $* in *QuickTest*) kill -KILL $$ ;; esac\n");
 
         CommandResult result = test();
@@ -93,7 +93,7 @@ class HackTestTest {
     }
 
     @Test
-    void testsWhatCompiledWhereAModuleDoesNot() throws IOException {
+    void testsOtherModulesAfterCompileError() throws IOException {
         StandIn.program(
                 directory.resolve("bin/mvn"),
                 compiled("one", "QuickTest") + "echo '[ERROR] two does not compile'; exit 1\n");
@@ -106,7 +106,7 @@ class HackTestTest {
     }
 
     @Test
-    void leavesOutWhatTakesLongWhereAPersonIsInAHurry() throws IOException {
+    void skipsSlowTestsInQuickMode() throws IOException {
         CommandResult result = test("--quick");
 
         assertThat(result.out()).isEqualTo("2 passed, 0 failed, 0 skipped\n");
@@ -115,7 +115,7 @@ class HackTestTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"one", "Quick*", "some.QuickTest", "QuickTest#works"})
-    void runsWhatIsAskedForAndNoPods(String wanted) throws IOException {
+    void runsOnlySelectedTests(String wanted) throws IOException {
         CommandResult result = test("-Dsome=thing", wanted);
 
         assertThat(result.out()).isEqualTo("1 passed, 0 failed, 0 skipped\n");
@@ -126,7 +126,7 @@ class HackTestTest {
     }
 
     @Test
-    void failsWhereNothingIsCalledLikeThat() {
+    void failsIfFilterMatchesNothing() {
         CommandResult result = test("Quik*");
 
         assertThat(result.err()).contains("no test ran");
@@ -134,7 +134,7 @@ class HackTestTest {
     }
 
     @Test
-    void failsWhereATestInPodsFails() throws IOException {
+    void failsIfPodTestFails() throws IOException {
         StandIn.program(repository.resolve("hack/e2e"), pods(1) + "exit 1\n");
 
         CommandResult result = test();
@@ -144,7 +144,7 @@ class HackTestTest {
     }
 
     @Test
-    void namesInItsLastLineWhatWasNotRunWhereNoClusterCanRun() throws IOException {
+    void reportsSkippedTestsIfNoClusterCanRun() throws IOException {
         StandIn.program(directory.resolve("bin/docker"), "exit 1\n");
         StandIn.program(directory.resolve("bin/id"), "echo 1000\n");
 
@@ -158,7 +158,7 @@ class HackTestTest {
     /** Images that do not build, a cluster that does not come up; or a filter that matches nothing. */
     @ParameterizedTest
     @ValueSource(strings = {"exit 1\n", ""})
-    void failsWhereNothingRanInPodsThoughItCould(String e2e) throws IOException {
+    void failsIfPodTestsCouldRunButDidNot(String e2e) throws IOException {
         StandIn.program(repository.resolve("hack/e2e"), e2e);
 
         CommandResult result = test();
@@ -168,15 +168,15 @@ class HackTestTest {
         assertThat(result.exit()).isNotZero();
     }
 
-    /** It might be one that people work with. */
+    /** That cluster might be in real use. */
     @Test
-    void doesNotRunInTheClusterOfTheEnvironment() throws IOException {
+    void ignoresClusterFromEnvironment() throws IOException {
         command().environment("KUBECONFIG", "/production").run();
 
         assertThat(Files.readAllLines(calls)).contains("--images in pods of ''");
     }
 
-    /** The simple names of the classes that Java was told to run. */
+    /** Returns the simple names of the classes that Java was told to run. */
     private List<String> ran() throws IOException {
         return Files.readString(calls)
                 .lines()
@@ -198,7 +198,7 @@ class HackTestTest {
                 .environment("JAVA_HOME", directory.resolve("jdk").toString());
     }
 
-    /** A JVM that runs one test for each class that it is given; what comes first may set {@code failed}. */
+    /** Stubs a JVM that runs one test per class. The script in {@code first} may set {@code failed}. */
     private void java(String first) throws IOException {
         StandIn.program(directory.resolve("jdk/bin/java"), """
                 failed=0

@@ -74,7 +74,7 @@ class HackToolsTest {
     }
 
     @Test
-    void takesTheDigestOfTheReleaseWhereNoneIsPinnedAndSaysSo() throws Exception {
+    void reportsUseOfPublishedDigestIfNoneIsPinned() throws Exception {
         Files.writeString(release.resolve("SHA256SUMS"), digest() + "  " + archive + "\n");
 
         CommandResult result = tools("etcd-3.6").orFail();
@@ -84,7 +84,7 @@ class HackToolsTest {
     }
 
     @Test
-    void refusesADamagedArchive() throws Exception {
+    void rejectsADamagedArchive() throws Exception {
         pin(digest());
         byte[] content = Files.readAllBytes(release.resolve(archive));
         content[content.length / 2] ^= 1;
@@ -99,7 +99,7 @@ class HackToolsTest {
     }
 
     @Test
-    void refusesAReleaseThatListsNoDigest() throws Exception {
+    void rejectsAReleaseThatListsNoDigest() throws Exception {
         Files.writeString(release.resolve("SHA256SUMS"), digest() + "  something-else.tar.gz\n");
 
         CommandResult result = tools("etcd-3.6");
@@ -109,7 +109,7 @@ class HackToolsTest {
     }
 
     @Test
-    void refusesBinariesOfAnotherVersion() throws Exception {
+    void rejectsBinariesOfAnotherVersion() throws Exception {
         publish("3.6.1");
         pin(digest());
 
@@ -121,7 +121,7 @@ class HackToolsTest {
     }
 
     @Test
-    void asksForGoWhereThereIsNoRelease() throws Exception {
+    void requiresGoIfNoReleaseExists() throws Exception {
         CommandResult result = tools("bbolt");
 
         assertThat(result.exit()).isNotZero();
@@ -129,7 +129,7 @@ class HackToolsTest {
     }
 
     @Test
-    void takesKubernetesFromItsReleasesAndRefusesADamagedBinary() throws Exception {
+    void downloadsKubernetesAndRejectsDamagedBinary() throws Exception {
         publishKubernetes("kube-apiserver", "Kubernetes v1.36.3");
         Path kubectl = publishKubernetes("kubectl", "Client Version: v1.36.3");
 
@@ -143,9 +143,9 @@ class HackToolsTest {
         assertThat(damaged.err()).contains("kubectl has SHA-256", "nothing was installed");
     }
 
-    /** A stand-in for micromamba that installs a program; another one than the one whose digest is listed is refused. */
+    /** Stubs micromamba. A program that does not match the listed digest is rejected. */
     @Test
-    void takesFromCondaForgeWhatHasTheDigestThatIsListed() throws Exception {
+    void checksDigestOfCondaForgeProgram() throws Exception {
         Path listed = script.resolveSibling("tools.d").resolve("conda-forge");
         Path program = Files.writeString(directory.resolve("program"), "#!/bin/sh\n");
         withoutGo();
@@ -178,7 +178,7 @@ class HackToolsTest {
     }
 
     @Test
-    void refusesANameThatItDoesNotKnow() {
+    void rejectsUnknownTool() {
         CommandResult result = tools("etcd-2.0");
 
         assertThat(result.exit()).isNotZero();
@@ -197,7 +197,7 @@ class HackToolsTest {
                 .run();
     }
 
-    /** Links to what the script needs, and nothing else. Made once, also when two runs ask for it at once. */
+    /** Returns a PATH with links to only what the script needs. It is created once, even for concurrent runs. */
     private synchronized String withoutGo() {
         try {
             Path bin = Files.createDirectories(directory.resolve("bin"));

@@ -11,7 +11,7 @@ class SampleTest {
     private static final List<Integer> CASES = IntStream.range(0, 10).boxed().toList();
 
     @Test
-    void takesAShareAndTheSeriesBesideItTakeTheOthers() {
+    void seriesSelectDifferentShares() {
         assertThat(Sample.ALL.of(CASES)).isEqualTo(CASES);
         assertThat(new Sample(1, 4).of(CASES)).containsExactly(1, 5, 9);
         assertThat(Stream.of(0, 1, 2).flatMap(series -> Sample.oneIn(3, series).of(CASES).stream()))
@@ -19,7 +19,7 @@ class SampleTest {
     }
 
     @Test
-    void saysWhichCasesItTakes() {
+    void describesSelection() {
         assertThat(new Sample(1, 4)).hasToString("1 in 4, from number 2 on");
         assertThat(Sample.ALL).hasToString("every one");
     }

@@ -15,7 +15,7 @@ class ServerProcessTest {
     private final ServerHome home = ServerHome.reserve("server");
 
     @Test
-    void showsTheLogOfAServerThatEndsInsteadOfServing() {
+    void showsLogIfServerExitsEarly() {
         Command refuses = Command.of(SHELL, "-c", "echo no such drive; exit 3");
 
         assertThatThrownBy(() -> ServerProcess.start(home, refuses, () -> false))

@@ -19,7 +19,7 @@ class SnapshotShapeTest {
 
     @ParameterizedTest
     @MethodSource("everyShapeOfEveryVersion")
-    void isWhatItSays(PreparedSnapshot snapshot) throws Exception {
+    void matchesItsDescription(PreparedSnapshot snapshot) throws Exception {
         BboltCli.check(snapshot.file());
         SnapshotStatus status = Etcdutl.of(snapshot.version()).snapshotStatus(snapshot.file());
 

@@ -15,7 +15,7 @@ class WorkloadTest {
 
     @ParameterizedTest
     @EnumSource
-    void knowsWhatEtcdHolds(EtcdVersion version) {
+    void modelMatchesEtcd(EtcdVersion version) {
         try (EtcdProcess etcd = EtcdProcess.of(version).start()) {
             Workload workload = Workload.on(etcd.api(), 7).run(400, Compactions.SOME);
 
@@ -27,14 +27,14 @@ class WorkloadTest {
     }
 
     @Test
-    void aSeedRepeatsItself() {
+    void sameSeedGivesSameWorkload() {
         assertThat(hashAfter(EtcdVersion.V3_7, 7)).isEqualTo(hashAfter(EtcdVersion.V3_6, 7));
         assertThat(hashAfter(EtcdVersion.V3_6, 8)).isNotEqualTo(hashAfter(EtcdVersion.V3_6, 7));
     }
 
     @ParameterizedTest
     @EnumSource
-    void whatWasObservedIsThereAfterARestoreByEtcdsOwnTool(EtcdVersion version) {
+    void observedKeyspaceSurvivesEtcdutlRestore(EtcdVersion version) {
         PreparedSnapshot snapshot = SnapshotShape.DELETES_AND_COMPACTIONS.of(version);
         Path data = directory.resolve("data");
         try (ClusterPlan plan = ClusterPlan.loopback(1)) {

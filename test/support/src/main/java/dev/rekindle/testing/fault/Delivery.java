@@ -2,18 +2,18 @@ package dev.rekindle.testing.fault;
 
 import java.time.Duration;
 
-/** How much of an answer gets through, and how. */
+/** How much of a response reaches the client, and how. */
 public sealed interface Delivery {
 
-    /** All of it; then the connection is closed. */
+    /** The whole response, after which the connection is closed. */
     record Whole() implements Delivery {}
 
-    /** Not a byte of it. */
+    /** No response. */
     record Silent(Ending ending) implements Delivery {}
 
-    /** Its head, which promises the whole body, and so many bytes of that. */
+    /** The headers, which announce the whole body, and only this many body bytes. */
     record Cut(long bodyBytes, Ending ending) implements Delivery {}
 
-    /** All of it, in pieces of so many bytes with a pause before each. */
+    /** The whole response in chunks, with a pause before each. */
     record Trickle(int bytes, Duration pause) implements Delivery {}
 }

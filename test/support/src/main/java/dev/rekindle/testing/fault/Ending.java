@@ -1,11 +1,11 @@
 package dev.rekindle.testing.fault;
 
-/** How a conversation ends that nobody finished. */
+/** How an incomplete exchange ends. */
 public enum Ending {
-    /** The connection is closed in good order, by FIN. */
+    /** The connection is closed with FIN. */
     CLOSE,
-    /** The connection is torn down, by RST. */
+    /** The connection is reset with RST. */
     RESET,
-    /** Nothing more comes, and the connection stays. */
+    /** The connection stays open and silent. */
     STALL
 }

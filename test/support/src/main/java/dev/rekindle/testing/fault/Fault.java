@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * What happens to one request. Three things are said, each by itself: whether it gets to the backend, which answer there is, and how much of that
- * the client sees. The connection to the client ends with it.
+ * A fault for one request. It defines independently whether the request reaches the backend, what the response is, and
+ * how much of it the client receives. The client's connection is not reused.
  *
  * <pre>{@code
  * Fault.reply(HttpReply.s3Error(503, "SlowDown").header("Retry-After", "1"))
@@ -39,15 +39,13 @@ public record Fault(
         }
     }
 
-    /** Whether the operation happens. */
+    /** Whether the backend executes the request. */
     public enum Backend {
-        /** It does, whatever the client hears of it. */
         ASKED,
-        /** It does not. */
         NOT_ASKED
     }
 
-    /** A change of an answer, and what to call it. */
+    /** A named modification of a response. */
     public record Change(String name, UnaryOperator<HttpReply> effect) {
         @Override
         public String toString() {
@@ -55,57 +53,56 @@ public record Fault(
         }
     }
 
-    /** This answer, without asking the backend. */
+    /** Sends this response without calling the backend. */
     public static Fault reply(HttpReply answer) {
         return new Fault(Backend.NOT_ASKED, Optional.of(answer), List.of(), WHOLE, Long.MAX_VALUE);
     }
 
-    /** The backend's own answer, to be changed or cut. */
+    /** Starts from the backend's response, to modify or truncate it. */
     public static Fault real() {
         return new Fault(Backend.ASKED, Optional.empty(), List.of(), WHOLE, Long.MAX_VALUE);
     }
 
-    /** No answer, but RST; the backend is not asked. */
+    /** Sends RST without calling the backend. */
     public static Fault reset() {
         return silent(Ending.RESET);
     }
 
-    /** No answer, but FIN; the backend is not asked. */
+    /** Sends FIN without calling the backend. */
     public static Fault close() {
         return silent(Ending.CLOSE);
     }
 
-    /** No answer, and the connection stays; the backend is not asked. */
+    /** Hangs without calling the backend. */
     public static Fault stall() {
         return silent(Ending.STALL);
     }
 
-    /** The same, but the backend does the operation before: it happened, and the client is told otherwise or not at all. */
+    /** Lets the backend execute the request before the fault. */
     public Fault afterForwarding() {
         return new Fault(Backend.ASKED, instead, changes, delivery, readsBody);
     }
 
-    /** The same, after so many bytes of the request's body and without reading the rest: 0 is what a server does that refuses by the head alone. */
+    /** Injects the fault after this many bytes of the request body. 0 simulates a server that rejects the headers. */
     public Fault afterBodyBytes(long bytes) {
         return new Fault(backend, instead, changes, delivery, bytes);
     }
 
-    /** With another value of a header: a wrong {@code ETag}, checksum or {@code Retry-After}. */
+    /** Replaces a header, such as {@code ETag}, a checksum or {@code Retry-After}. */
     public Fault header(String name, String value) {
         return changed(name + ": " + value, reply -> reply.header(name, value));
     }
 
-    /** Without a header. */
     public Fault withoutHeader(String name) {
         return changed("without " + name, reply -> reply.withoutHeader(name));
     }
 
-    /** With the clock of a server that is at this moment. */
+    /** Sets the server's {@code Date}. */
     public Fault date(Instant moment) {
         return header("Date", HttpReply.date(moment));
     }
 
-    /** With a {@code Content-Length} that is wrong by so many bytes; the body stays as it is. */
+    /** Changes {@code Content-Length} by this many bytes and keeps the body. */
     public Fault lengthOffBy(long bytes) {
         return changed(
                 "length off by " + bytes,
@@ -115,12 +112,12 @@ public record Fault(
                                 Long.parseLong(reply.header("Content-Length").orElse("0")) + bytes)));
     }
 
-    /** With another status; headers and body stay as they are. */
+    /** Replaces the status and keeps headers and body. */
     public Fault status(int status) {
         return changed("status " + status, reply -> new HttpReply(status, reply.headers(), reply.body()));
     }
 
-    /** With all bits of one byte of the body turned over; nothing happens where there is no such byte. */
+    /** Inverts one byte of the body, if it exists. */
     public Fault damagedAt(int offset) {
         return changed("damaged at " + offset, reply -> {
             byte[] damaged = reply.body().toArray();
@@ -131,12 +128,12 @@ public record Fault(
         });
     }
 
-    /** Only so many bytes of the body get through. */
+    /** Truncates the body. */
     public Fault cutAt(long bodyBytes, Ending ending) {
         return new Fault(backend, instead, changes, new Delivery.Cut(bodyBytes, ending), readsBody);
     }
 
-    /** The answer, head and body, comes in pieces of so many bytes with a pause before each. */
+    /** Sends headers and body in chunks, with a pause before each. */
     public Fault trickle(int bytes, Duration pause) {
         return new Fault(backend, instead, changes, new Delivery.Trickle(bytes, pause), readsBody);
     }

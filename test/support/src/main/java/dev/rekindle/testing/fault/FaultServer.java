@@ -22,8 +22,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 /**
- * An HTTP server on loopback in front of a real one: it hands on what it gets, writes it down, and does what its script says to some of it. The
- * {@code Host} header goes through as it came, so signatures that cover it stay good.
+ * An HTTP proxy on loopback that records requests and injects scripted faults. It keeps the {@code Host} header, so
+ * signatures stay valid.
  *
  * <pre>{@code
  * try (FaultServer faults = FaultServer.before(minio.endpoint())) {
@@ -33,8 +33,8 @@ import java.util.function.Function;
  * }
  * }</pre>
  *
- * <p>Each message is read whole before it goes on, and each request goes to the backend on a connection of its own. Once this is closed, nothing
- * more happens there. Safe for several threads.
+ * <p>Each message is buffered, and each request is forwarded on a new connection. No request reaches the backend after
+ * {@code close()} returns. Thread-safe.
  */
 public final class FaultServer implements AutoCloseable {
     private static final int BACKLOG = 128;
@@ -48,7 +48,7 @@ public final class FaultServer implements AutoCloseable {
     private final AtomicLong connections = new AtomicLong();
     private final List<Socket> sockets = new ArrayList<>();
     private final CountDownLatch closed = new CountDownLatch(1);
-    /** This server until it is closed, and each request for which the backend has yet to do something; it ends with the last of them. */
+    /** One party for the open server and one for each request in flight at the backend. */
     private final Phaser inHand = new Phaser(1);
 
     private FaultServer(URI backend, ServerSocket listener) {
@@ -57,7 +57,7 @@ public final class FaultServer implements AutoCloseable {
         this.forwarder = new Forwarder(backend, url());
     }
 
-    /** One in front of a server that speaks plain HTTP. */
+    /** Starts a proxy for a plain HTTP server. */
     public static FaultServer before(URI backend) {
         try {
             var server = new FaultServer(backend, new ServerSocket(0, BACKLOG, InetAddress.getLoopbackAddress()));
@@ -68,46 +68,46 @@ public final class FaultServer implements AutoCloseable {
         }
     }
 
-    /** Where clients shall connect; without a path. */
+    /** Returns the proxy's URL, without a path. */
     public URI url() {
         return URI.create("http://127.0.0.1:" + listener.getLocalPort());
     }
 
-    /** Adds to the script. Every rule counts the requests that are of its kind; the first one whose turn it is has its way. */
+    /** Adds a rule. Every rule counts its matching requests, and the first that is due applies. */
     public FaultServer script(RequestMatch match, Fault fault) {
         script.add(match, fault);
         return this;
     }
 
-    /** Lets a function decide about every request that the script leaves alone. It sees the head, and no body. */
+    /** Sets a function that decides on requests to which no rule applies. It does not see the body. */
     public FaultServer otherwise(Function<RecordedRequest, Optional<Fault>> decision) {
         otherwise = decision;
         return this;
     }
 
-    /** Forgets the script, not the requests; stalled connections stay stalled. */
+    /** Removes all rules. Recorded requests and stalled connections stay. */
     public void clearScript() {
         script.clear();
     }
 
-    /** All requests so far, in the order in which their heads and bodies had been read. */
+    /** Returns all requests in the order in which they were fully read. */
     public List<RecordedRequest> requests() {
         synchronized (requests) {
             return List.copyOf(requests);
         }
     }
 
-    /** How many requests of a kind came so far. */
+    /** Counts the matching requests. */
     public long count(RequestMatch kind) {
         return requests().stream().filter(kind::isOfKind).count();
     }
 
-    /** How many requests the script as it stands has struck; zero means that a test has tested nothing. */
+    /** Counts the faults that the current rules have injected. Zero means that the test exercised nothing. */
     public long struck() {
         return script.struck();
     }
 
-    /** How many connections clients have made. */
+    /** Returns how many connections clients have made. */
     public long connections() {
         return connections.get();
     }
@@ -170,7 +170,7 @@ public final class FaultServer implements AutoCloseable {
         }
     }
 
-    /** What is to happen to a request, and what the backend has answered, if it was asked. */
+    /** The fault for a request, and the backend's response if it was called. */
     private record Handled(Optional<Fault> fault, Optional<HttpReply> real) {}
 
     /** Deals with one request; returns whether another may follow on the connection. */

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** Hands requests on to the backend, each on a connection of its own, and brings the answers back. */
+/** Forwards each request to the backend on a new connection. */
 final class Forwarder {
-    /** Headers for one connection only (RFC 9110, 7.6.1), and Expect, which the fault server answers by itself. */
+    /** Hop-by-hop headers (RFC 9110, 7.6.1), and Expect, which the proxy handles itself. */
     private static final Set<String> ONE_CONNECTION = Set.of(
             "connection",
             "keep-alive",
@@ -31,23 +31,23 @@ final class Forwarder {
     private final URI self;
 
     /**
-     * Made by the fault server.
+     * Creates the forwarder.
      *
-     * @param self what {@code Location} headers shall name in place of the backend, which a client must not find out about
+     * @param self replaces the backend in {@code Location} headers, so that clients do not bypass the proxy
      */
     Forwarder(URI backend, URI self) {
         this.backend = backend;
         this.self = self;
     }
 
-    /** The real answer; 502 where there is none. */
+    /** Returns the backend's response, or 502 if there is none. */
     HttpReply forward(Head head, byte[] body) {
         try (HttpConnection connection = new HttpConnection(new Socket(backend.getHost(), backend.getPort()))) {
             send(connection, head, body);
             Head answer = connection.readHead().orElseThrow(() -> new EOFException("no answer"));
             Bytes content = Bytes.of(connection.readReplyBody(answer, head.word(0)));
             HttpReply reply = new HttpReply(Integer.parseInt(answer.word(1)), backWith(answer), content);
-            // Where a body was cut into chunks, its length is known only now.
+            // The length of a chunked body is known only now.
             return content.size() == 0 ? reply : reply.body(content);
         } catch (IOException e) {
             return HttpReply.of(BAD_GATEWAY).body(backend + ": " + e);
@@ -70,7 +70,7 @@ final class Forwarder {
         try {
             connection.write(body);
         } catch (IOException e) {
-            return; // a server that refuses by the head alone may close before it has all; its answer tells
+            return; // a server that rejects the headers may close early; its response explains why
         }
     }
 

@@ -1,6 +1,8 @@
 package dev.rekindle.testing.fault;
 
-/** The operations of Google's JSON API by what their requests look like; a key is one part of the path there, with its slashes encoded. */
+/**
+ * Request patterns for the operations of Google's JSON API. An object key is one path segment, with encoded slashes.
+ */
 public enum GcsCall {
     START_RESUMABLE,
     UPLOAD_CHUNK,
@@ -11,7 +13,6 @@ public enum GcsCall {
     DELETE_OBJECT,
     LIST_OBJECTS;
 
-    /** All requests of this operation. */
     public RequestMatch match() {
         return switch (this) {
             case START_RESUMABLE -> upload("POST").query("uploadType=resumable").noQuery("(^|&)upload_id=");

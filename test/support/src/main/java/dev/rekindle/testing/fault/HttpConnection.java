@@ -12,7 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** HTTP/1.1 messages on one socket (RFC 9112), of either side. A body is held in memory as a whole. For one thread, but for closing. */
+/**
+ * Reads and writes HTTP/1.1 messages (RFC 9112) on one socket. Bodies are held in memory. Only closing is thread-safe.
+ */
 final class HttpConnection implements AutoCloseable {
     private static final int LONGEST_LINE = 64 * 1024;
     private static final int HEXADECIMAL = 16;
@@ -23,7 +25,7 @@ final class HttpConnection implements AutoCloseable {
 
     HttpConnection(Socket socket) throws IOException {
         this.socket = socket;
-        socket.setTcpNoDelay(true); // the pieces of a trickle shall travel by themselves
+        socket.setTcpNoDelay(true); // send each chunk of a trickle separately
         this.in = new BufferedInputStream(socket.getInputStream());
         this.out = socket.getOutputStream();
     }
@@ -38,7 +40,7 @@ final class HttpConnection implements AutoCloseable {
             return HttpHeader.first(headers, name);
         }
 
-        /** A word of the first line: method, target and protocol of a request, protocol and status of an answer. */
+        /** Returns a token of the start line. */
         String word(int index) throws IOException {
             String[] words = startLine.split(" ", -1);
             if (words.length <= index) {
@@ -54,7 +56,7 @@ final class HttpConnection implements AutoCloseable {
         }
     }
 
-    /** Reads a head; empty where the peer has closed instead of beginning another message. */
+    /** Reads the start line and headers; empty if the peer has closed the connection. */
     Optional<Head> readHead() throws IOException {
         Optional<String> first = readLine();
         if (first.isEmpty()) {
@@ -84,7 +86,7 @@ final class HttpConnection implements AutoCloseable {
         return readExactly(Math.min(length, atMost));
     }
 
-    /** Reads the body of the answer to a request with this method. */
+    /** Reads the response body for a request with this method. */
     byte[] readReplyBody(Head head, String method) throws IOException {
         String status = head.word(1);
         if (method.equals("HEAD") || status.equals("204") || status.equals("304")) {
@@ -111,15 +113,15 @@ final class HttpConnection implements AutoCloseable {
         write(reply.body().toArray());
     }
 
-    /** Closes in good order: what was written arrives, even where the peer has not yet sent all that it wants to send. */
+    /** Closes gracefully, so that written data arrives even if the peer is still sending. */
     void finish() throws IOException {
-        // A socket that is closed with unread data sends RST, and that makes the peer forget what it has received.
+        // Closing a socket with unread data sends RST, and the peer then discards what it received.
         socket.shutdownOutput();
         in.transferTo(OutputStream.nullOutputStream());
         socket.close();
     }
 
-    /** Ends it by RST. */
+    /** Closes with RST. */
     void reset() throws IOException {
         socket.setSoLinger(true, 0);
         socket.close();

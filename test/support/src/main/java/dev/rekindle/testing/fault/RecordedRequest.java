@@ -33,24 +33,22 @@ public record RecordedRequest(
                 Bytes.of(Arrays.copyOf(body, Math.min(body.length, KEPT))));
     }
 
-    /** What stands before the question mark. */
     public String path() {
         int mark = target.indexOf('?');
         return mark < 0 ? target : target.substring(0, mark);
     }
 
-    /** What stands behind the question mark; empty without one. */
+    /** Returns the raw query; empty if there is none. */
     public String query() {
         int mark = target.indexOf('?');
         return mark < 0 ? "" : target.substring(mark + 1);
     }
 
-    /** The value of a header. */
     public Optional<String> header(String name) {
         return HttpHeader.first(headers, name);
     }
 
-    /** All of it as text, the kept part of the body too: for a search for secrets. */
+    /** Returns the request as text, with the recorded part of the body, to search it for secrets. */
     public String text() {
         var text = new StringBuilder(method + " " + target + "\n");
         headers.forEach(header ->

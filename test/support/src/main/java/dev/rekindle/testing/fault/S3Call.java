@@ -1,6 +1,6 @@
 package dev.rekindle.testing.fault;
 
-/** The operations of S3 by what their requests look like, with buckets in the path. */
+/** Request patterns for S3 operations with path-style addressing. */
 public enum S3Call {
     PUT_OBJECT,
     CREATE_UPLOAD,
@@ -14,7 +14,6 @@ public enum S3Call {
     LIST_VERSIONS,
     LIST_UPLOADS;
 
-    /** All requests of this operation. */
     public RequestMatch match() {
         return switch (this) {
             case PUT_OBJECT -> key("PUT").noQuery("(^|&)(partNumber|retention|legal-hold|tagging|acl)\\b");

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The rules of a fault server and how far they have got. Safe for several threads. */
+/** The rules of a fault server and their counters. Thread-safe. */
 final class Script {
     private final List<Rule> rules = new ArrayList<>();
     private long struck;
@@ -22,7 +22,7 @@ final class Script {
         return struck;
     }
 
-    /** Lets every rule count the request; the fault of the first one whose turn it is. */
+    /** Counts the request in every matching rule and returns the fault of the first that is due. */
     synchronized Optional<Fault> turnOf(RecordedRequest request) {
         List<Fault> turns = rules.stream()
                 .filter(rule -> rule.match.isOfKind(request))

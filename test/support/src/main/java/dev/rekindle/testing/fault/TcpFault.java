@@ -10,33 +10,31 @@ package dev.rekindle.testing.fault;
  */
 public record TcpFault(Direction direction, long afterBytes, Action action, Reach reach) {
 
-    /** Which way bytes go. */
     public enum Direction {
         /** Requests. */
         TO_SERVER,
-        /** Answers. */
+        /** Responses. */
         TO_CLIENT
     }
 
-    /** What happens. */
     public enum Action {
         /** The connection ends on both sides, by FIN. */
         CLOSE,
         /** The connection ends on both sides, by RST. */
         RESET,
-        /** Nothing gets through any more in this direction, and the connection stays. */
+        /** This direction stops forwarding; the connection stays open. */
         FREEZE,
-        /** The one who reads in this direction sees the end by FIN; the other direction goes on. */
+        /** The reader in this direction gets FIN; the other direction continues. */
         HALF_CLOSE
     }
 
-    /** How often. */
+    /** Which connections are affected. */
     public enum Reach {
-        /** Bytes of all connections are counted together; the connection that sends the one too many is struck, and no other ever. */
+        /** Bytes are counted across connections. Only the connection that exceeds the count fails. */
         ONCE,
-        /** The same, but from then on every connection is struck at its next byte. */
+        /** Bytes are counted across connections. After the count, every connection fails at its next byte. */
         FROM_THEN_ON,
-        /** Bytes are counted for each connection, and each is struck at its own. */
+        /** Each connection fails at its own count. */
         EACH_CONNECTION
     }
 
@@ -60,7 +58,6 @@ public record TcpFault(Direction direction, long afterBytes, Action action, Reac
         return new TcpFault(direction, afterBytes, Action.HALF_CLOSE, Reach.ONCE);
     }
 
-    /** The same with another reach. */
     public TcpFault reaching(Reach other) {
         return new TcpFault(direction, afterBytes, action, other);
     }

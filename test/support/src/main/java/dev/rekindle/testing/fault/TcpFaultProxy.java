@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * A TCP proxy on loopback that knows nothing of what it carries, TLS included, and spoils it at an exact byte.
+ * A protocol-agnostic TCP proxy on loopback that injects a fault at an exact byte, also under TLS.
  *
  * <pre>{@code
  * try (TcpFaultProxy proxy = TcpFaultProxy.before(port)) {
@@ -24,7 +24,7 @@ import java.util.concurrent.atomic.AtomicReference;
  * }
  * }</pre>
  *
- * <p>Safe for several threads.
+ * <p>Thread-safe.
  */
 public final class TcpFaultProxy implements AutoCloseable {
     private static final int BACKLOG = 128;
@@ -44,7 +44,7 @@ public final class TcpFaultProxy implements AutoCloseable {
         this.target = target;
     }
 
-    /** A proxy in front of a port of loopback; it does no harm until it is armed. */
+    /** Starts a proxy for a loopback port. It injects nothing until it is armed. */
     public static TcpFaultProxy before(int target) {
         try {
             var proxy = new TcpFaultProxy(new ServerSocket(0, BACKLOG, InetAddress.getLoopbackAddress()), target);
@@ -55,54 +55,52 @@ public final class TcpFaultProxy implements AutoCloseable {
         }
     }
 
-    /** Where clients shall connect. */
     public int port() {
         return listener.getLocalPort();
     }
 
-    /** The same as an address in plain HTTP. */
     public String url() {
         return "http://127.0.0.1:" + port();
     }
 
-    /** Sets the fault in place of the one before; bytes are counted from now on. */
+    /** Replaces the fault and restarts the byte count. */
     public TcpFaultProxy arm(TcpFault fault) {
         trigger.set(new TcpTrigger(fault));
         return this;
     }
 
-    /** Does no more harm; what is frozen stays so. */
+    /** Removes the fault. Frozen connections stay frozen. */
     public void disarm() {
         arm(NONE);
     }
 
-    /** Freezes the connections that there are, as when a machine loses its power: nobody hears an end. New ones are served. */
+    /** Freezes existing connections without closing them, as in a power loss. New ones work. */
     public void freezeAll() {
         links.forEach(TcpLink::freeze);
     }
 
-    /** Tears down the connections that there are. New ones are served. */
+    /** Resets existing connections. New ones work. */
     public void resetAll() {
         links.forEach(TcpLink::reset);
     }
 
-    /** Lets only so many bytes a second through in one direction, for each connection; 0 is no limit. */
+    /** Limits each connection's bytes per second in one direction; 0 means no limit. */
     public TcpFaultProxy throttle(Direction direction, long limit) {
         lane(direction).throttle(limit);
         return this;
     }
 
-    /** How often the fault that is armed has struck; zero means that a test has tested nothing. */
+    /** Counts how often the current fault was injected. Zero means that the test exercised nothing. */
     public long struck() {
         return trigger.get().struck();
     }
 
-    /** How many bytes got through in one direction, over all connections. */
+    /** Returns how many bytes got through in one direction, over all connections. */
     public long passed(Direction direction) {
         return lane(direction).passed();
     }
 
-    /** How many connections clients have made. */
+    /** Returns how many connections clients have made. */
     public long connections() {
         return connections.get();
     }
@@ -158,7 +156,7 @@ public final class TcpFaultProxy implements AutoCloseable {
         }
     }
 
-    /** A target that is down looks to clients as if this were down, too. */
+    /** Connects a client to the target. If the target is down, the proxy appears down too. */
     private void link(Socket client) throws IOException {
         try {
             var link = new TcpLink(this, client, new Socket(InetAddress.getLoopbackAddress(), target));

@@ -5,7 +5,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** One direction of all connections of a {@link TcpFaultProxy}: how much went through, and how fast it may. Safe for several threads. */
+/** The byte count and rate limit of one direction of a {@link TcpFaultProxy}. Thread-safe. */
 final class TcpLane {
     private static final int PIECES_PER_SECOND = 20;
 
@@ -24,13 +24,13 @@ final class TcpLane {
         bytesPerSecond.set(limit);
     }
 
-    /** How many bytes to carry at once: few where a limit must be felt evenly. */
+    /** Returns the chunk size, which is small under a rate limit to keep the flow even. */
     int piece(int most) {
         long limit = bytesPerSecond.get();
         return limit == 0 ? most : Math.clamp(limit / PIECES_PER_SECOND, 1, most);
     }
 
-    /** Waits as long as so many bytes take, or until there is nothing more to wait for. */
+    /** Waits as long as the rate limit requires, or until the proxy closes. */
     void pace(int bytes, CountDownLatch end) throws InterruptedException {
         long limit = bytesPerSecond.get();
         if (limit > 0 && end.await(Duration.ofSeconds(bytes).dividedBy(limit).toNanos(), TimeUnit.NANOSECONDS)) {

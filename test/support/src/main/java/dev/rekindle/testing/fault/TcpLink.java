@@ -14,7 +14,7 @@ final class TcpLink {
     private final TcpFaultProxy proxy;
     private final Socket client;
     private final Socket server;
-    private volatile boolean closing; // both ends have been told that this is the end
+    private volatile boolean closing; // FIN was sent to both ends
     private volatile boolean frozen;
     private final AtomicInteger directionsLeft = new AtomicInteger(Direction.values().length);
 
@@ -63,7 +63,7 @@ final class TcpLink {
                 close();
             }
         } catch (IOException e) {
-            reset(); // one end tore the connection down, and the other shall see it
+            reset(); // pass one end's reset on to the other
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -84,7 +84,7 @@ final class TcpLink {
             }
             TcpTrigger trigger = proxy.trigger();
             int admitted = trigger.admit(this, direction, read);
-            lane.count(admitted); // before anybody can have them, who may then ask how many there were
+            lane.count(admitted); // count first, since the receiver may check the count at once
             to.getOutputStream().write(buffer, 0, admitted);
             if (admitted < read) {
                 strike(trigger.fault(), from, to);
@@ -111,12 +111,12 @@ final class TcpLink {
         }
     }
 
-    /** Reads what still comes: to close a socket with unread bytes would be RST. */
+    /** Drains the socket, because closing it with unread bytes would send RST. */
     private static void swallow(Socket from) throws IOException {
         from.getInputStream().transferTo(OutputStream.nullOutputStream());
     }
 
-    /** Both ends see RST. One thread at a time: when one end is closed, whoever reads from it comes here, too. */
+    /** Sends RST to both ends. Synchronized, because closing one end makes its reader call this too. */
     synchronized void reset() {
         try {
             for (Socket socket : new Socket[] {client, server}) {

@@ -4,7 +4,7 @@ import dev.rekindle.testing.fault.TcpFault.Direction;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Counts bytes and says when a fault is due. Safe for several threads. */
+/** Counts bytes and decides when a fault is due. Thread-safe. */
 final class TcpTrigger {
     private final TcpFault fault;
     private final Map<TcpLink, Long> leftOfEach = new HashMap<>();
@@ -24,7 +24,7 @@ final class TcpTrigger {
         return struck;
     }
 
-    /** How many of the bytes that a connection has to send may pass; fewer than all means that the fault strikes it behind these. */
+    /** Returns how many of the bytes may pass. Fewer than all means that the fault follows them. */
     synchronized int admit(TcpLink link, Direction direction, int bytes) {
         if (direction != fault.direction()) {
             return bytes;

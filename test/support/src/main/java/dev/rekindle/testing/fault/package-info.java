@@ -1,4 +1,4 @@
-/** Things that go wrong between a client and a server, on demand: in HTTP ({@link FaultServer}) and below it ({@link TcpFaultProxy}). */
+/** Fault injection between client and server, for HTTP ({@link FaultServer}) and TCP ({@link TcpFaultProxy}). */
 @NullMarked
 package dev.rekindle.testing.fault;
 

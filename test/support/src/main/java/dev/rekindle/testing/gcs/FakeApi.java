@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What the requests mean: who may, which bucket, which object. */
+/** Authorizes requests and routes them to buckets and objects. */
 final class FakeApi {
     private static final Pattern PART = Pattern.compile("bytes=(\\d+)-(\\d*)");
 
@@ -47,9 +47,9 @@ final class FakeApi {
     }
 
     /**
-     * Carries a request out.
+     * Executes a request.
      *
-     * @param sessionBytes what arrived of it, if it is about an upload
+     * @param sessionBytes the received bytes, if it belongs to an upload
      */
     GcsAnswer answer(GcsRequest request, byte[] sessionBytes) throws IOException {
         GcsCall call = request.call();

@@ -47,7 +47,7 @@ final class FakeBucket {
                         || query.get("generation").equals(String.valueOf(found.generation())));
     }
 
-    /** Whether the {@code ifGenerationMatch} of a request holds; 0 says that there must be no object. */
+    /** Checks {@code ifGenerationMatch}; 0 requires that no object exists. */
     synchronized boolean holds(String object, Map<String, String> query) {
         String expected = query.get("ifGenerationMatch");
         if (expected == null || heedless) {
@@ -57,7 +57,7 @@ final class FakeBucket {
         return expected.equals(found == null ? "0" : String.valueOf(found.generation()));
     }
 
-    /** Creates or replaces, as the precondition allows; empty where it does not. */
+    /** Creates or replaces an object; empty if the precondition fails. */
     synchronized Optional<FakeObject> put(
             String object, byte[] bytes, String contentType, Map<String, String> metadata, Map<String, String> query) {
         if (!holds(object, query)) {

@@ -24,8 +24,8 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * Cloud Storage on a port of 127.0.0.1, in memory: as much of its JSON API as a store of backups needs, a token service, and signed URLs. Give
- * it buckets, and say what goes wrong.
+ * An in-memory Cloud Storage on 127.0.0.1 with fault injection: the part of the JSON API that backups need, a token
+ * service and signed URLs.
  */
 public final class FakeGcs implements AutoCloseable {
     /** Google's own log of requests is not one that hack/secrets has to search. */
@@ -51,7 +51,7 @@ public final class FakeGcs implements AutoCloseable {
     public enum Access {
         /** Everybody, as an emulator does. */
         ANYBODY,
-        /** Only who shows a token or a good signature. */
+        /** Only requests with a token or a valid signature. */
         SIGNED_IN
     }
 
@@ -73,12 +73,11 @@ public final class FakeGcs implements AutoCloseable {
         server.start();
     }
 
-    /** Starts one without buckets. */
+    /** Starts a server without buckets. */
     public static FakeGcs start(Access access) {
         return start(access, InstantSource.system());
     }
 
-    /** Starts one with a clock of its own. */
     public static FakeGcs start(Access access, InstantSource clock) {
         try {
             return new FakeGcs(HttpServer.create(anyPort(), 0), access, clock);
@@ -87,7 +86,6 @@ public final class FakeGcs implements AutoCloseable {
         }
     }
 
-    /** Starts one for those who trust its certificate. */
     public static FakeGcs startTls(PemPair certificate, Access access) {
         try {
             HttpsServer server = HttpsServer.create(anyPort(), 0);
@@ -98,7 +96,9 @@ public final class FakeGcs implements AutoCloseable {
         }
     }
 
-    /** Starts one under Google's name and port, for a process that has a network and host names of its own. */
+    /**
+     * Starts a server under Google's host name and port, for a process with its own network namespace and hosts file.
+     */
     public static FakeGcs startAsGoogle(PemPair certificate) throws IOException {
         HttpsServer server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 443), 0);
         server.setHttpsConfigurator(new HttpsConfigurator(ServerTls.context(certificate)));
@@ -106,70 +106,68 @@ public final class FakeGcs implements AutoCloseable {
                 server, URI.create("https://storage.googleapis.com"), Access.SIGNED_IN, InstantSource.system());
     }
 
-    /** Where it is. */
     public URI endpoint() {
         return endpoint;
     }
 
-    /** Makes an empty bucket; an older one of that name is forgotten. */
+    /** Creates an empty bucket, replacing any with that name. */
     public FakeGcs withBucket(String name) {
         api.newBucket(name);
         return this;
     }
 
-    /** Gives a bucket further fields of its description, e.g. {@code versioning}. */
+    /** Adds fields such as {@code versioning} to a bucket's metadata. */
     public void describe(String bucket, Map<String, Object> fields) {
         api.bucket(bucket).settings(fields);
     }
 
-    /** From now on a bucket replaces what it is told not to, as some emulators do. */
+    /** Makes a bucket ignore preconditions, as some emulators do. */
     public void ignorePreconditions(String bucket) {
         api.bucket(bucket).ignorePreconditions();
     }
 
-    /** The names in a bucket, in order. */
+    /** Returns the names in a bucket, in order. */
     public List<String> names(String bucket) {
         return api.bucket(bucket).all().stream().map(FakeObject::name).toList();
     }
 
-    /** The bytes at a name. */
     public Optional<byte[]> bytes(String bucket, String name) {
         return api.bucket(bucket).find(name, Map.of()).map(FakeObject::bytes);
     }
 
-    /** Puts an object there as somebody else would, replacing what stands. */
+    /** Creates or replaces an object, like another client. */
     public void put(String bucket, String name, byte[] bytes) {
         FakeObject _ = api.bucket(bucket)
                 .put(name, bytes, "application/octet-stream", Map.of(), Map.of())
                 .orElseThrow();
     }
 
-    /** How many uploads have begun and neither ended nor been cancelled. */
+    /** Counts uploads that are neither completed nor cancelled. */
     public long openUploads() {
         return api.openUploads();
     }
 
-    /** From the {@code first} to the {@code last} of the requests of a kind that come from now on, counted from 1, this goes wrong. */
+    /** Injects a fault into the {@code first}-th to {@code last}-th following request of a kind, counted from 1. */
     public void fault(GcsCall call, int first, int last, GcsFault fault) {
         faults.plan(call, first, last, fault);
     }
 
-    /** How many requests of a kind have gone wrong in this way. */
+    /** Counts how often this fault was injected. */
     public int struck(GcsCall call, GcsFault fault) {
         return faults.struck(call, fault);
     }
 
-    /** Nothing goes wrong any more. */
+    /** Removes all faults. */
     public void heal() {
         faults.clear();
     }
 
-    /** How many requests of a kind there were. */
+    /** Returns how many requests of a kind there were. */
     public int seen(GcsCall call) {
         return faults.seen(call);
     }
 
-    /** How many bytes of answers were taken by clients, or by the network between. */
+    /** Counts the response bytes written to the network. */
     public long bytesSent() {
         return bytesSent.get();
     }
@@ -184,7 +182,7 @@ public final class FakeGcs implements AutoCloseable {
         signIn.writeKey(file, account, endpoint() + "/token");
     }
 
-    /** A token that may do everything. */
+    /** Returns a token with full access. */
     public String newToken() {
         return signIn.newToken();
     }
@@ -238,7 +236,7 @@ public final class FakeGcs implements AutoCloseable {
         answer.headers().forEach(exchange.getResponseHeaders()::set);
         byte[] body = answer.body();
         exchange.sendResponseHeaders(answer.status(), body.length == 0 ? -1 : body.length);
-        // In pieces, so that one notices when the client has hung up.
+        // Writes in chunks to notice when the client disconnects.
         int length = Math.min(body.length, most);
         for (int at = 0; at < length; at += PIECE) {
             int piece = Math.min(PIECE, length - at);

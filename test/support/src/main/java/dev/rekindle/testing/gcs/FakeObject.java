@@ -24,7 +24,6 @@ final class FakeObject {
         this.created = created;
     }
 
-    /** Which object it is. */
     record Id(String bucket, String name, long generation) {}
 
     String name() {
@@ -56,7 +55,7 @@ final class FakeObject {
                         .array());
     }
 
-    /** As the JSON API describes it; numbers of 64 bits are strings. */
+    /** Returns the JSON API's representation, with 64-bit numbers as strings. */
     Map<String, Object> json() {
         var json = new TreeMap<String, Object>(Map.of(
                 "kind",

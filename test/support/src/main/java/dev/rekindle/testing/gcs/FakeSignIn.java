@@ -54,7 +54,7 @@ final class FakeSignIn {
         }
     }
 
-    /** A token that may do everything. */
+    /** Returns a token with full access. */
     String newToken() {
         return issue(Optional.empty());
     }
@@ -67,7 +67,7 @@ final class FakeSignIn {
         return Optional.ofNullable(accounts.get(account)).map(Account::key);
     }
 
-    /** Whether the request shows a token that covers it. */
+    /** Returns whether the request has a token that authorizes it. */
     boolean admits(GcsRequest request) {
         String header = request.header("Authorization");
         Optional<String> only = tokens.get(header.startsWith("Bearer ") ? header.substring(7) : "");
@@ -92,7 +92,10 @@ final class FakeSignIn {
         return GcsAnswer.json(200, Map.of("access_token", newToken(), "token_type", "Bearer", "expires_in", 3600));
     }
 
-    /** A token for another one and an access boundary, which must be that of a single object. It names no life: it ends with the other one. */
+    /**
+     * Exchanges a token for one with an access boundary of a single object. The response has no expiry: the token
+     * expires with its source.
+     */
     GcsAnswer exchange(GcsRequest request) throws IOException {
         Map<String, String> form = form(request);
         JsonNode rule = GcsAnswer.JSON

@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Resumable uploads: what they hold is invisible until their last byte. */
+/** Resumable uploads, which are invisible until their last byte. */
 final class FakeUploads {
     private static final int QUANTUM = 256 * 1024;
     private static final Pattern RANGE = Pattern.compile("bytes (?:(\\d+)-(\\d+)|\\*)/(\\d+|\\*)");
@@ -47,14 +47,17 @@ final class FakeUploads {
         return metadata;
     }
 
-    /** How many have begun and neither ended nor been cancelled. */
+    /** Counts uploads that are neither completed nor cancelled. */
     long open() {
         return sessions.values().stream()
                 .filter(session -> session.done.isEmpty())
                 .count();
     }
 
-    /** Preconditions are looked at when the object is to appear, as the real service was seen to do (google-cloud-java #201). */
+    /**
+     * Starts an upload. Preconditions are checked on completion, as observed in the real service (google-cloud-java
+     * #201).
+     */
     GcsAnswer begin(FakeBucket bucket, GcsRequest request, String origin) throws IOException {
         byte[] body = request.bytes();
         JsonNode description = GcsAnswer.JSON.readTree(body.length == 0 ? "{}".getBytes(StandardCharsets.UTF_8) : body);
@@ -76,7 +79,7 @@ final class FakeUploads {
         }
     }
 
-    /** Takes bytes, as many as arrived, or says how much is held. */
+    /** Stores the received bytes, or reports the committed range. */
     GcsAnswer put(String id, GcsRequest request, byte[] body) {
         Session session = sessions.get(id);
         Matcher range = RANGE.matcher(request.header("Content-Range"));

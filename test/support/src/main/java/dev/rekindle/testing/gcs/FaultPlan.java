@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Which requests go wrong, and how many of each kind there were. */
+/** The scheduled faults and the request counters. */
 final class FaultPlan {
     private final Map<GcsCall, Integer> seen = new EnumMap<>(GcsCall.class);
     private final List<Planned> planned = new ArrayList<>();
@@ -20,7 +20,7 @@ final class FaultPlan {
                 call, Math.addExact(before, first), last == Integer.MAX_VALUE ? last : before + last, fault));
     }
 
-    /** Counts a request, and says what goes wrong with it. */
+    /** Counts a request and returns its fault, if any. */
     synchronized Optional<GcsFault> next(GcsCall call) {
         int number = seen.merge(call, 1, Integer::sum);
         Optional<Planned> next = planned.stream()

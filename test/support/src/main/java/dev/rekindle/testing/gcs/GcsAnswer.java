@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** An answer before it is sent. */
+/** A response that has not been sent yet. */
 final class GcsAnswer {
     static final ObjectMapper JSON = new ObjectMapper();
 

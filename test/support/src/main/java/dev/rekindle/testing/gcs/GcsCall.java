@@ -1,6 +1,6 @@
 package dev.rekindle.testing.gcs;
 
-/** What a request is about. */
+/** The kind of a request. */
 public enum GcsCall {
     /** {@code POST} that begins a resumable upload. */
     BEGIN,
@@ -8,7 +8,7 @@ public enum GcsCall {
     CHUNK,
     /** {@code PUT} of the last bytes, or of none when the object is empty. */
     LAST_CHUNK,
-    /** {@code PUT} that asks how much is held. */
+    /** {@code PUT} that queries the committed range. */
     QUERY,
     /** {@code DELETE} of a session. */
     CANCEL,
@@ -20,11 +20,11 @@ public enum GcsCall {
     DELETE,
     /** A page of a listing. */
     LIST,
-    /** A bucket's own description. */
+    /** A bucket's metadata. */
     BUCKET,
     /** A token for a service account. */
     TOKEN,
-    /** A token cut down to less. */
+    /** A downscoped token. */
     EXCHANGE,
     /** An upload in one request. */
     SIMPLE,

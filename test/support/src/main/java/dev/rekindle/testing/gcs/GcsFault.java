@@ -2,32 +2,32 @@ package dev.rekindle.testing.gcs;
 
 import java.util.Map;
 
-/** What goes wrong with one request. */
+/** A fault for one request. */
 public sealed interface GcsFault {
 
-    /** The request is not carried out, and is answered so. */
+    /** Sends this response without executing the request. */
     record Answers(int status, String body, Map<String, String> headers) implements GcsFault {
-        /** Google's JSON around an error. */
+        /** Returns an error in Google's JSON format. */
         public static Answers error(int status, String reason, String message) {
             return new Answers(status, GcsAnswer.errorJson(status, reason, message), Map.of());
         }
     }
 
-    /** The request is not carried out, and the connection breaks. */
+    /** Drops the connection without executing the request. */
     record Breaks() implements GcsFault {}
 
-    /** The request is carried out, and the connection breaks before the answer. */
+    /** Executes the request and drops the connection before the response. */
     record LosesTheAnswer() implements GcsFault {}
 
-    /** Of the request's body only so many bytes arrive, then the connection breaks; what arrived is kept. */
+    /** Keeps this many bytes of the request body, then drops the connection. */
     record CutsTheRequest(int bytes) implements GcsFault {}
 
-    /** Of the answer's body only so many bytes are sent, then the connection breaks. */
+    /** Sends this many bytes of the response body, then drops the connection. */
     record CutsTheAnswer(int bytes) implements GcsFault {}
 
-    /** The request is carried out, and the answer names another checksum, as if the store had kept other bytes. */
+    /** Executes the request and reports a wrong checksum. */
     record TellsAnotherChecksum() implements GcsFault {}
 
-    /** The answer's bytes are not those of the object; its checksum is. */
+    /** Sends corrupt bytes with the object's original checksum. */
     record FlipsABit() implements GcsFault {}
 }

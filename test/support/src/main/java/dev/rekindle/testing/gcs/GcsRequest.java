@@ -48,7 +48,7 @@ record GcsRequest(
         return bytes(body.readAllBytes());
     }
 
-    /** The bytes of an upload's session; the bodies of all others are left for whom they concern. */
+    /** Reads the body only if the request belongs to an upload session. */
     byte[] bytesIfSession() throws IOException {
         return query.containsKey("upload_id") ? bytes() : new byte[0];
     }
@@ -63,7 +63,6 @@ record GcsRequest(
         return value == null ? "" : value;
     }
 
-    /** What it is about. */
     GcsCall call() {
         if (path.equals("/token")) {
             return GcsCall.TOKEN;

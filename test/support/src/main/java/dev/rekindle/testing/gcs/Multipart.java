@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The two parts of {@code multipart/related} (RFC 2387): what an object is, and its bytes. */
+/** The two parts of {@code multipart/related} (RFC 2387): an object's metadata and its bytes. */
 final class Multipart {
     private static final Pattern BOUNDARY = Pattern.compile("boundary=\"?([^\";]+)\"?");
 

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
-/** TLS for a server that shows one certificate. */
+/** TLS for a server with one certificate. */
 final class ServerTls {
     private static final char[] NO_PASSWORD = new char[0];
 

@@ -15,14 +15,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Checks a V4 signature as Cloud Storage documents it: the canonical request, the string to sign, and how long it holds. */
+/** Checks a V4 signature as Cloud Storage documents it: the canonical request, the string to sign and the expiry. */
 final class SignedUrl {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
 
     private SignedUrl() {}
 
-    /** Why the request is refused; empty when its signature is good. */
+    /** Returns the error response; empty if the signature is valid. */
     static Optional<GcsAnswer> refusal(GcsRequest request, FakeSignIn accounts, Instant now) {
         var query = new TreeMap<>(request.query());
         String signature = query.remove("X-Goog-Signature");

@@ -1,6 +1,6 @@
 /**
- * Cloud Storage in miniature, for what no other server in a test does: preconditions on every kind of upload, checksums that are
- * compared, committed ranges after a cut, tokens and signatures that are verified, and faults at the request one asks for.
+ * A fake Cloud Storage with what emulators lack: preconditions on every kind of upload, checksum validation, committed
+ * ranges after a disconnect, token and signature checks, and fault injection.
  */
 @NullMarked
 package dev.rekindle.testing.gcs;

@@ -3,14 +3,13 @@ package dev.rekindle.testing.kubernetes;
 import com.fasterxml.jackson.databind.JsonNode;
 
 /**
- * One request as RBAC looks at it.
+ * The RBAC attributes of one request.
  *
- * @param verb such as {@code get}, {@code list}, {@code watch}
- * @param group empty for the core one
- * @param resource in plural, with its subresource: {@code pods/log}; empty where the request is for none, such as {@code /version}
- * @param namespace empty where there is none
- * @param name empty where there is none
- * @param allowed whether RBAC let it through, whatever admission said to it afterwards
+ * @param group empty for the core group
+ * @param resource plural, with its subresource, such as {@code pods/log}; empty for a path such as {@code /version}
+ * @param namespace may be empty
+ * @param name may be empty
+ * @param allowed the decision of RBAC, regardless of admission
  * @param uri path and query
  */
 public record ApiCall(

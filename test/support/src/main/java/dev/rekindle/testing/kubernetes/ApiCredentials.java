@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** The authority of one Kubernetes and what it has issued, as PEM files until this is closed. */
+/** A test cluster's CA and certificates, as PEM files that are deleted on close. */
 final class ApiCredentials implements AutoCloseable {
     private final TemporaryDirectory directory = TemporaryDirectory.create("kubernetes-pki");
     private final TestAuthority issuer = TestAuthority.create("kubernetes-ca");
@@ -23,7 +23,7 @@ final class ApiCredentials implements AutoCloseable {
         return authority;
     }
 
-    /** Shown by every server, good for loopback. */
+    /** Returns the serving certificate, valid for loopback. */
     PemPair server() {
         return server;
     }
@@ -33,7 +33,7 @@ final class ApiCredentials implements AutoCloseable {
         return serviceAccounts;
     }
 
-    /** A new certificate, whether or not there is one for this name. */
+    /** Issues a new certificate on every call. */
     ApiUser issue(String name, List<String> groups) {
         Path own = directory.directory("user-" + users.incrementAndGet());
         return new ApiUser(name, groups, issuer.issue(own, Subject.of(name).in(groups), Validity.now()));

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *   <li>{@link TestNamespace}: a new one for each test, with the service account {@code default}.
  * </ul>
  *
- * <p>A test that fails shows the last lines of every server's log. Nobody runs pods here, makes those of a StatefulSet, collects garbage or ends
- * the deletion of a namespace: there is no node and no controller.
+ * <p>A test that fails shows the last lines of every server's log. There is no node or controller manager, so pods do not run, StatefulSets create
+ * no pods, garbage is not collected and namespaces never finish terminating.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
@@ -28,32 +28,31 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Documented
 @ExtendWith(ApiServerExtension.class)
 public @interface ApiServer {
-    /** How many API servers at least stand on the one etcd, 1 or 2; what hangs on one server's cache is to be tested with two. */
+    /** The minimum number of API servers, 1 or 2. Use two to test what depends on a server's cache. */
     int servers() default 1;
 
-    /** Whether these tests have a Kubernetes of their own that writes down what is asked of it, which costs its start and nothing to others. */
+    /** Enables the audit log. Such tests get a separate API server, so others do not pay for it. */
     Audit audit() default Audit.NONE;
 
-    /** What becomes of mutating policies; where it is not the usual, these tests have a Kubernetes of their own as well. */
+    /** How mutating policies are handled. A non-default value also starts a separate API server. */
     Mutation mutation() default Mutation.ENFORCED;
 
-    /** How much an API server knows of MutatingAdmissionPolicy. */
+    /** The API server's support for MutatingAdmissionPolicy. */
     enum Mutation {
-        /** As Kubernetes is from 1.36 on. */
+        /** Policies are applied, as in Kubernetes 1.36 and later. */
         ENFORCED,
-        /** It takes them and acts on none: the admission plugin is off. */
+        /** Policies are accepted but not applied: the admission plugin is off. */
         IGNORED,
-        /** It does not know them, as before 1.36. */
+        /** The API is not served, as before 1.36. */
         UNKNOWN
     }
 
-    /** What is written down. */
+    /** What the audit log records. */
     enum Audit {
-        /** Nothing. */
         NONE,
         /**
-         * Every request of a service account: {@link KubernetesApi#calls}. Such servers also ask, as strict clusters do, for the right to change the
-         * finalizers of an object before another may hold up its deletion (the plugin OwnerReferencesPermissionEnforcement).
+         * Every request of a service account; see {@link KubernetesApi#calls}. Like strict clusters, these servers also
+         * enable OwnerReferencesPermissionEnforcement.
          */
         SERVICE_ACCOUNTS
     }

@@ -9,12 +9,12 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.platform.commons.support.AnnotationSupport;
 
-/** Does what {@link ApiServer} promises. The servers live in JUnit's root store, which ends them after the last test. */
+/** Implements {@link ApiServer}. JUnit's root store holds the servers and stops them after the last test. */
 public final class ApiServerExtension implements ParameterResolver, AfterEachCallback {
     private static final ExtensionContext.Namespace STORE = ExtensionContext.Namespace.create(ApiServerExtension.class);
     private static final Set<Class<?>> TYPES = Set.of(KubernetesApi.class, KubernetesClient.class, TestNamespace.class);
 
-    /** What a constructor is given belongs to the test that the object is for. */
+    /** Scopes constructor parameters to the test method. */
     @Override
     public ExtensionContextScope getTestInstantiationExtensionContextScope(ExtensionContext root) {
         return ExtensionContextScope.TEST_METHOD;
@@ -54,7 +54,7 @@ public final class ApiServerExtension implements ParameterResolver, AfterEachCal
                 .orElse(ApiServerKind.USUAL);
     }
 
-    /** A nested class has what the one around it asks for, where it asks for nothing itself. */
+    /** Finds the annotation. A nested class inherits that of its enclosing class. */
     private static Optional<ApiServer> wanted(ExtensionContext context) {
         return AnnotationSupport.findAnnotation(
                 context.getRequiredTestClass(), ApiServer.class, context.getEnclosingTestClasses());

@@ -2,11 +2,11 @@ package dev.rekindle.testing.kubernetes;
 
 import java.util.List;
 
-/** What distinguishes one Kubernetes of the tests from another. */
+/** The settings that require a separate API server. */
 record ApiServerKind(ApiServer.Audit audit, ApiServer.Mutation mutation) {
     static final ApiServerKind USUAL = new ApiServerKind(ApiServer.Audit.NONE, ApiServer.Mutation.ENFORCED);
 
-    /** Flags of kube-apiserver. One that knows no mutating policies knows no flags for them either. */
+    /** Returns the flags of kube-apiserver. A release without mutating policies has no flags for them. */
     List<String> flags(KubernetesRelease release) {
         return release == KubernetesRelease.OLDEST ? List.of() : flags();
     }

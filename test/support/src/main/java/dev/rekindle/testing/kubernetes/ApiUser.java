@@ -4,7 +4,7 @@ import dev.rekindle.testing.TestAuthority.PemPair;
 import java.util.List;
 
 /**
- * Somebody whom every API server of a {@link KubernetesApi} knows by a client certificate.
+ * A user with a client certificate for every server of a {@link KubernetesApi}.
  *
  * @param name as admission and RBAC see it
  * @param groups beside {@code system:authenticated}

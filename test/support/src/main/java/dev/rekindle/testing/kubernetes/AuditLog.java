@@ -11,11 +11,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Where an API server writes down every request of service accounts, without bodies, before it is answered. */
+/** An API server's audit log. It records every service account request, without bodies, before the response. */
 record AuditLog(Path policy, Path file) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** What tests do themselves, and the server for itself, is of no interest. */
+    /** Creates a policy that omits the requests of tests and of the server itself. */
     static AuditLog in(ServerHome home) {
         try {
             Path directory = home.directory().path();
@@ -33,14 +33,13 @@ record AuditLog(Path policy, Path file) {
         }
     }
 
-    /** Flags of the server. */
     List<String> flags() {
         return List.of("--audit-policy-file=" + policy, "--audit-log-path=" + file, "--audit-log-mode=blocking");
     }
 
-    /** What somebody has asked so far. */
+    /** Returns the user's requests so far. */
     List<ApiCall> calls(String user) {
-        if (!Files.exists(file)) { // nobody has asked anything yet
+        if (!Files.exists(file)) { // no requests yet
             return List.of();
         }
         try {

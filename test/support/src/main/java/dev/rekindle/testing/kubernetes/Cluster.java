@@ -11,7 +11,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Gives the tests of a class a whole cluster, with a node: the one that the variable {@code KUBECONFIG} names, else the one of {@code hack/cluster},
- * which is started where it does not run, and then ended after the last test. What sort of cluster it is no test learns. Tests and their
+ * which
+ * is started if necessary and then stopped after the last test. Tests do not know the type of cluster. Tests and their
  * {@code @BeforeEach} methods may ask for
  *
  * <ul>

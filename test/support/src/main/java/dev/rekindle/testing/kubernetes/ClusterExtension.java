@@ -7,12 +7,12 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
-/** Does what {@link Cluster} promises. */
+/** Implements {@link Cluster}. */
 public final class ClusterExtension implements ParameterResolver, AfterEachCallback {
     private static final ExtensionContext.Namespace STORE = ExtensionContext.Namespace.create(ClusterExtension.class);
     private static final Set<Class<?>> TYPES = Set.of(KubernetesClient.class, TestNamespace.class);
 
-    /** What a constructor is given belongs to the test that the object is for. */
+    /** Scopes constructor parameters to the test method. */
     @Override
     public ExtensionContextScope getTestInstantiationExtensionContextScope(ExtensionContext root) {
         return ExtensionContextScope.TEST_METHOD;
@@ -34,7 +34,7 @@ public final class ClusterExtension implements ParameterResolver, AfterEachCallb
         return namespace(cluster, context).namespace();
     }
 
-    /** Before the namespace goes: JUnit closes what is in a test's store after this. */
+    /** Runs before JUnit closes the test's store, which deletes the namespace. */
     @Override
     public void afterEach(ExtensionContext context) {
         ClusterNamespace namespace = context.getStore(STORE).get(context.getUniqueId(), ClusterNamespace.class);

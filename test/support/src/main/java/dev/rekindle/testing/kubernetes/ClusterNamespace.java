@@ -12,12 +12,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** The namespace of one test in a whole cluster; closing has it deleted, which goes on without us. */
+/** One test's namespace in a full cluster. Closing deletes it without waiting. */
 record ClusterNamespace(KubernetesClient client, TestNamespace namespace) implements AutoCloseable {
     private static final Duration ACCOUNT_DEADLINE = Duration.ofMinutes(2);
     private static final int LAST_LINES = 40;
 
-    /** Makes one and waits until pods may be created in it. */
+    /** Creates the namespace and waits until it accepts pods. */
     static ClusterNamespace create(KubernetesClient client, ExtensionContext context) {
         TestNamespace namespace = TestNamespace.create(client, context);
         Await.until(
@@ -31,7 +31,7 @@ record ClusterNamespace(KubernetesClient client, TestNamespace namespace) implem
         return new ClusterNamespace(client, namespace);
     }
 
-    /** Its events, its pods, and the end of the log of each of their containers. */
+    /** Returns its events, pods and the end of each container log. */
     String describe() {
         Stream<String> events = client.v1().events().inNamespace(namespace.name()).list().getItems().stream()
                 .map(ClusterNamespace::line);

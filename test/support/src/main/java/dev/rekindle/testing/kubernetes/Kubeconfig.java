@@ -20,7 +20,7 @@ final class Kubeconfig {
     static Config read(Path file) {
         try {
             Config config = Config.fromKubeconfig(Files.readString(file));
-            // The client takes every key in PKCS #8 for one of RSA (Config.getKeyAlgorithm).
+            // The client assumes that every PKCS #8 key is RSA (Config.getKeyAlgorithm).
             if (config.getClientKeyAlgo() == null && isElliptic(config)) {
                 config.setClientKeyAlgo("EC");
             }

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** Kubernetes without nodes: one etcd with one or two API servers on it, whose certificates come from an authority of its own. Safe for several threads. */
+/** Kubernetes without nodes: one etcd, one or two API servers and their own CA. Thread-safe. */
 public final class KubernetesApi implements AutoCloseable {
     private static final String RBAC = "rbac.authorization.k8s.io";
     private static final Duration RIGHTS_DEADLINE = Duration.ofMinutes(1);
@@ -41,7 +41,7 @@ public final class KubernetesApi implements AutoCloseable {
         return start(EtcdProcess.of(EtcdVersion.V3_6), kind);
     }
 
-    /** The same with another etcd. */
+    /** Starts with a custom etcd. */
     static KubernetesApi start(EtcdBuilder member, ApiServerKind kind) {
         long begun = System.nanoTime();
         var api = new KubernetesApi(member.launch(), kind, new ApiCredentials());
@@ -56,32 +56,30 @@ public final class KubernetesApi implements AutoCloseable {
         }
     }
 
-    /** The first server. */
     public RunningApiServer server() {
         return servers().getFirst();
     }
 
-    /** All servers; those that others asked for are among them. */
+    /** Returns all servers, including those that other tests requested. */
     public synchronized List<RunningApiServer> servers() {
         return List.copyOf(servers);
     }
 
-    /** The administrator's client of the first server. */
+    /** Returns the administrator's client of the first server. */
     public KubernetesClient client() {
         return server().client(admin);
     }
 
-    /** Who may do everything. */
     public ApiUser admin() {
         return admin;
     }
 
-    /** Somebody who may do what RBAC says of this name and these groups: at first nothing. */
+    /** Creates a user who has no permissions until RBAC grants some. */
     public ApiUser user(String name, String... groups) {
         return credentials.issue(name, List.of(groups));
     }
 
-    /** Somebody who may do just this, in just this namespace, as every server knows by then. */
+    /** Creates a user with exactly these rules in one namespace, and waits until every server applies them. */
     public ApiUser user(String name, TestNamespace where, PolicyRule... rules) {
         var role = new RoleBuilder()
                 .withNewMetadata()
@@ -100,7 +98,7 @@ public final class KubernetesApi implements AutoCloseable {
                 .build();
         client().resource(role).create();
         client().resource(binding).create();
-        // A server learns of both by watching them, and refuses until then.
+        // A server denies requests until its watches have seen the role and the binding.
         for (RunningApiServer server : servers()) {
             Await.until(
                     "the rights of " + name,
@@ -129,7 +127,7 @@ public final class KubernetesApi implements AutoCloseable {
         return client.resource(review).create().getStatus().getAllowed();
     }
 
-    /** What a pod of this service account is to admission and RBAC; the account need not exist. */
+    /** Creates a user with the identity of a service account, which need not exist. */
     public ApiUser serviceAccount(String namespace, String name) {
         return user(
                 "system:serviceaccount:" + namespace + ":" + name,
@@ -138,16 +136,16 @@ public final class KubernetesApi implements AutoCloseable {
     }
 
     /**
-     * What a service account has asked of all servers so far; a watch is there as soon as it has begun.
+     * Returns a service account's requests to all servers, including open watches.
      *
      * @param user such as {@code system:serviceaccount:rekindle-system:rekindle-controller}
-     * @throws IllegalStateException where the class did not ask for it ({@link ApiServer#audit})
+     * @throws IllegalStateException unless the test class sets {@link ApiServer#audit}
      */
     public List<ApiCall> calls(String user) {
         return servers().stream().flatMap(server -> server.calls(user).stream()).toList();
     }
 
-    /** Ends all servers at once, then etcd; nothing of them stays. */
+    /** Stops all servers, then etcd, and deletes their files. */
     @Override
     public void close() {
         servers().forEach(RunningApiServer::close);
@@ -155,7 +153,7 @@ public final class KubernetesApi implements AutoCloseable {
         credentials.close();
     }
 
-    /** A server waits for its etcd by itself, so the first is started beside it; what failed is said of etcd before it is said of the server. */
+    /** Starts missing servers. The first starts in parallel with etcd, whose failure is reported first. */
     synchronized void ensureServers(int count) {
         while (servers.size() < count) {
             RunningApiServer server = RunningApiServer.launch(etcd.clientUrl(), kind, credentials);
@@ -172,7 +170,7 @@ public final class KubernetesApi implements AutoCloseable {
 
     TestNamespace createNamespace(ExtensionContext context) {
         TestNamespace namespace = TestNamespace.create(client(), context);
-        // The controller manager of a whole cluster makes it; without it the API server refuses every pod.
+        // In a full cluster the controller manager creates it. Without it the API server rejects every pod.
         client().resource(new ServiceAccountBuilder()
                         .withNewMetadata()
                         .withName("default")

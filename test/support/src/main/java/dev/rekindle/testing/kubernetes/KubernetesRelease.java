@@ -5,12 +5,15 @@ import java.nio.file.Path;
 
 /** Which kube-apiserver the tests run against. */
 enum KubernetesRelease {
-    /** What everything is tested on. */
+    /** The release that all tests run against. */
     USUAL("kube-api"),
-    /** The oldest that {@code config/before-1.36} is for; it has never heard of mutating policies. */
+    /** The oldest release that {@code config/before-1.36} supports. It has no mutating policies. */
     OLDEST("kube-api-1.30");
 
-    /** Set to a tool's name as {@code hack/tools --list} has it, it is that one: {@code -Dtests.java=-Drekindle.kubernetes=kube-api-1.30}. */
+    /**
+     * Selects a release by its name in {@code hack/tools --list}: {@code
+     * -Dtests.java=-Drekindle.kubernetes=kube-api-1.30}.
+     */
     private static final String PROPERTY = "rekindle.kubernetes";
 
     private final String tool;
@@ -19,7 +22,6 @@ enum KubernetesRelease {
         this.tool = tool;
     }
 
-    /** The one that this run is for. */
     static KubernetesRelease wanted() {
         String tool = System.getProperty(PROPERTY, USUAL.tool);
         for (KubernetesRelease release : values()) {

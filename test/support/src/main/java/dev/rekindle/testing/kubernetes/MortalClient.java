@@ -8,7 +8,10 @@ import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.Interceptor;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** The client of a program that is killed: it fails for good once it has written so often. Dry runs write nothing. Safe for several threads. */
+/**
+ * A client that simulates a killed process: it fails permanently after a number of writes. Dry runs do not count.
+ * Thread-safe.
+ */
 public final class MortalClient implements AutoCloseable {
     private final KubernetesClient client;
     private final AtomicInteger left;
@@ -18,7 +21,7 @@ public final class MortalClient implements AutoCloseable {
         this.left = left;
     }
 
-    /** One that is killed before the write after so many. The caller closes it. */
+    /** Creates a client that allows this many writes. The caller closes it. */
     public static MortalClient of(Config config, int writes) {
         var left = new AtomicInteger(writes);
         var killing = new Interceptor() {
@@ -39,12 +42,11 @@ public final class MortalClient implements AutoCloseable {
                 left);
     }
 
-    /** What the program uses. */
     public KubernetesClient client() {
         return client;
     }
 
-    /** How many writes it has left; negative once it is killed. */
+    /** Returns how many writes it has left; negative once it is killed. */
     public int left() {
         return left.get();
     }
@@ -54,7 +56,7 @@ public final class MortalClient implements AutoCloseable {
         client.close();
     }
 
-    /** Whether this is, or comes from, the end of a program. */
+    /** Returns whether the simulated kill caused this failure. */
     public static boolean isKilled(Throwable failure) {
         return failure instanceof Killed || (failure.getCause() != null && isKilled(failure.getCause()));
     }

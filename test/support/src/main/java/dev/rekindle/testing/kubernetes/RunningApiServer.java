@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** One kube-apiserver as a process, until the {@link KubernetesApi} that it belongs to is closed. Safe for several threads. */
+/** One kube-apiserver as a process, until the {@link KubernetesApi} that it belongs to is closed. Thread-safe. */
 public final class RunningApiServer implements AutoCloseable {
     private final URI url;
     private final ApiCredentials credentials;
@@ -35,7 +35,7 @@ public final class RunningApiServer implements AutoCloseable {
         this.process = process;
     }
 
-    /** Starts one on an etcd, which may itself still be starting, and does not wait for either. */
+    /** Starts a server without waiting for it or its etcd. */
     static RunningApiServer launch(String etcdUrl, ApiServerKind kind, ApiCredentials credentials) {
         ServerHome home = ServerHome.reserve("kube-apiserver");
         try {
@@ -67,14 +67,14 @@ public final class RunningApiServer implements AutoCloseable {
         return url;
     }
 
-    /** The client of a user on this server and no other; the same for each call, and closed with the server. */
+    /** Returns the user's cached client for this server. It is closed with the server. */
     public KubernetesClient client(ApiUser user) {
         return clients.computeIfAbsent(
                 user,
                 key -> new KubernetesClientBuilder().withConfig(config(key)).build());
     }
 
-    /** What a client of a user needs, to be changed for a client of one's own; nothing of it comes from the environment. */
+    /** Returns a client configuration for the user that ignores the environment. */
     public Config config(ApiUser user) {
         return new ConfigBuilder(Config.empty())
                 .withMasterUrl(url.toString())
@@ -85,7 +85,7 @@ public final class RunningApiServer implements AutoCloseable {
                 .build();
     }
 
-    /** A new file for programs that read {@code KUBECONFIG}; it goes with the server. */
+    /** Writes a kubeconfig file, which is deleted with the server. */
     public Path kubeconfig(ApiUser user) {
         try {
             return Files.writeString(
@@ -106,14 +106,13 @@ public final class RunningApiServer implements AutoCloseable {
         }
     }
 
-    /** What a service account has asked of it so far. */
+    /** Returns a service account's requests so far. */
     List<ApiCall> calls(String user) {
         return audit.orElseThrow(() -> new IllegalStateException(
                         this + " keeps no audit log; ask for it with @ApiServer(audit = SERVICE_ACCOUNTS)"))
                 .calls(user);
     }
 
-    /** All that it has said so far. */
     public String log() {
         return process.log();
     }
@@ -134,7 +133,7 @@ public final class RunningApiServer implements AutoCloseable {
         return this + process.tail();
     }
 
-    /** As the API server of a real cluster, but for the address: nobody else needs to reach it, so it publishes none. */
+    /** Configures the server as in a real cluster, except that it publishes no endpoint. */
     private static Command command(String etcdUrl, ApiCredentials credentials, ServerHome home) {
         return Command.of(KubernetesRelease.wanted().apiServer())
                 .with(List.of(
@@ -155,8 +154,7 @@ public final class RunningApiServer implements AutoCloseable {
                         "--service-account-signing-key-file="
                                 + credentials.serviceAccounts().key()))
                 .with(List.of("--authorization-mode=Node,RBAC", "--allow-privileged"))
-                // What tests wait for is its start, which is all work for the processor: it need not collect garbage as
-                // often.
+                // Startup is CPU-bound, so less garbage collection shortens it.
                 .environment("GOGC", "400");
     }
 }

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The cluster that tests run in, and who ends it. */
+/** The cluster that tests run in. */
 final class RunningCluster implements AutoCloseable {
     private static final Duration START_DEADLINE = Duration.ofMinutes(9);
 
@@ -23,7 +23,7 @@ final class RunningCluster implements AutoCloseable {
         this.toEnd = toEnd;
     }
 
-    /** The one of the environment, else that of {@code hack/cluster}. */
+    /** Uses the cluster of {@code KUBECONFIG}, or else that of {@code hack/cluster}. */
     static RunningCluster find() {
         String given = System.getenv("KUBECONFIG");
         if (given != null && !given.isEmpty()) {
@@ -34,7 +34,7 @@ final class RunningCluster implements AutoCloseable {
         if (!ran) {
             Command.of(script, "up").within(START_DEADLINE).run().orFail();
         }
-        // As people have it: it is for a shell, which takes a path with blanks for what it is.
+        // The output is shell code, so evaluate it as users do. That also handles paths with spaces.
         String kubeconfig = Command.of(
                         Path.of("bash"),
                         "-c",
@@ -46,7 +46,7 @@ final class RunningCluster implements AutoCloseable {
         return new RunningCluster(Path.of(kubeconfig), ran ? Optional.empty() : Optional.of(script));
     }
 
-    /** An administrator's. */
+    /** Returns an admin client. */
     KubernetesClient client() {
         return client;
     }

@@ -7,12 +7,12 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * The Kubernetes namespace of one test.
+ * The namespace of one test.
  *
- * @param name begins with the names of the test's class and method, as far as there is room
+ * @param name starts with the test's class and method names, truncated if necessary
  */
 public record TestNamespace(String name) {
-    /** Carried by every such namespace; its value is the simple name of the test's class. */
+    /** The label on every test namespace. Its value is the simple name of the test class. */
     public static final String LABEL = "rekindle.dev/test";
 
     private static final int LONGEST_STEM = 50;
@@ -40,7 +40,6 @@ public record TestNamespace(String name) {
         return stem.substring(0, Math.min(LONGEST_STEM, stem.length())) + "-" + suffix;
     }
 
-    /** Its name. */
     @Override
     public String toString() {
         return name;

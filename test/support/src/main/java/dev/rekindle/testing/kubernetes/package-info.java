@@ -1,6 +1,6 @@
 /**
- * Real Kubernetes for tests: an API server alone ({@link dev.rekindle.testing.kubernetes.ApiServer}), each test in a namespace of its own. A module that
- * uses it declares fabric8's client and its JDK transport by itself; to all others they do not exist.
+ * Real Kubernetes for tests: a bare API server ({@link dev.rekindle.testing.kubernetes.ApiServer}) with one namespace
+ * per test. A module that uses it must declare fabric8's client and JDK transport itself.
  */
 @NullMarked
 package dev.rekindle.testing.kubernetes;

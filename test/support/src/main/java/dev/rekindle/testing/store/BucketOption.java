@@ -1,11 +1,10 @@
 package dev.rekindle.testing.store;
 
-/** How a bucket is made. */
 public enum BucketOption {
-    /** Every overwrite and delete leaves the version before. */
+    /** Overwrites and deletes keep the previous version. */
     VERSIONING,
-    /** Versions can be locked against deletion; brings versioning along. */
+    /** Versions can be locked against deletion. Implies versioning. */
     OBJECT_LOCK,
-    /** The same, and the bucket's own rule locks for a day whatever is put there. */
+    /** Object lock with a default retention of one day. */
     LOCKED_FOR_A_DAY
 }

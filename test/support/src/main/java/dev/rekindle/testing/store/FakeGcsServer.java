@@ -20,12 +20,12 @@ public final class FakeGcsServer implements GcsServer, AutoCloseable {
         this.process = ServerProcess.start(home, command(endpoint), requests::serves);
     }
 
-    /** Starts one and waits until it serves. */
+    /** Starts a server and waits until it is ready. */
     public static FakeGcsServer start() {
         return new FakeGcsServer();
     }
 
-    /** The one that all tests of this JVM share. */
+    /** Returns the server that all tests in this JVM share. */
     public static GcsServer shared() {
         return Shared.SERVER;
     }

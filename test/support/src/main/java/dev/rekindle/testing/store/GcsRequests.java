@@ -17,8 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Requests to Google's JSON API by the JDK alone: to prepare a store, and to see what is really in it without the client under test. Safe for
- * several threads.
+ * A JDK-only client for Google's JSON API, to prepare and inspect a store independently of the client under test.
+ * Thread-safe.
  */
 public final class GcsRequests implements AutoCloseable {
     private static final ObjectMapper MAPPER = new ObjectMapper();
@@ -35,12 +35,11 @@ public final class GcsRequests implements AutoCloseable {
         this.endpoint = endpoint;
     }
 
-    /** To a server that asks for no credentials. */
+    /** Creates a client without credentials. */
     public static GcsRequests to(URI endpoint) {
         return new GcsRequests(endpoint);
     }
 
-    /** Where they go. */
     public URI endpoint() {
         return endpoint;
     }
@@ -48,7 +47,7 @@ public final class GcsRequests implements AutoCloseable {
     /** One generation of an object; {@code crc32c} in base64, as the server states it. */
     public record Generation(String name, long generation, long size, String crc32c) {}
 
-    /** A request to a path and query that are encoded already; the answer may be of any status. */
+    /** Sends a request to an already encoded path and query. Returns responses of any status. */
     public HttpResponse<byte[]> send(String method, String target, String contentType, byte[] body) throws IOException {
         HttpRequest request = HttpRequest.newBuilder(URI.create(endpoint + target))
                 .timeout(DEADLINE)
@@ -63,7 +62,7 @@ public final class GcsRequests implements AutoCloseable {
         }
     }
 
-    /** Puts an object, whatever is there. */
+    /** Creates or replaces an object. */
     public void put(String bucket, String name, byte[] content) {
         must(
                 "POST",
@@ -72,7 +71,7 @@ public final class GcsRequests implements AutoCloseable {
                 content);
     }
 
-    /** The content of the live generation of an object. */
+    /** Returns the content of the live generation of an object. */
     public byte[] get(String bucket, String name) {
         return must("GET", object(bucket, name) + "?alt=media", "application/json", new byte[0]);
     }
@@ -82,12 +81,12 @@ public final class GcsRequests implements AutoCloseable {
         must("DELETE", object(bucket, name), "application/json", new byte[0]);
     }
 
-    /** All live objects of a bucket. */
+    /** Returns all live objects of a bucket. */
     public List<Generation> objects(String bucket) {
         return list(bucket, "");
     }
 
-    /** All generations of all objects of a bucket. */
+    /** Returns all generations of all objects of a bucket. */
     public List<Generation> generations(String bucket) {
         return list(bucket, "&versions=true");
     }

@@ -16,7 +16,10 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
-/** Starts MinIO with one drive: all that S3 has and a backup wants. It is licensed under the AGPL; here it is run by tests, and shipped with nothing. */
+/**
+ * Starts a single-drive MinIO, which has every S3 feature that backups use. It is licensed under the AGPL; only tests
+ * run it, and it is not shipped.
+ */
 public final class Minio {
     /** The one key id that SSE-KMS can name here. */
     public static final String KMS_KEY_ID = "rekindle-test";
@@ -26,14 +29,14 @@ public final class Minio {
 
     private Minio() {}
 
-    /** Starts one and waits until it serves. */
+    /** Starts a server and waits until it is ready. */
     public static RunningS3Server start() {
         ServerHome home = ServerHome.reserve("minio");
         S3Access access = access(home.http());
         return RunningS3Server.start(home, command(access, home), S3Requests.to(access), FEATURES);
     }
 
-    /** The same with TLS, with the server's certificate of the set; no certificate is demanded of clients. */
+    /** Starts a server with TLS that requires no client certificate. */
     public static RunningS3Server startWithTls(TestCertificates certificates) {
         ServerHome home = ServerHome.reserve("minio");
         S3Access access = access(home.https());
@@ -44,7 +47,7 @@ public final class Minio {
                 home, command(access, home), S3Requests.to(access, certificates.clientContext()), FEATURES);
     }
 
-    /** The same in plain text in a region: it refuses requests that are signed for another one. */
+    /** Starts a server without TLS that rejects requests signed for another region. */
     public static RunningS3Server startIn(String region) {
         ServerHome home = ServerHome.reserve("minio");
         S3Access access = access(home.http()).in(region);
@@ -52,14 +55,14 @@ public final class Minio {
         return RunningS3Server.start(home, command, S3Requests.to(access), FEATURES);
     }
 
-    /** Keys for an hour with which one may do nothing. */
+    /** Returns one-hour credentials without any permissions. */
     public static SessionKeys keysForNothing(S3Server minio) {
         String policy = """
                 {"Version": "2012-10-17", "Statement": [{"Effect": "Deny", "Action": ["s3:*"], "Resource": ["arn:aws:s3:::*"]}]}""";
         return assumeRole(minio, "DurationSeconds=3600&Policy=" + URLEncoder.encode(policy, StandardCharsets.UTF_8));
     }
 
-    /** The owner's rights for 15 minutes, which is the shortest session that there is. */
+    /** Returns the owner's permissions for 15 minutes, the minimum session length. */
     public static SessionKeys shortLivedKeys(S3Server minio) {
         return assumeRole(minio, "DurationSeconds=900");
     }
@@ -73,7 +76,7 @@ public final class Minio {
         }
     }
 
-    /** The one, in plain text, that all tests of this JVM share. */
+    /** Returns the server without TLS that all tests in this JVM share. */
     public static S3Server shared() {
         return Shared.SERVER;
     }

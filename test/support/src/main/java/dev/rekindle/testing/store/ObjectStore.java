@@ -8,8 +8,8 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Gives a test or its lifecycle method an empty place on a real object store: an {@link S3Bucket}, a {@link GcsBucket} or, as a {@code Path}, a
- * directory that is removed afterwards. All tests of the JVM share the server, which shows its log where a test failed.
+ * Injects an empty {@link S3Bucket}, {@link GcsBucket} or temporary directory ({@code Path}). All tests in the JVM
+ * share the server, whose log is printed on failure.
  *
  * <pre>{@code
  * @Test
@@ -26,6 +26,6 @@ public @interface ObjectStore {
     /** Which server, and with it the type of the parameter. */
     StoreServer value();
 
-    /** How the bucket is made; nothing for a directory. */
+    /** The bucket's options; none for a directory. */
     BucketOption[] options() default {};
 }

@@ -8,13 +8,13 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
-/** Does what {@link ObjectStore} promises. */
+/** Implements {@link ObjectStore}. */
 public final class ObjectStoreExtension implements ParameterResolver, AfterEachCallback {
     private static final ExtensionContext.Namespace STORE =
             ExtensionContext.Namespace.create(ObjectStoreExtension.class);
     private static final int LAST_LINES = 60;
 
-    /** What a constructor is given belongs to the test that the object is for. */
+    /** Scopes constructor parameters to the test method. */
     @Override
     public ExtensionContextScope getTestInstantiationExtensionContextScope(ExtensionContext root) {
         return ExtensionContextScope.TEST_METHOD;
@@ -52,7 +52,7 @@ public final class ObjectStoreExtension implements ParameterResolver, AfterEachC
         return String.join("\n", lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()));
     }
 
-    /** What was made for one test or class; JUnit closes it with the store that it is in. */
+    /** The resources of one test or class. JUnit closes them with their store. */
     record Places(Queue<StoreServer.Place> all) implements AutoCloseable {
         Object add(StoreServer.Place place) {
             all.add(place);

@@ -6,7 +6,7 @@ import dev.rekindle.testing.ServerProcess;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
-/** An S3 server as a process, whichever it is, until it is closed. */
+/** A running S3 server process of any implementation. */
 public final class RunningS3Server implements S3Server, AutoCloseable {
     private final S3Requests requests;
     private final Set<S3Feature> features;
@@ -18,12 +18,12 @@ public final class RunningS3Server implements S3Server, AutoCloseable {
         this.process = process;
     }
 
-    /** Starts one and waits until it answers its owner. */
+    /** Starts the server and waits until it answers a signed request. */
     static RunningS3Server start(ServerHome home, Command command, S3Requests requests, Set<S3Feature> features) {
         return start(home, command, requests, features, requests::serves);
     }
 
-    /** The same for one that is ready only when more than that holds. */
+    /** Starts the server with an additional readiness check. */
     static RunningS3Server start(
             ServerHome home, Command command, S3Requests requests, Set<S3Feature> features, BooleanSupplier serves) {
         return new RunningS3Server(requests, features, ServerProcess.start(home, command, serves));

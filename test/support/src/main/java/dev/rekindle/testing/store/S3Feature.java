@@ -1,12 +1,12 @@
 package dev.rekindle.testing.store;
 
-/** What S3 servers differ in, as far as a backup cares. Each claim is held to by a test that sends the request. */
+/** Features that matter to backups and differ between S3 servers. A test checks each against the server. */
 public enum S3Feature {
     /** Buckets with {@link BucketOption#VERSIONING}. */
     VERSIONING,
     /** Buckets with {@link BucketOption#OBJECT_LOCK}, and retention that is enforced. */
     OBJECT_LOCK,
-    /** {@code If-None-Match: *} on PutObject gives 412 where the key is taken. */
+    /** {@code If-None-Match: *} on PutObject returns 412 if the key exists. */
     CREATE_ONLY_PUT,
     /** The same on CompleteMultipartUpload. */
     CREATE_ONLY_COMPLETE,

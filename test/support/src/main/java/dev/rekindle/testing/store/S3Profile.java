@@ -8,15 +8,20 @@ import dev.rekindle.testing.fault.S3Call;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** S3 services that no test can reach. Each is MinIO behind a server that refuses or ignores what the named source says that the service does. */
+/**
+ * Simulations of S3 services that tests cannot reach. Each is MinIO behind a proxy that rejects or ignores what the
+ * linked source says the service does.
+ */
 public enum S3Profile {
-    /** Has all that Rekindle asks for. */
+    /** Supports everything that Rekindle uses. */
     AWS("Amazon S3", "https://docs.aws.amazon.com/AmazonS3/latest/API/API_Checksum.html"),
-    /** Releases before that change ignore the condition on an upload in parts. Older ones also keep no checksums. */
+    /**
+     * Releases before the linked change ignore the condition on multipart uploads. Older ones also keep no checksums.
+     */
     CEPH("Ceph RGW", "https://github.com/ceph/ceph/pull/64830"),
-    /** Has no CRC32C of a whole object that comes in parts. The page does not name the answer; 501 is assumed. */
+    /** Has no full-object CRC32C for multipart uploads. The page does not name the status; 501 is assumed. */
     R2("Cloudflare R2", "https://developers.cloudflare.com/r2/api/s3/api/"),
-    /** Takes the checksum of a completion for that of the parts' checksums, and ignores the condition. */
+    /** Treats the completion's checksum as a composite one, and ignores the condition. */
     GARAGE("Garage 1.2", "https://git.deuxfleurs.fr/Deuxfleurs/garage/src/tag/v1.2.0/src/api/s3/multipart.rs"),
     /** Refuses every checksum header, also on a HEAD, and the condition. */
     BACKBLAZE("Backblaze B2", "https://www.backblaze.com/docs/cloud-storage-s3-compatible-api"),
@@ -47,7 +52,7 @@ public enum S3Profile {
     private Optional<Fault> answer(RecordedRequest request) {
         boolean completes = S3Call.COMPLETE_UPLOAD.match().isOfKind(request);
         if (has(request, CONDITION) && (this == GARAGE || (this == CEPH && completes))) {
-            // The header is signed and cannot be taken out. On a free key it has no effect.
+            // The header is signed and cannot be removed. It has no effect on an unused key.
             Minio.shared().requests().must(S3Request.of("DELETE", request.path()));
         }
         return switch (this) {

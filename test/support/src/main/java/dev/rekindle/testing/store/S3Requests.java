@@ -23,8 +23,8 @@ import org.w3c.dom.Element;
 import org.xml.sax.SAXException;
 
 /**
- * Signed requests to S3 by the JDK alone: to prepare a store, and to see what is really in it without the client under test. Bodies are held in
- * memory. Safe for several threads.
+ * A JDK-only S3 client, to prepare and inspect a store independently of the client under test. Bodies are held in
+ * memory. Thread-safe.
  */
 public final class S3Requests implements AutoCloseable {
     static final String VERSIONING_ENABLED = """
@@ -50,17 +50,16 @@ public final class S3Requests implements AutoCloseable {
                 .build();
     }
 
-    /** In plain text, or with TLS as the JDK trusts it. */
+    /** Creates a client that uses the JDK's default trust store for TLS. */
     public static S3Requests to(S3Access access) {
         return new S3Requests(access, "s3", HttpClient.newBuilder());
     }
 
-    /** To the service of the same server that gives out keys for a while (STS). */
+    /** Creates a client for the server's STS endpoint. */
     static S3Requests toTokenService(S3Access access) {
         return new S3Requests(access, "sts", HttpClient.newBuilder());
     }
 
-    /** With TLS. */
     public static S3Requests to(S3Access access, SSLContext tls) {
         return new S3Requests(access, "s3", HttpClient.newBuilder().sslContext(tls));
     }
@@ -71,7 +70,7 @@ public final class S3Requests implements AutoCloseable {
     /** A multipart upload that was neither completed nor aborted. */
     public record OpenUpload(String key, String uploadId) {}
 
-    /** Signs and sends it; the answer may be of any status. */
+    /** Signs and sends a request. Returns responses of any status. */
     public HttpResponse<byte[]> send(S3Request request) throws IOException {
         HttpRequest.Builder builder = HttpRequest.newBuilder(signer.address(request))
                 .timeout(DEADLINE)
@@ -87,7 +86,7 @@ public final class S3Requests implements AutoCloseable {
         }
     }
 
-    /** Signs and sends it; an answer of no success is an {@link AssertionError} that shows what the server said. */
+    /** Signs and sends a request. Throws an {@link AssertionError} with the response unless it succeeds. */
     public HttpResponse<byte[]> must(S3Request request) {
         try {
             HttpResponse<byte[]> response = send(request);
@@ -101,12 +100,11 @@ public final class S3Requests implements AutoCloseable {
         }
     }
 
-    /** Where they go, and in whose name. */
     S3Access access() {
         return access;
     }
 
-    /** Whether the server answers its owner. */
+    /** Returns whether the server answers a signed request. */
     boolean serves() {
         try {
             return send(S3Request.of("GET", "/")).statusCode() < FIRST_FAILURE;
@@ -115,7 +113,6 @@ public final class S3Requests implements AutoCloseable {
         }
     }
 
-    /** Makes a bucket. */
     public void createBucket(String name, BucketOption... options) {
         List<BucketOption> wanted = List.of(options);
         S3Request create = S3Request.of("PUT", "/" + name);
@@ -131,17 +128,16 @@ public final class S3Requests implements AutoCloseable {
         }
     }
 
-    /** Puts an object, whatever is there. */
+    /** Creates or replaces an object. */
     public void put(String bucket, String key, byte[] content) {
         must(S3Request.of("PUT", "/" + bucket + "/" + key).body(content));
     }
 
-    /** The content of an object. */
     public byte[] get(String bucket, String key) {
         return must(S3Request.of("GET", "/" + bucket + "/" + key)).body();
     }
 
-    /** A URL that lets whoever has it read one version of an object for so long; made without asking the server. */
+    /** Presigns a URL for one object version, without contacting the server. */
     public URI presigned(String bucket, Version version, Duration life) {
         return signer.presign(
                 S3Request.of("GET", "/" + bucket + "/" + version.key()).query("versionId", version.versionId()),
@@ -149,7 +145,7 @@ public final class S3Requests implements AutoCloseable {
                 life);
     }
 
-    /** The keys of all objects of a bucket, in the order of the server. */
+    /** Returns the keys of all objects of a bucket, in the order of the server. */
     public List<String> keys(String bucket) {
         var keys = new ArrayList<String>();
         S3Request request = S3Request.of("GET", "/" + bucket).query("list-type", "2");
@@ -163,7 +159,7 @@ public final class S3Requests implements AutoCloseable {
         }
     }
 
-    /** All versions of all objects of a bucket, delete markers among them; of a bucket without versioning, its objects. */
+    /** Lists all versions and delete markers, or the objects of an unversioned bucket. */
     public List<Version> versions(String bucket) {
         var versions = new ArrayList<Version>();
         S3Request request = S3Request.of("GET", "/" + bucket).query("versions", "");
@@ -179,7 +175,7 @@ public final class S3Requests implements AutoCloseable {
         }
     }
 
-    /** The multipart uploads that are still open below {@code prefix}; MinIO lists only those of a whole key, so name that. */
+    /** Lists open multipart uploads under {@code prefix}. MinIO requires the whole key. */
     public List<OpenUpload> uploads(String bucket, String prefix) {
         var uploads = new ArrayList<OpenUpload>();
         S3Request request =
@@ -195,7 +191,7 @@ public final class S3Requests implements AutoCloseable {
         }
     }
 
-    /** Sends it, must succeed, and parses the answer. */
+    /** Sends a request that must succeed and parses the response. */
     public Element xml(S3Request request) {
         return parse(must(request).body()).getDocumentElement();
     }
@@ -226,7 +222,7 @@ public final class S3Requests implements AutoCloseable {
         }
     }
 
-    /** The text of the first element of this name below {@code parent}; empty if there is none. */
+    /** Returns the text of the first element of this name below {@code parent}; empty if there is none. */
     private static String text(Element parent, String name) {
         var found = parent.getElementsByTagName(name);
         return found.getLength() == 0 ? "" : found.item(0).getTextContent();

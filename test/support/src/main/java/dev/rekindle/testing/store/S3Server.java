@@ -4,18 +4,16 @@ import java.net.URI;
 import java.util.Set;
 
 /**
- * A real S3 server on loopback, addressed by path: {@link Minio}, {@link VersityGw} or {@link SeaweedFs}. {@code start()} of each makes one for a
- * test that stops it again; {@code shared()} has one for all tests of a JVM, which nobody can stop.
+ * A real path-style S3 server on loopback: {@link Minio}, {@link VersityGw} or {@link SeaweedFs}. Their {@code start()}
+ * returns a server that the test stops; {@code shared()} returns one per JVM that cannot be stopped.
  */
 public sealed interface S3Server permits RunningS3Server, SharedS3Server {
 
     /** Its address and the keys of its owner. */
     S3Access access();
 
-    /** What it can do and others cannot. */
     Set<S3Feature> features();
 
-    /** All that it has said so far. */
     String log();
 
     /** Signed requests by its owner. */
@@ -26,22 +24,18 @@ public sealed interface S3Server permits RunningS3Server, SharedS3Server {
         return access().endpoint();
     }
 
-    /** What its clients sign for. */
     default String region() {
         return access().region();
     }
 
-    /** The owner's. */
     default String accessKey() {
         return access().accessKey();
     }
 
-    /** The owner's. */
     default String secretKey() {
         return access().secretKey();
     }
 
-    /** Makes a bucket. */
     default void createBucket(String name, BucketOption... options) {
         requests().createBucket(name, options);
     }

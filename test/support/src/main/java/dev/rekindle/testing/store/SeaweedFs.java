@@ -13,17 +13,20 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Starts SeaweedFS, its master, volume server, filer and S3 gateway in one process: a reading of S3 over a store of quite another design. */
+/**
+ * Starts SeaweedFS (master, volume server, filer and S3 gateway) in one process. Its design differs widely from
+ * MinIO's.
+ */
 public final class SeaweedFs {
 
-    /** In this order they take the ports of a home, each one for HTTP and one for gRPC. */
+    /** Each takes two of the reserved ports, HTTP and gRPC, in this order. */
     private static final List<String> SERVICES = List.of("s3", "filer", "volume", "master");
 
     private static final int HTTP_OK = 200;
 
     private SeaweedFs() {}
 
-    /** Starts one and waits until it serves. */
+    /** Starts a server and waits until it is ready. */
     public static RunningS3Server start() {
         ServerHome home = ServerHome.reserve("seaweedfs", 2 * SERVICES.size());
         S3Access access = new S3Access(home.http(), "us-east-1", "seaweed-owner", "seaweed-owner-secret");
@@ -33,7 +36,10 @@ public final class SeaweedFs {
                 known, command(access, known), requests, features(), () -> requests.serves() && stores(requests));
     }
 
-    /** Whether it is conda-forge's 4.18, of which the tables in the docs speak. Without micromamba {@code hack/tools} builds 4.53. */
+    /**
+     * Returns whether this is conda-forge's 4.18, which the docs describe. Without micromamba, {@code hack/tools}
+     * builds 4.53.
+     */
     public static boolean isDocumentedVersion() {
         return Command.of(TestCache.binary("seaweedfs", "weed"), "version")
                 .run()
@@ -41,7 +47,7 @@ public final class SeaweedFs {
                 .contains(" 4.18 ");
     }
 
-    /** SSE-KMS would want a key service beside it. 4.18 takes a checksum and does not compare it. */
+    /** SSE-KMS would need a key service. 4.18 accepts a checksum without validating it. */
     private static Set<S3Feature> features() {
         return EnumSet.complementOf(
                 isDocumentedVersion()
@@ -49,12 +55,12 @@ public final class SeaweedFs {
                         : EnumSet.of(S3Feature.SERVER_SIDE_KEYS));
     }
 
-    /** Its gateway answers before its master knows of a volume, and has no place for an object until then. */
+    /** Tries a write, because the gateway responds before the master has a volume. */
     private static boolean stores(S3Requests requests) {
         S3Request bucket = S3Request.of("PUT", "/ready");
         S3Request object = S3Request.of("PUT", "/ready/object").body("x");
         try {
-            requests.send(bucket); // which may be there from the look before
+            requests.send(bucket); // may exist from the previous check
             if (requests.send(object).statusCode() != HTTP_OK) {
                 return false;
             }
@@ -66,7 +72,7 @@ public final class SeaweedFs {
         }
     }
 
-    /** The one that all tests of this JVM share. */
+    /** Returns the server that all tests in this JVM share. */
     public static S3Server shared() {
         return Shared.SERVER;
     }
@@ -100,7 +106,9 @@ public final class SeaweedFs {
                 .toList();
     }
 
-    /** Sockets for its own use, at a place that cannot be chosen (weed/command/server.go); they outlive a server that is killed. */
+    /**
+     * Returns its internal sockets, whose paths are fixed (weed/command/server.go). A killed server leaves them behind.
+     */
     private static List<Path> sockets(ServerHome home) {
         return SERVICES.stream()
                 .map(service -> Path.of("/tmp/seaweedfs-" + service + "-grpc-" + home.port(grpc(service)) + ".sock"))

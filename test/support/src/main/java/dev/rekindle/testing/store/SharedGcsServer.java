@@ -2,7 +2,7 @@ package dev.rekindle.testing.store;
 
 import java.net.URI;
 
-/** The same for {@link GcsServer} as {@link SharedS3Server} is for S3. */
+/** Like {@link SharedS3Server}, for a {@link GcsServer}. */
 record SharedGcsServer(GcsServer real) implements GcsServer {
 
     @Override

@@ -2,7 +2,7 @@ package dev.rekindle.testing.store;
 
 import java.util.Set;
 
-/** A server for all tests of a JVM. Nobody can close it, not even JUnit, which closes the arguments of parameterized tests where it can. */
+/** A server for all tests in a JVM. It is not closeable, because JUnit closes the arguments of parameterized tests. */
 record SharedS3Server(S3Server real) implements S3Server {
 
     @Override

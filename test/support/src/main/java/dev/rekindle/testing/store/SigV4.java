@@ -37,7 +37,7 @@ final class SigV4 {
         this.service = service;
     }
 
-    /** Where a request goes, encoded as it is signed. */
+    /** Returns the request's URL, encoded as it is signed. */
     URI address(S3Request request) {
         String query = canonical(request.query());
         return URI.create(access.endpoint() + encoded(request.path(), "/") + (query.isEmpty() ? "" : "?" + query));
@@ -71,7 +71,7 @@ final class SigV4 {
         return headers;
     }
 
-    /** A URL that lets whoever has it send this request, which has neither headers nor a body, for so long. */
+    /** Presigns a request that has neither headers nor a body. */
     URI presign(S3Request request, Instant now, Duration life) {
         String stamp = STAMP.format(now);
         S3Request signed = request.query("X-Amz-Algorithm", ALGORITHM)

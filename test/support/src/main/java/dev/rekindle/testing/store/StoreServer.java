@@ -9,9 +9,9 @@ import java.util.function.Supplier;
 public enum StoreServer {
     /** S3: an {@link S3Bucket}. */
     MINIO(S3Bucket.class),
-    /** S3, by others: an {@link S3Bucket}. */
+    /** S3: an {@link S3Bucket}. */
     VERSITYGW(S3Bucket.class),
-    /** S3, by others again: an {@link S3Bucket}. */
+    /** S3: an {@link S3Bucket}. */
     SEAWEEDFS(S3Bucket.class),
     /** Google Cloud Storage, emulated: a {@link GcsBucket}. */
     FAKE_GCS_SERVER(GcsBucket.class),
@@ -24,7 +24,6 @@ public enum StoreServer {
         this.type = type;
     }
 
-    /** What a test gets. */
     Class<?> type() {
         return type;
     }
@@ -40,9 +39,9 @@ public enum StoreServer {
     }
 
     /**
-     * An empty place.
+     * An empty bucket or directory.
      *
-     * @param value of the type that belongs to the server
+     * @param value the object to inject
      */
     record Place(Object value, Runnable end, Supplier<String> log) implements AutoCloseable {
         @Override

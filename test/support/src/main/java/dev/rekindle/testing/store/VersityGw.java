@@ -7,20 +7,20 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
-/** Starts the Versity S3 Gateway over a plain directory: a second reading of S3 by other people than MinIO's. */
+/** Starts the Versity S3 Gateway over a directory. It is an S3 implementation independent of MinIO. */
 public final class VersityGw {
     private static final Set<S3Feature> FEATURES = EnumSet.complementOf(EnumSet.of(S3Feature.SERVER_SIDE_KEYS));
 
     private VersityGw() {}
 
-    /** Starts one and waits until it serves. */
+    /** Starts a server and waits until it is ready. */
     public static RunningS3Server start() {
         ServerHome home = ServerHome.reserve("versitygw");
         S3Access access = new S3Access(home.http(), "us-east-1", "versity-owner", "versity-owner-secret");
         return RunningS3Server.start(home, command(access, home), S3Requests.to(access), FEATURES);
     }
 
-    /** The one that all tests of this JVM share. */
+    /** Returns the server that all tests in this JVM share. */
     public static S3Server shared() {
         return Shared.SERVER;
     }
@@ -28,7 +28,7 @@ public final class VersityGw {
     private static Command command(S3Access access, ServerHome home) {
         return Command.of(TestCache.binary("versitygw", "versitygw"))
                 .with(List.of("--port", access.endpoint().getAuthority(), "--region", access.region(), "--keep-alive"))
-                // Without accounts beside the owner's it answers 404 to an unknown key, which S3 never does.
+                // Without an IAM directory it returns 404 for an unknown access key, which S3 never does.
                 .with(List.of("--iam-dir", home.folder("accounts")))
                 .with(List.of("posix", "--versioning-dir", home.folder("versions")))
                 // Temporary directories are often on file systems without extended attributes.

@@ -42,7 +42,7 @@ class FaultServerTest {
     }
 
     @Test
-    void handsOnWhatItIsNotToldToSpoil() throws Exception {
+    void forwardsUnmatchedRequests() throws Exception {
         HttpResponse<byte[]> response = client.send(
                 to("/bucket/a%2Fb?x=1&y")
                         .header("X-Sent", "seen")
@@ -96,7 +96,7 @@ class FaultServerTest {
     }
 
     @Test
-    void hidesTheBackendBehindItself() throws Exception {
+    void hidesBackendAddress() throws Exception {
         assertThat(put("/elsewhere", "x").headers().firstValue("Location")).contains(faults.url() + "/session");
     }
 
@@ -114,7 +114,7 @@ class FaultServerTest {
     }
 
     @Test
-    void saysThatItFailedAfterItHappened() throws Exception {
+    void returnsErrorAfterForwarding() throws Exception {
         faults.script(ALL, Fault.reply(HttpReply.s3Error(200, "InternalError")).afterForwarding());
 
         HttpResponse<String> response = put("/a", "x");
@@ -135,7 +135,7 @@ class FaultServerTest {
     }
 
     @Test
-    void losesTheAnswer() {
+    void dropsResponse() {
         faults.script(ALL.nth(1), Fault.reset().afterForwarding())
                 .script(ALL.nth(2), Fault.close().afterForwarding());
 
@@ -146,10 +146,10 @@ class FaultServerTest {
 
     @ParameterizedTest
     @EnumSource(names = {"CLOSE", "RESET"})
-    void breaksOffInTheBody(Ending ending) throws Exception {
+    void truncatesBody(Ending ending) throws Exception {
         faults.script(ALL, Fault.real().cutAt(3, ending));
 
-        // A reset that comes right after the head is sometimes heard of before that.
+        // The client sometimes sees the reset before the headers that preceded it.
         assertThatThrownBy(() -> {
                     HttpResponse<InputStream> response =
                             client.send(to("/a").PUT(body("hello")).build(), BodyHandlers.ofInputStream());
@@ -161,11 +161,11 @@ class FaultServerTest {
     }
 
     @Test
-    void stallsBeforeAndWithinTheAnswer() {
+    void stallsBeforeAndDuringResponse() {
         faults.script(ALL.nth(1), Fault.stall()).script(ALL.nth(2), Fault.real().cutAt(3, Ending.STALL));
         HttpRequest put = to("/a").PUT(body("hello")).build();
 
-        // Not by the timeout of the request: until JDK 26 that ends where the head of the answer is there.
+        // The request timeout cannot be used: before JDK 26 it ends when the response headers arrive.
         var before = client.sendAsync(put, BodyHandlers.ofString());
         Await.until("the first to stall", DEADLINE, () -> faults.struck() == 1);
         assertThatThrownBy(() -> before.get(200, TimeUnit.MILLISECONDS)).isInstanceOf(TimeoutException.class);
@@ -187,7 +187,7 @@ class FaultServerTest {
     }
 
     @Test
-    void promisesALengthThatIsNot() throws Exception {
+    void sendsWrongContentLength() throws Exception {
         faults.script(ALL.nth(1), Fault.real().lengthOffBy(+2))
                 .script(ALL.nth(2), Fault.real().lengthOffBy(-2));
 
@@ -216,7 +216,7 @@ class FaultServerTest {
     }
 
     @Test
-    void strikesWhatIsMeantAndWhenItIsMeant() throws Exception {
+    void injectsOnlyIntoSelectedRequests() throws Exception {
         faults.script(
                 RequestMatch.method("PUT")
                         .path("/b/key")
@@ -242,7 +242,7 @@ class FaultServerTest {
     }
 
     @Test
-    void refusesByTheHeadAlone() throws Exception {
+    void rejectsBeforeReadingBody() throws Exception {
         faults.script(ALL, Fault.reply(HttpReply.s3Error(403, "AccessDenied")).afterBodyBytes(0));
 
         HttpResponse<String> response = client.send(
@@ -253,7 +253,7 @@ class FaultServerTest {
     }
 
     @Test
-    void invitesABodyThatWaitsForThat() throws Exception {
+    void answersExpectContinue() throws Exception {
         HttpResponse<String> response =
                 client.send(to("/a").expectContinue(true).PUT(body("hello")).build(), BodyHandlers.ofString());
 
@@ -262,7 +262,7 @@ class FaultServerTest {
     }
 
     @Test
-    void tearsTheConnectionDownWithinTheRequest() {
+    void resetsDuringRequest() {
         faults.script(ALL, Fault.reset().afterBodyBytes(1000));
 
         assertThatThrownBy(() -> put("/a", "x".repeat(5_000_000))).isInstanceOf(IOException.class);
@@ -271,7 +271,7 @@ class FaultServerTest {
     }
 
     @Test
-    void keepsWhatItWasSentForASearchForSecrets() throws Exception {
+    void recordsRequestsForSecretSearch() throws Exception {
         client.send(
                 to("/a?token=one")
                         .header("Authorization", "two")
@@ -285,7 +285,7 @@ class FaultServerTest {
     }
 
     @Test
-    void saysSoWhereTheBackendIsDown() throws Exception {
+    void reportsUnavailableBackend() throws Exception {
         try (LoopbackPort nobody = LoopbackPort.reserve();
                 FaultServer before = FaultServer.before(URI.create("http://" + nobody))) {
             HttpResponse<String> response = client.send(
@@ -297,7 +297,7 @@ class FaultServerTest {
     }
 
     @Test
-    void refusesAScriptThatMakesNoSense() {
+    void rejectsInvalidScript() {
         assertThatThrownBy(() -> Fault.reset().cutAt(1, Ending.CLOSE)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> Fault.real().afterBodyBytes(1)).isInstanceOf(IllegalArgumentException.class);
     }

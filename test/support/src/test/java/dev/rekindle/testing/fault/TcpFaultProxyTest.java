@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Against a server that sends back what it gets. */
+/** Tests the proxy against an echo server. */
 class TcpFaultProxyTest {
     private static final Duration DEADLINE = Duration.ofMinutes(1);
 
@@ -38,7 +38,7 @@ class TcpFaultProxyTest {
     }
 
     @Test
-    void carriesEverythingAndCountsIt() throws Exception {
+    void forwardsAndCountsAllBytes() throws Exception {
         byte[] sent = bytes(1_000_000);
 
         try (Socket client = connect()) {
@@ -53,7 +53,7 @@ class TcpFaultProxyTest {
     }
 
     @Test
-    void handsOnTheEndOfOneDirectionAlone() throws Exception {
+    void forwardsHalfClose() throws Exception {
         try (Socket client = connect()) {
             send(client, bytes(10));
             client.shutdownOutput();
@@ -64,7 +64,7 @@ class TcpFaultProxyTest {
 
     @ParameterizedTest
     @ValueSource(longs = {0, 1, 16_383, 16_384, 16_385, 99_999})
-    void endsTheAnswerAtTheVeryByte(long at) throws Exception {
+    void cutsResponseAtExactByte(long at) throws Exception {
         proxy.arm(TcpFault.close(Direction.TO_CLIENT, at));
 
         try (Socket client = connect()) {
@@ -78,7 +78,7 @@ class TcpFaultProxyTest {
 
     @ParameterizedTest
     @ValueSource(longs = {0, 1, 20_000})
-    void endsTheRequestAtTheVeryByte(long at) throws Exception {
+    void cutsRequestAtExactByte(long at) throws Exception {
         proxy.arm(TcpFault.close(Direction.TO_SERVER, at));
 
         try (Socket client = connect()) {
@@ -89,7 +89,7 @@ class TcpFaultProxyTest {
     }
 
     @Test
-    void freezesWhatThereIsAndServesWhatIsNew() throws Exception {
+    void freezesOnlyExistingConnections() throws Exception {
         try (Socket old = connect()) {
             send(old, bytes(10));
             assertThat(old.getInputStream().readNBytes(10)).hasSize(10);
@@ -107,7 +107,7 @@ class TcpFaultProxyTest {
     }
 
     @Test
-    void tearsDownWhatThereIsAndServesWhatIsNew() throws Exception {
+    void resetsOnlyExistingConnections() throws Exception {
         try (Socket old = connect()) {
             send(old, bytes(10));
             assertThat(old.getInputStream().readNBytes(10)).hasSize(10);
@@ -123,7 +123,7 @@ class TcpFaultProxyTest {
     }
 
     @Test
-    void tearsAConnectionDown() throws Exception {
+    void resetsConnection() throws Exception {
         proxy.arm(TcpFault.reset(Direction.TO_CLIENT, 5));
 
         try (Socket client = connect()) {
@@ -164,7 +164,7 @@ class TcpFaultProxyTest {
     }
 
     @Test
-    void strikesOnceAndThenNeverAgain() throws Exception {
+    void injectsFaultOnce() throws Exception {
         proxy.arm(TcpFault.close(Direction.TO_CLIENT, 15));
 
         assertThat(echoed(10)).isEqualTo(10);
@@ -174,7 +174,7 @@ class TcpFaultProxyTest {
     }
 
     @Test
-    void strikesEveryConnectionFromThenOn() throws Exception {
+    void injectsFaultIntoAllLaterConnections() throws Exception {
         proxy.arm(TcpFault.close(Direction.TO_CLIENT, 15).reaching(Reach.FROM_THEN_ON));
 
         assertThat(echoed(10)).isEqualTo(10);
@@ -187,7 +187,7 @@ class TcpFaultProxyTest {
     }
 
     @Test
-    void strikesEachConnectionAtItsOwnByte() throws Exception {
+    void countsBytesPerConnection() throws Exception {
         proxy.arm(TcpFault.close(Direction.TO_CLIENT, 7).reaching(Reach.EACH_CONNECTION));
 
         assertThat(echoed(5)).isEqualTo(5);
@@ -206,9 +206,8 @@ class TcpFaultProxyTest {
     }
 
     @Test
-    void isDownWhereItsTargetIsDown() throws Exception {
-        // A listener that is closed under a thread that accepts may take one connection more, so this port never had
-        // one.
+    void appearsDownIfTargetIsDown() throws Exception {
+        // A closed listener may accept one more connection, so use a port that never had one.
         try (LoopbackPort nobody = LoopbackPort.reserve();
                 TcpFaultProxy before = TcpFaultProxy.before(nobody.number());
                 Socket client = new Socket(InetAddress.getLoopbackAddress(), before.port())) {
@@ -216,7 +215,7 @@ class TcpFaultProxyTest {
         }
     }
 
-    /** Sends so many bytes on a new connection, and returns how many came back before its end. */
+    /** Sends bytes on a new connection and returns how many were echoed. */
     private int echoed(int count) throws IOException {
         try (Socket client = connect()) {
             send(client, bytes(count));

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
-/** What is left after the last test, or a failed start: the log where something failed, and nothing that runs. */
+/** After the last test or a failed start, logs of failures are printed and no process remains. */
 @Isolated("it listens to System.err")
 class ApiServerEndTest {
 

@@ -31,7 +31,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What tests may rely on: it is the API server that clusters run, with everything on. */
+/** Checks that the test API server has the features of a real cluster's. */
 @ApiServer(servers = 2)
 class ApiServerTest {
     private static final Duration SOON = Duration.ofMinutes(1);
@@ -40,7 +40,7 @@ class ApiServerTest {
     private static final int INVALID = 422;
 
     @Test
-    void appliesOnTheServerAndKeepsManagersApart(KubernetesClient client, TestNamespace namespace) {
+    void supportsServerSideApply(KubernetesClient client, TestNamespace namespace) {
         client.resource(configMap(namespace, Map.of("colour", "red")))
                 .fieldManager("painter")
                 .serverSideApply();
@@ -62,7 +62,7 @@ class ApiServerTest {
     }
 
     @Test
-    void refusesWhatRbacDoesNotAllow(KubernetesApi api, TestNamespace namespace) {
+    void rejectsWhatRbacDoesNotAllow(KubernetesApi api, TestNamespace namespace) {
         api.client().resource(configMap(namespace, Map.of("colour", "red"))).create();
         ApiUser reader = api.user(
                 "reader",
@@ -87,7 +87,7 @@ class ApiServerTest {
     }
 
     @Test
-    void takesAServiceAccountForOne(KubernetesApi api, TestNamespace namespace) {
+    void recognizesServiceAccount(KubernetesApi api, TestNamespace namespace) {
         ApiUser account = api.serviceAccount(namespace.name(), "default");
 
         var review = api.server()
@@ -157,7 +157,7 @@ class ApiServerTest {
     }
 
     @Test
-    void refusesWhatARuleOfACustomResourceForbids(KubernetesClient client, TestNamespace namespace) {
+    void enforcesCrdValidationRules(KubernetesClient client, TestNamespace namespace) {
         apply(client, """
                 apiVersion: apiextensions.k8s.io/v1
                 kind: CustomResourceDefinition
@@ -193,7 +193,7 @@ class ApiServerTest {
                         .withNamespaced(true)
                         .build())
                 .inNamespace(namespace.name());
-        // A server serves them when it has seen by itself that they are established.
+        // A server serves a CRD only after it has seen it established.
         Await.until("boxes to be served", SOON, () -> isListed(boxes));
 
         assertThat(boxes.resource(box("good", 10)).create().<Integer>get("spec", "max"))

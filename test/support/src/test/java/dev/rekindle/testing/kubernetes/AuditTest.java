@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class AuditTest {
 
     @Test
-    void writesDownWhatAServiceAccountAsksAndWhetherItMay(KubernetesApi api, TestNamespace namespace) {
+    void recordsServiceAccountRequestsAndDecisions(KubernetesApi api, TestNamespace namespace) {
         ApiUser account = api.serviceAccount(namespace.name(), "robot");
         KubernetesClient robot = api.server().client(account);
 

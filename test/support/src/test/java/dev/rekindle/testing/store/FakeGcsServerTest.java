@@ -49,7 +49,7 @@ class FakeGcsServerTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"media", "resumable"})
-    void createsOnlyWhatIsNotThere(String kind) throws Exception {
+    void supportsCreateOnlyUploads(String kind) throws Exception {
         server.createBucket(bucket);
         requests.put(bucket, "a", "old".getBytes(UTF_8));
 
@@ -78,7 +78,7 @@ class FakeGcsServerTest {
         }
     }
 
-    /** Puts "new" where nothing is yet; returns the last answer. */
+    /** Uploads "new" as a create-only write and returns the last response. */
     private HttpResponse<byte[]> upload(GcsRequests by, String kind, String name) throws Exception {
         String target =
                 "/upload/storage/v1/b/" + bucket + "/o?uploadType=" + kind + "&name=" + name + "&ifGenerationMatch=0";

@@ -23,7 +23,7 @@ class MinioTest extends S3ServerContract {
     }
 
     @Test
-    void showsTheCertificateOfItsAuthority() {
+    void presentsCertificateSignedByCa() {
         TestCertificates certificates = TestCertificates.create(directory);
 
         try (RunningS3Server minio = Minio.startWithTls(certificates);
@@ -38,7 +38,7 @@ class MinioTest extends S3ServerContract {
     }
 
     @Test
-    void refusesWhatIsSignedForAnotherRegion() throws Exception {
+    void rejectsSignatureForOtherRegion() throws Exception {
         try (RunningS3Server minio = Minio.startIn("eu-west-1");
                 S3Requests elsewhere = S3Requests.to(minio.access().in("eu-west-9"))) {
             minio.createBucket("bucket");
@@ -50,7 +50,7 @@ class MinioTest extends S3ServerContract {
     }
 
     @Test
-    void givesOutKeysForNothing() throws Exception {
+    void issuesKeysWithoutPermissions() throws Exception {
         S3Server minio = Minio.shared();
         minio.createBucket("nothing");
         SessionKeys keys = Minio.keysForNothing(minio);
@@ -62,7 +62,7 @@ class MinioTest extends S3ServerContract {
     }
 
     @Test
-    void isGoneOnceItIsClosed() {
+    void stopsOnClose() {
         RunningS3Server minio = Minio.start();
         S3Access access = minio.access();
         minio.close();

@@ -23,14 +23,14 @@ class ObjectStoreTest {
     }
 
     @Test
-    void makesABucketAsItIsAsked(
+    void appliesBucketOptions(
             @ObjectStore(value = StoreServer.MINIO, options = BucketOption.VERSIONING) S3Bucket bucket) {
         assertKeepsVersions(bucket);
     }
 
     @Tag("soak")
     @Test
-    void makesABucketOfEveryServer(
+    void createsBucketOnEveryServer(
             @ObjectStore(value = StoreServer.VERSITYGW, options = BucketOption.VERSIONING) S3Bucket versity,
             @ObjectStore(value = StoreServer.SEAWEEDFS, options = BucketOption.VERSIONING) S3Bucket seaweed) {
         assertKeepsVersions(versity);
@@ -47,7 +47,7 @@ class ObjectStoreTest {
     }
 
     @Test
-    void givesABucketAtGoogles(@ObjectStore(StoreServer.FAKE_GCS_SERVER) GcsBucket bucket) {
+    void createsGcsBucket(@ObjectStore(StoreServer.FAKE_GCS_SERVER) GcsBucket bucket) {
         assertThat(bucket.server().requests().objects(bucket.name())).isEmpty();
     }
 

@@ -3,7 +3,7 @@ package dev.rekindle.testing.store;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 
-/** Those that only {@code hack/soak} needs. */
+/** Tests the servers that only {@code hack/soak} needs. */
 @Tag("soak")
 class OtherS3ServersTest extends S3ServerContract {
 

@@ -15,7 +15,7 @@ import java.util.zip.CRC32C;
 
 /** Finds out by requests whether a server has a feature. */
 final class S3Features {
-    /** The least that S3 takes as a part that is not the last. */
+    /** S3's minimum size for all parts but the last. */
     private static final int PART = 5 * 1024 * 1024;
 
     private final S3Requests requests;

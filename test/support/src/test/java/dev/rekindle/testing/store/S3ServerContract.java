@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What every S3 server of the vocabulary does, each as a real process. Who extends it names them: {@code static Stream<S3Server> servers()}. */
+/** The contract of every real S3 test server. Subclasses provide {@code static Stream<S3Server> servers()}. */
 abstract class S3ServerContract {
     private final String bucket = "b-" + UUID.randomUUID();
 
@@ -41,7 +41,7 @@ abstract class S3ServerContract {
 
     @ParameterizedTest
     @MethodSource("servers")
-    void letsWhoeverHasASignedUrlReadOneVersion(S3Server server) throws Exception {
+    void presignedUrlReadsOneVersion(S3Server server) throws Exception {
         S3Requests requests = server.requests();
         server.createBucket(bucket, BucketOption.VERSIONING);
         requests.put(bucket, "a/b c.txt", "old".getBytes(UTF_8));
@@ -103,7 +103,7 @@ abstract class S3ServerContract {
 
     @ParameterizedTest
     @MethodSource("servers")
-    void refusesAWrongKey(S3Server server) throws IOException {
+    void rejectsAWrongKey(S3Server server) throws IOException {
         try (S3Requests wrongSecret = S3Requests.to(server.access().as(server.accessKey(), "wrong-secret"));
                 S3Requests stranger = S3Requests.to(server.access().as("stranger", server.secretKey()))) {
             HttpResponse<byte[]> mismatch = wrongSecret.send(S3Request.of("PUT", "/" + bucket));
@@ -116,10 +116,10 @@ abstract class S3ServerContract {
         }
     }
 
-    /** Both ways: what is promised is there, and what is not promised is not. */
+    /** Declared features must work, and undeclared ones must not. */
     @ParameterizedTest
     @MethodSource("servers")
-    void hasTheFeaturesThatItPromises(S3Server server) throws IOException {
+    void hasExactlyItsDeclaredFeatures(S3Server server) throws IOException {
         for (S3Feature feature : S3Feature.values()) {
             String own = bucket + "-" + feature.name().toLowerCase(Locale.ROOT).replace('_', '-');
 
@@ -150,7 +150,7 @@ abstract class S3ServerContract {
 
     @ParameterizedTest
     @MethodSource("servers")
-    void saysNothingOfItsKeys(S3Server server) {
+    void doesNotPrintItsKeys(S3Server server) {
         assertThat(Set.of(server.toString(), server.access().toString(), server.log()))
                 .noneMatch(text -> text.contains(server.secretKey()));
     }
