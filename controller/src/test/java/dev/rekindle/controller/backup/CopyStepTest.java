@@ -44,7 +44,7 @@ class CopyStepTest {
         assertThat(next(both, 9)).isEqualTo(new CopyStep.Nothing());
         assertThat(condition(both)).hasValueSatisfying(condition -> {
             assertThat(condition.status()).isEqualTo(ConditionStatus.TRUE);
-            assertThat(condition.message()).isEqualTo("a proved copy is in b, c");
+            assertThat(condition.message()).isEqualTo("a verified copy is in b, c");
         });
     }
 
@@ -131,7 +131,7 @@ class CopyStepTest {
             assertThat(copy.phase()).isEqualTo(BackupPhase.FAILED);
             assertThat(copy.reason()).isEqualTo("StoreUnavailable");
             assertThat(copy.message())
-                    .isEqualTo("not copied within 24 h; rekindle copy makes it by hand; at last: no answer");
+                    .isEqualTo("not copied within 24 h; copy it manually with rekindle copy; last error: no answer");
         });
     }
 

@@ -30,7 +30,7 @@ class JobEndTest {
                         end(
                                 "{reason: Evicted, conditions: [{type: DisruptionTarget, status: 'True', reason: TerminationByKubelet, message: The node was low on resource}]}"))
                 .isEqualTo(new JobEnd(
-                        Reason.CUT_OFF, "its pod was taken away: TerminationByKubelet: The node was low on resource"));
+                        Reason.CUT_OFF, "its pod was disrupted: TerminationByKubelet: The node was low on resource"));
         assertThat(JobEnd.of(job("BackoffLimitExceeded", "Job has reached"), Optional.empty(), "offsite"))
                 .as("deleted, with all that it could have told")
                 .isEqualTo(new JobEnd(Reason.CUT_OFF, "Job has reached"));

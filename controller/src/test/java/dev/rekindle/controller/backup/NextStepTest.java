@@ -84,7 +84,7 @@ class NextStepTest {
         }
 
         assertThat(next(draft, 500))
-                .isEqualTo(new NextStep.Fail(Reason.ATTEMPTS_EXHAUSTED, "all 3 attempts failed; the last one: said"));
+                .isEqualTo(new NextStep.Fail(Reason.ATTEMPTS_EXHAUSTED, "all 3 attempts failed; last error: said"));
     }
 
     @Test
@@ -120,7 +120,7 @@ class NextStepTest {
         assertThat(next(draft, 999_999)).isEqualTo(new NextStep.Attempt());
 
         put(draft, attempt(1, 3500, 3700, Reason.JOB_FAILED));
-        assertThat(next(draft, 3700)).as("as Kubernetes tells it").isEqualTo(new NextStep.Attempt());
+        assertThat(next(draft, 3700)).as("reported by Kubernetes").isEqualTo(new NextStep.Attempt());
 
         put(draft, attempt(1, 3500, 999_999, Reason.CUT_OFF));
         assertThat(Attempts.limit(SPEC, draft.build(), START.plusSeconds(999_999)))
@@ -152,7 +152,7 @@ class NextStepTest {
         assertThat(next(cutOff, 100)).isEqualTo(new NextStep.Attempt());
         cutOff.progress(new Progress("Stream", 1L, 2L, 50, 1L, START.plusSeconds(95)));
         assertThat(next(cutOff, 100))
-                .as("its clock was put right, and it lives")
+                .as("the clock was corrected and the attempt is alive")
                 .isEqualTo(new NextStep.Wait(Duration.ofSeconds(10)));
     }
 
@@ -175,7 +175,7 @@ class NextStepTest {
         put(draft, attempt(1, -24 * 3600, null, null));
 
         assertThat(Attempts.deadline(SPEC, draft.build(), right.plusSeconds(600)))
-                .as("it does not begin anew with each attempt")
+                .as("the timeout does not restart with each attempt")
                 .contains(right.plus(Duration.ofHours(1)));
     }
 

@@ -38,7 +38,7 @@ class RunsTest {
         submit("two", "silent");
         submit("three", "silent");
         submit("four", "silent");
-        submit("five", "sound");
+        submit("five", "healthy");
         awaitBegun("one", "two");
 
         end("one", Run.Store.AWAY);
@@ -46,7 +46,7 @@ class RunsTest {
         end("two", Run.Store.AWAY);
         awaitBegun("one", "two", "five", "three");
         end("five", Run.Store.THERE);
-        submit("six", "sound");
+        submit("six", "healthy");
         awaitBegun("one", "two", "five", "three", "six");
 
         end("three", Run.Store.THERE);
@@ -55,7 +55,7 @@ class RunsTest {
 
     @Test
     void sharesSlotsBetweenNamespaces() {
-        Stream.of("a/1", "a/2", "a/3", "a/4", "b/1", "b/2", "c/1").forEach(name -> submit(name, "sound"));
+        Stream.of("a/1", "a/2", "a/3", "a/4", "b/1", "b/2", "c/1").forEach(name -> submit(name, "healthy"));
         awaitBegun("a/1", "a/2", "b/1");
         assertThat(runs.position(new BackupId("a", "a/4", "a/4"))).hasValue(3);
 
@@ -70,16 +70,16 @@ class RunsTest {
     /** The API server rejects the first write. An immediate requeue would be a busy loop. */
     @Test
     void failedStartFreesSlotAndDelaysRequeue() {
-        submit("refused", "sound");
-        submit("one", "sound");
-        submit("two", "sound");
+        submit("refused", "healthy");
+        submit("one", "healthy");
+        submit("two", "healthy");
         awaitBegun("refused", "one");
 
         future("refused").completeExceptionally(new KubernetesClientException("no", 422, null));
         awaitBegun("refused", "one", "two");
 
         assertThat(heard).doesNotContain("refused");
-        Await.patiently("it to be heard of", PATIENCE, () -> heard.contains("refused"));
+        Await.patiently("the requeue", PATIENCE, () -> heard.contains("refused"));
     }
 
     private void submit(String name, String destination) {

@@ -19,7 +19,7 @@ class TurnstileTest {
             assertThatThrownBy(() -> turnstile.enter("silent"))
                     .isInstanceOfSatisfying(
                             ProblemException.class, e -> assertThat(e.reason()).isEqualTo(Reason.QUEUED));
-            turnstile.enter("sound").close();
+            turnstile.enter("healthy").close();
             second.close();
             turnstile.enter("silent").close();
         }

@@ -29,7 +29,7 @@ class NewestTest {
                         "b/many/b-20261109T000000Z.db",
                         "b/many/b-20261108T000000Z.db",
                         "c/few/b-20260101T000000Z.db");
-        assertThat(newest.bound()).contains("at most 2 each", "no more than 6 in all");
+        assertThat(newest.bound()).contains("at most 2 each", "limited to 6 in total");
         assertThat(newest.listed()).isEqualTo(19);
     }
 
@@ -42,7 +42,7 @@ class NewestTest {
         add(newest, "b/edge/b-20261101T000000Z.db");
 
         assertThat(newest.keys().map(ObjectKey::value)).hasSize(1001).contains("b/edge/b-20261101T000000Z.db");
-        assertThat(newest.bound()).isEqualTo("200 of too many etcds left out, ");
+        assertThat(newest.bound()).isEqualTo("200 skipped because there are too many etcds, ");
         assertThat(newest.elsewhere())
                 .as("no namespace that comes would bring them")
                 .isZero();

@@ -94,7 +94,7 @@ class KeepersTest {
 
     @Test
     void createsPodThatServesOnlyTheClaim() {
-        assertThat(refusal(destination)).contains("the pod that serves its volume is not ready: it is being started");
+        assertThat(refusal(destination)).contains("the volume server is not ready: its pod is starting");
 
         Deployment deployment = deployment();
         var pod = deployment.getSpec().getTemplate().getSpec();
@@ -128,7 +128,7 @@ class KeepersTest {
     void reportsUnboundClaimWithFix() {
         removeClaim();
         assertThat(refusal(destination))
-                .contains("PersistentVolumeClaim " + site.namespace() + "/etcd-backups is not there; create it");
+                .contains("PersistentVolumeClaim " + site.namespace() + "/etcd-backups does not exist; create it");
 
         claim("");
         assertThat(refusal(destination))
@@ -279,7 +279,7 @@ class KeepersTest {
     void leavesForeignSecretAlone() {
         site.secret(name, Map.of("accessKeyID", "of another destination"));
 
-        assertThat(refusal(destination)).contains("is not Rekindle's");
+        assertThat(refusal(destination)).contains("is not managed by Rekindle");
 
         assertThat(secret().getData()).containsOnlyKeys("accessKeyID");
         assertThat(secret().getMetadata().getOwnerReferences()).isEmpty();

@@ -50,7 +50,7 @@ class SharedVolumeTest {
                 upload.complete();
             } catch (ObjectStoreException e) {
                 assertThat(e.kind()).isEqualTo(ObjectStoreException.Kind.NO_SPACE);
-                assertThat(e).hasMessageContaining("kept for other namespaces");
+                assertThat(e).hasMessageContaining("reserved for other namespaces");
                 return i;
             }
         }
