@@ -2,11 +2,8 @@ package dev.rekindle.controller.backup;
 
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.EtcdBackup;
-import dev.rekindle.api.backup.EtcdBackupStatus;
 import dev.rekindle.api.backup.Execution;
-import dev.rekindle.controller.backup.BackupStatuses.Hold;
 import dev.rekindle.controller.destination.Destinations;
-import dev.rekindle.controller.etcd.EtcdSources;
 import dev.rekindle.controller.kube.Install;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
@@ -16,7 +13,6 @@ import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.inbound.SimpleInboundEventSource;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -25,16 +21,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Leads every EtcdBackup to its end. It never works itself: it decides from the live object what is next, and leaves attempts to {@link Runs}. To be
- * registered so that it hears of every event, since it holds its finalizer only while that is needed.
+ * Reconciles EtcdBackups: decides the next step from the live object and hands attempts to {@link Runs}. It must be
+ * registered for all events, because it keeps its finalizer only while needed.
  */
 public final class BackupReconciler implements Reconciler<EtcdBackup>, AutoCloseable {
-    /** Held while something may lie in the store that only this controller will remove. */
+    /** Present while a store may hold objects that only this controller deletes. */
     public static final String FINALIZER = BackupStatuses.FINALIZER;
 
     private static final Logger LOG = LoggerFactory.getLogger(BackupReconciler.class);
 
-    /** How often one that waits looks where it stands in the queue, where nobody tells it. */
+    /** How often a queued backup refreshes its position without an event. */
     private static final Duration QUEUE_LOOK = Duration.ofSeconds(15);
 
     private static final Duration SOON = Duration.ofSeconds(1);
@@ -48,9 +44,9 @@ public final class BackupReconciler implements Reconciler<EtcdBackup>, AutoClose
     private final SimpleInboundEventSource<EtcdBackup> ended = new SimpleInboundEventSource<>("ended-runs");
 
     /**
-     * A reconciler that reads and writes by this client, which stays the caller's.
+     * Creates the reconciler. The caller closes the client.
      *
-     * @param listener hears of every backup that is looked at, as it is then
+     * @param listener receives the live state of every reconciled backup
      */
     public BackupReconciler(
             KubernetesClient client,
@@ -60,13 +56,7 @@ public final class BackupReconciler implements Reconciler<EtcdBackup>, AutoClose
             InstantSource clock,
             Consumer<EtcdBackup> listener) {
         this.listener = listener;
-        this.tools = new BackupTools(
-                new BackupStatuses(client),
-                destinations,
-                new EtcdSources(client, install.denied()),
-                install.directories().work(),
-                settings,
-                clock);
+        this.tools = BackupTools.of(client, destinations, install, settings, clock);
         this.deletion = new Deletion(tools);
         this.jobs = new BackupJobs(client, install, tools);
         this.runs = new Runs(settings.concurrency(), id -> ended.propagateEvent(id.resource()));
@@ -82,7 +72,7 @@ public final class BackupReconciler implements Reconciler<EtcdBackup>, AutoClose
     public UpdateControl<EtcdBackup> reconcile(EtcdBackup seen, Context<EtcdBackup> context) {
         BackupId id = BackupId.of(seen);
         Optional<EtcdBackup> live = tools.statuses().live(id);
-        // Not what was seen, which may be older than the end of the run that this look is about.
+        // The cached object may predate the end of the attempt that triggered this call.
         live.ifPresent(listener);
         if (live.isEmpty()) {
             runs.cancel(id, Run.Cancel.DELETED);
@@ -104,18 +94,12 @@ public final class BackupReconciler implements Reconciler<EtcdBackup>, AutoClose
         return again(next(id, live.get()));
     }
 
-    /** The status, or an empty one where there is none yet. */
-    static EtcdBackupStatus status(EtcdBackup backup) {
-        return Optional.ofNullable(backup.getStatus()).orElseGet(() -> new StatusDraft(Optional.empty()).status());
-    }
-
     private Optional<Duration> next(BackupId id, EtcdBackup live) {
-        return switch (NextStep.of(
-                live.getSpec(), status(live), tools.settings().pace(), now())) {
+        return switch (tools.nextStep(live)) {
             case NextStep.Nothing() -> {
                 Optional<Duration> copies = copying.see(live);
-                boolean needed = copies.isPresent() || Removal.isNeeded(live);
-                tools.statuses().hold(live, needed ? Hold.HELD : Hold.FREE);
+                boolean needed = copies.isPresent() || Deletion.isNeeded(live);
+                tools.statuses().hold(live, needed);
                 yield copies;
             }
             case NextStep.Attempt() -> attempt(id, live);
@@ -125,15 +109,16 @@ public final class BackupReconciler implements Reconciler<EtcdBackup>, AutoClose
                         .addKeyValue("backup", id)
                         .addKeyValue("reason", reason)
                         .log("the backup failed: {}", message);
-                tools.statuses().write(id, now -> isOver(now) ? new Story(now, now()).failed(reason, message) : now);
+                tools.statuses()
+                        .write(id, now -> isOver(now) ? tools.transitions(now).failed(reason, message) : now);
                 yield Optional.of(SOON);
             }
         };
     }
 
-    /** Not, where an attempt that was silent has been heard of meanwhile. */
+    /** Checks again, since a silent attempt may have sent a heartbeat meanwhile. */
     private boolean isOver(EtcdBackup live) {
-        return NextStep.of(live.getSpec(), status(live), tools.settings().pace(), now()) instanceof NextStep.Fail;
+        return tools.nextStep(live) instanceof NextStep.Fail;
     }
 
     private Optional<Duration> attempt(BackupId id, EtcdBackup live) {
@@ -146,7 +131,7 @@ public final class BackupReconciler implements Reconciler<EtcdBackup>, AutoClose
         };
     }
 
-    /** Says where it stands in the queue, as long as it waits there. */
+    /** Reports the queue position while the backup is queued. */
     private Optional<Duration> position(BackupId id) {
         if (runs.position(id).isEmpty()) {
             return Optional.empty();
@@ -155,10 +140,10 @@ public final class BackupReconciler implements Reconciler<EtcdBackup>, AutoClose
                 .write(
                         id,
                         now -> runs.position(id)
-                                .filter(position -> !position.equals(status(now).queuePosition()))
-                                .filter(_ ->
-                                        Attempts.last(status(now)).stream().allMatch(last -> last.endTime() != null))
-                                .map(position -> new Story(now, now()).queued(position))
+                                .filter(position ->
+                                        !position.equals(BackupStatuses.of(now).queuePosition()))
+                                .filter(_ -> Attempts.open(now).isEmpty())
+                                .map(position -> tools.transitions(now).queued(position))
                                 .orElse(now));
         return Optional.of(QUEUE_LOOK);
     }
@@ -185,17 +170,9 @@ public final class BackupReconciler implements Reconciler<EtcdBackup>, AutoClose
         return deletion.lead(live);
     }
 
-    /** By a Job, which hears of the deletion itself. One that does not, because it is dead, is silent. */
+    /** Returns whether a Job still sends heartbeats. It notices the deletion by itself. */
     private boolean isWorkedOn(EtcdBackup live) {
-        boolean open = Attempts.last(status(live))
-                .filter(last -> last.endTime() == null)
-                .isPresent();
-        return open
-                && NextStep.of(live.getSpec(), status(live), tools.settings().pace(), now()) instanceof NextStep.Wait;
-    }
-
-    private Instant now() {
-        return tools.clock().instant();
+        return Attempts.open(live).isPresent() && tools.nextStep(live) instanceof NextStep.Wait;
     }
 
     private static UpdateControl<EtcdBackup> again(Optional<Duration> after) {
@@ -203,7 +180,7 @@ public final class BackupReconciler implements Reconciler<EtcdBackup>, AutoClose
         return after.map(control::rescheduleAfter).orElse(control);
     }
 
-    /** Interrupts the attempts that run, and waits for 15 s at most until nothing half-done of them is left. */
+    /** Interrupts running attempts and waits up to 15 s for their cleanup. */
     @Override
     public void close() {
         copying.stop();

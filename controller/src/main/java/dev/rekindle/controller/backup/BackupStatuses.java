@@ -2,6 +2,7 @@ package dev.rekindle.controller.backup;
 
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.backup.EtcdBackupStatus;
+import dev.rekindle.controller.status.Conditions;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
@@ -9,20 +10,23 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.net.HttpURLConnection;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
-/** Reads and writes EtcdBackups live, each change on top of exactly what was read. Safe for use by several threads. */
+/** Reads EtcdBackups from the API server and updates them with optimistic locking. Thread-safe. */
 final class BackupStatuses {
-    /** Held while something may lie in the store that only this controller will remove. */
     static final String FINALIZER = "rekindle.dev/backup";
 
     private static final int TRIES = 5;
+    private static final EtcdBackupStatus EMPTY =
+            EtcdBackupStatusBuilder.builder().terminal(false).build();
 
     private final KubernetesClient client;
 
@@ -30,17 +34,42 @@ final class BackupStatuses {
         this.client = client;
     }
 
-    /** The object as it is now; empty where it is gone, or another has its name. */
+    /** Returns the status, or an empty one if none is written yet. */
+    static EtcdBackupStatus of(EtcdBackup backup) {
+        return Objects.requireNonNullElse(backup.getStatus(), EMPTY);
+    }
+
+    /** Starts the next status from the current one. */
+    static EtcdBackupStatusBuilder edit(EtcdBackup backup) {
+        return EtcdBackupStatusBuilder.builder(of(backup))
+                .observedGeneration(backup.getMetadata().getGeneration())
+                .terminal(Boolean.TRUE.equals(of(backup).terminal()));
+    }
+
+    static Conditions conditions(EtcdBackup backup, Instant now) {
+        return new Conditions(of(backup).conditions(), backup.getMetadata().getGeneration(), now);
+    }
+
+    /** Returns a copy of the backup with this status. */
+    static EtcdBackup with(EtcdBackup backup, EtcdBackupStatusBuilder status) {
+        var copy = new EtcdBackup();
+        copy.setMetadata(backup.getMetadata());
+        copy.setSpec(backup.getSpec());
+        copy.setStatus(status.build());
+        return copy;
+    }
+
+    /** Reads the backup; empty if it was deleted or replaced by another with its name. */
     Optional<EtcdBackup> live(BackupId id) {
         return Optional.ofNullable(resource(id).get())
                 .filter(found -> id.uid().equals(found.getMetadata().getUid()));
     }
 
     /**
-     * Writes a status.
+     * Updates the status.
      *
-     * @param change of what is read now; asked again where somebody was faster. Returning its argument's status, it writes nothing.
-     * @return the object as it then is; empty where it is gone
+     * @param change applied to the live object, and again after a conflict; an unchanged status is not written
+     * @return the updated object; empty if it was deleted
      */
     Optional<EtcdBackup> write(BackupId id, UnaryOperator<EtcdBackup> change) {
         for (int i = 1; ; i++) {
@@ -68,10 +97,10 @@ final class BackupStatuses {
     }
 
     /**
-     * Writes a status that says who does something, for who wants to be the only one.
+     * Claims work by a status update. The resourceVersion ensures that only one controller succeeds.
      *
-     * @param free whether it may still be claimed; asked of what is read now
-     * @return the object as it then is; empty where it is gone, or somebody was faster
+     * @param free tests whether the live object can still be claimed
+     * @return the updated object; empty if it was deleted or another controller was faster
      */
     Optional<EtcdBackup> claim(BackupId id, Predicate<EtcdBackup> free, UnaryOperator<EtcdBackup> claimed) {
         var ours = new AtomicBoolean();
@@ -82,16 +111,15 @@ final class BackupStatuses {
                 .filter(_ -> ours.get());
     }
 
-    /** Adds our finalizer or takes it away, and changes nothing else. Who is already as wanted, or gone, is not written. */
-    void hold(EtcdBackup read, Hold hold) {
+    /** Adds or removes the finalizer, if necessary, and changes nothing else. */
+    void hold(EtcdBackup read, boolean present) {
         BackupId id = BackupId.of(read);
         Optional<EtcdBackup> live = Optional.of(read);
-        for (int i = 1; live.isPresent() && !isHeld(live.get(), hold); i++) {
+        for (int i = 1; live.isPresent() && live.get().hasFinalizer(FINALIZER) != present; i++) {
             try {
-                change(live.get(), hold);
+                change(live.get(), present);
                 return;
             } catch (KubernetesClientException e) {
-                // Gone: it is held by nobody any more.
                 if (e.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {
                     return;
                 }
@@ -103,19 +131,12 @@ final class BackupStatuses {
         }
     }
 
-    private static boolean isHeld(EtcdBackup live, Hold hold) {
-        boolean held = live.getMetadata().getFinalizers().contains(FINALIZER);
-        return switch (hold) {
-            case HELD -> held;
-            case FREE -> !held;
-        };
-    }
-
-    private void change(EtcdBackup live, Hold hold) {
+    private void change(EtcdBackup live, boolean present) {
         var finalizers = new ArrayList<>(live.getMetadata().getFinalizers());
-        switch (hold) {
-            case HELD -> finalizers.add(FINALIZER);
-            case FREE -> finalizers.removeIf(FINALIZER::equals);
+        if (present) {
+            finalizers.add(FINALIZER);
+        } else {
+            finalizers.removeIf(FINALIZER::equals);
         }
         String patch = Serialization.asJson(Map.of(
                 "metadata",
@@ -124,12 +145,6 @@ final class BackupStatuses {
                         "resourceVersion", live.getMetadata().getResourceVersion(),
                         "uid", live.getMetadata().getUid())));
         resource(BackupId.of(live)).patch(PatchContext.of(PatchType.JSON_MERGE), patch);
-    }
-
-    /** Whether the object may go before we have let it. */
-    enum Hold {
-        HELD,
-        FREE
     }
 
     private Resource<EtcdBackup> resource(BackupId id) {

@@ -13,11 +13,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** How far an attempt is, as its events tell. Hears on the pipeline's thread, and is asked by another. */
+/** Tracks the progress of an attempt from the pipeline's events. Thread-safe. */
 final class Course implements BackupListener {
     private final InstantSource clock;
-    private final Instant begun;
+    private final Instant submitted;
     private final Map<Step, Instant> reached = new HashMap<>(); // guarded by this
+    private Instant begun; // guarded by this
     private Step step = Step.CHOOSE; // guarded by this
     private long done; // guarded by this
     private long total; // guarded by this
@@ -25,7 +26,6 @@ final class Course implements BackupListener {
     private Instant askedBefore; // guarded by this
     private @Nullable String member; // guarded by this
 
-    /** What is being done. */
     enum Step {
         CHOOSE("Choose"),
         STREAM("Stream"),
@@ -42,8 +42,15 @@ final class Course implements BackupListener {
 
     Course(InstantSource clock) {
         this.clock = clock;
-        this.begun = clock.instant();
-        this.askedBefore = begun;
+        this.submitted = clock.instant();
+        this.begun = submitted;
+        this.askedBefore = submitted;
+    }
+
+    /** Ends the time in the queue. */
+    synchronized void start() {
+        begun = clock.instant();
+        askedBefore = begun;
     }
 
     @Override
@@ -51,7 +58,7 @@ final class Course implements BackupListener {
         switch (event) {
             case BackupEvent.Chosen chosen -> {
                 member = chosen.source().member().name();
-                // With another member everything begins anew.
+                // The pipeline starts over with each member.
                 reached.clear();
                 done = 0;
                 doneBefore = 0;
@@ -73,7 +80,7 @@ final class Course implements BackupListener {
         }
     }
 
-    /** For a status; the rate is since the last time that it was asked for. */
+    /** Returns the progress, with the rate since the previous call. */
     synchronized Progress progress() {
         Instant now = clock.instant();
         long millis = Math.max(1, Duration.between(askedBefore, now).toMillis());
@@ -90,16 +97,16 @@ final class Course implements BackupListener {
                 now.truncatedTo(ChronoUnit.SECONDS));
     }
 
-    /** Name of the member that was chosen. */
+    /** Returns the name of the chosen member. */
     synchronized Optional<String> member() {
         return Optional.ofNullable(member);
     }
 
-    /** How long each step took, as far as it was reached. */
-    synchronized BackupTimings timings(Duration queued) {
+    /** Returns the duration of each step that was reached. */
+    synchronized BackupTimings timings() {
         Instant end = clock.instant();
         return new BackupTimings(
-                queued.toMillis(),
+                Duration.between(submitted, begun).toMillis(),
                 between(begun, reached.get(Step.STREAM)),
                 between(reached.get(Step.STREAM), reached.get(Step.COMPARE)),
                 between(reached.get(Step.COMPARE), reached.get(Step.STORE)),

@@ -1,40 +1,62 @@
 package dev.rekindle.controller.backup;
 
 import dev.rekindle.api.Reason;
+import dev.rekindle.api.backup.BackupAttempt;
+import dev.rekindle.api.backup.CopyReport;
+import dev.rekindle.api.backup.DeletionPolicy;
 import dev.rekindle.api.backup.EtcdBackup;
-import dev.rekindle.controller.backup.BackupStatuses.Hold;
-import dev.rekindle.controller.backup.Removal.Undone;
+import dev.rekindle.api.backup.EtcdBackupStatus;
+import dev.rekindle.api.backup.StoredObjectReport;
+import dev.rekindle.backup.BackupKeys;
+import dev.rekindle.backup.catalogue.ManifestReader;
+import dev.rekindle.controller.destination.OpenDestination;
+import dev.rekindle.controller.status.ProblemException;
+import dev.rekindle.controller.status.Problems;
+import dev.rekindle.objectstore.ObjectKey;
+import dev.rekindle.objectstore.ObjectStore;
+import dev.rekindle.objectstore.ObjectStoreException;
+import dev.rekindle.objectstore.ObjectVersion;
+import dev.rekindle.objectstore.StoredObject;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Lets a backup go that is being deleted and that nobody works on, once the stores hold what its policy says and nothing else of it. */
+/**
+ * Removes the finalizer of a deleted, idle EtcdBackup once its stores, including those of copies, match the deletion
+ * policy.
+ *
+ * <p>{@code Delete} deletes everything that the backup wrote, {@code Retain} only incomplete objects. Objects are
+ * deleted by version, so a replaced one stays.
+ */
 final class Deletion {
     private static final Logger LOG = LoggerFactory.getLogger(Deletion.class);
     private static final Duration FIRST_RETRY = Duration.ofSeconds(5);
     private static final Duration LONGEST_RETRY = Duration.ofMinutes(5);
 
-    /** Where the store says no, as for an object that is locked for weeks; of an hourly schedule hundreds may wait for that. */
+    /**
+     * A store may deny deletion for weeks under an object lock, and an hourly schedule then has hundreds of backups
+     * waiting.
+     */
     private static final Duration DENIED_RETRY = Duration.ofHours(1);
 
-    /** How long a deleted backup that is to be retained is held by a store that cannot be asked whether something unfinished lies in it. */
+    /** How long an unreachable store delays a deletion that would only clean up incomplete objects. */
     private static final Duration UNFINISHED_PATIENCE = Duration.ofMinutes(10);
 
     private final BackupTools tools;
-    private final Removal removal;
 
     Deletion(BackupTools tools) {
         this.tools = tools;
-        this.removal = new Removal(tools.destinations());
     }
 
-    /** When to look again; empty once it was let go. */
+    /** Returns the requeue delay, or empty once the finalizer is removed. */
     Optional<Duration> lead(EtcdBackup live) {
-        List<Undone> undone = removal.run(live);
+        List<Undone> undone = cleanStores(live);
         Optional<Undone> holding =
                 undone.stream().filter(one -> !mayGiveUp(live, one)).findFirst();
         if (holding.isPresent()) {
@@ -43,13 +65,16 @@ final class Deletion {
         undone.forEach(one -> LOG.atWarn()
                 .addKeyValue("backup", BackupId.of(live))
                 .log(
-                        "goes, whatever it may have left unfinished in the store: {}",
+                        "removing the finalizer, although incomplete objects may remain in the store: {}",
                         one.problem().sentence()));
-        tools.statuses().hold(live, Hold.FREE);
+        tools.statuses().hold(live, false);
         return Optional.empty();
     }
 
-    /** Where nothing is to be deleted that was ever complete, a destination that is gone holds nobody, and one that is down not for ever. */
+    /**
+     * Returns whether to skip a cleanup of incomplete objects: at once if the destination is missing or forbidden,
+     * otherwise after a timeout.
+     */
     private boolean mayGiveUp(EtcdBackup live, Undone undone) {
         Reason reason = undone.problem().reason();
         boolean barred = reason == Reason.DESTINATION_NOT_FOUND || reason == Reason.DESTINATION_NOT_PERMITTED;
@@ -61,17 +86,17 @@ final class Deletion {
         String problem =
                 " (" + undone.problem().reason() + "): " + undone.problem().sentence();
         String message = undone.isAsked()
-                ? "its object in the store could not be deleted yet" + problem
-                        + "; to let it go and keep the object, set deletionPolicy: Retain"
-                : "what it may have left unfinished in the store could not be removed yet" + problem
-                        + "; it goes without that " + UNFINISHED_PATIENCE.toMinutes() + " min after its deletion";
+                ? "the stored object could not be deleted yet" + problem
+                        + "; to delete the EtcdBackup and keep the object, set deletionPolicy: Retain"
+                : "incomplete objects in the store could not be cleaned up yet" + problem + "; the cleanup is skipped "
+                        + UNFINISHED_PATIENCE.toMinutes() + " min after the deletion";
         LOG.atWarn().addKeyValue("backup", id).log("{}", message);
         tools.statuses()
                 .write(
                         id,
-                        now -> message.equals(BackupReconciler.status(now).message())
+                        now -> message.equals(BackupStatuses.of(now).message())
                                 ? now
-                                : new Story(now, tools.clock().instant()).deleting(message));
+                                : tools.transitions(now).deleting(message));
         Duration half = deletedFor(live).dividedBy(2);
         Duration least = half.compareTo(FIRST_RETRY) < 0 ? FIRST_RETRY : half;
         Duration longest = undone.problem().reason() == Reason.STORE_DENIED ? DENIED_RETRY : LONGEST_RETRY;
@@ -80,7 +105,201 @@ final class Deletion {
 
     private Duration deletedFor(EtcdBackup live) {
         return Duration.between(
-                Instant.parse(Objects.requireNonNull(live.getMetadata().getDeletionTimestamp())),
-                tools.clock().instant());
+                Instant.parse(Objects.requireNonNull(live.getMetadata().getDeletionTimestamp())), tools.now());
+    }
+
+    /** Returns whether a store may hold objects that must be deleted with the backup. */
+    static boolean isNeeded(EtcdBackup backup) {
+        return isOriginalNeeded(backup)
+                || Copies.of(backup).stream()
+                        .anyMatch(copy -> isNeeded(backup.getSpec().deletionPolicy(), copy));
+    }
+
+    /**
+     * Checks the keys that attempts recorded before writing. Their outcome does not matter: the store may have been
+     * down during their cleanup.
+     */
+    private static boolean isOriginalNeeded(EtcdBackup backup) {
+        EtcdBackupStatus status = BackupStatuses.of(backup);
+        boolean isAsked = status.object() != null && backup.getSpec().deletionPolicy() == DeletionPolicy.DELETE;
+        return isAsked || !leftovers(status).isEmpty();
+    }
+
+    /** Returns the attempts' keys, except that of the complete backup. */
+    private static List<ObjectKey> leftovers(EtcdBackupStatus status) {
+        String whole = status.object() == null ? "" : status.object().key();
+        return status.attempts().stream()
+                .map(BackupAttempt::key)
+                .filter(Objects::nonNull)
+                .filter(key -> !key.equals(whole))
+                .distinct()
+                .map(ObjectKey::new)
+                .toList();
+    }
+
+    /** Assumes that any attempt may have left objects, since its result may not have reached the status. */
+    private static boolean isNeeded(DeletionPolicy policy, CopyReport copy) {
+        return copy.object() == null ? copy.attempts() > 0 : policy == DeletionPolicy.DELETE;
+    }
+
+    /**
+     * A cleanup that failed.
+     *
+     * @param isAsked true if the policy requires the deletion; false if only incomplete objects may remain
+     */
+    private record Undone(ProblemException problem, boolean isAsked) {}
+
+    /** Cleans every store, even if one fails, and returns the failures. */
+    private List<Undone> cleanStores(EtcdBackup backup) {
+        DeletionPolicy policy = backup.getSpec().deletionPolicy();
+        var undone = new ArrayList<Undone>();
+        if (isOriginalNeeded(backup)) {
+            attempt(() -> original(backup))
+                    .ifPresent(problem -> undone.add(new Undone(
+                            problem,
+                            policy == DeletionPolicy.DELETE
+                                    && (!hasFailed(backup) || problem.reason() == Reason.STORE_DENIED))));
+        }
+        for (CopyReport copy : Copies.of(backup)) {
+            if (isNeeded(policy, copy)) {
+                attempt(() -> copy(backup, copy))
+                        .ifPresent(problem -> undone.add(new Undone(problem, copy.object() != null)));
+            }
+        }
+        return undone;
+    }
+
+    private static boolean hasFailed(EtcdBackup backup) {
+        return Boolean.TRUE.equals(backup.getStatus().terminal())
+                && backup.getStatus().object() == null;
+    }
+
+    @FunctionalInterface
+    private interface Step {
+        void run() throws ProblemException, IOException;
+    }
+
+    private static Optional<ProblemException> attempt(Step step) {
+        try {
+            step.run();
+            return Optional.empty();
+        } catch (ProblemException | IOException | RuntimeException e) {
+            return Optional.of(Problems.of(e, Reason.BUCKET_NOT_FOUND));
+        }
+    }
+
+    private void original(EtcdBackup backup) throws ProblemException, IOException {
+        try (OpenDestination destination =
+                        open(backup, backup.getSpec().destination().name());
+                var _ = tools.destinations().enter(destination)) {
+            StoredObjectReport stored = backup.getStatus().object();
+            if (stored != null && backup.getSpec().deletionPolicy() == DeletionPolicy.DELETE) {
+                delete(destination.store(), backup, stored);
+            }
+            for (ObjectKey key : leftovers(backup.getStatus())) {
+                unfinished(Remains.ofOriginal(destination, backup), backup, key);
+            }
+        }
+    }
+
+    private void copy(EtcdBackup backup, CopyReport copy) throws ProblemException, IOException {
+        try (OpenDestination destination = open(backup, copy.destination());
+                var _ = tools.destinations().enter(destination)) {
+            if (copy.object() != null) {
+                delete(destination.store(), backup, copy.object());
+                return;
+            }
+            StoredObjectReport original =
+                    Objects.requireNonNull(backup.getStatus().object(), "status.object");
+            unfinished(Remains.ofCopy(destination, backup), backup, new ObjectKey(original.key()));
+        }
+    }
+
+    private OpenDestination open(EtcdBackup backup, String destination) throws ProblemException {
+        return tools.destinations().open(destination, backup.getMetadata().getNamespace());
+    }
+
+    private static void unfinished(Remains remains, EtcdBackup backup, ObjectKey key)
+            throws ProblemException, IOException {
+        switch (remains.look(key)) {
+            case Remains.Found.Nothing(), Remains.Found.Foreign _ -> {}
+            case Remains.Found.Unfinished(StoredObject object) -> remains.remove(object);
+            case Remains.Found.Whole(Proof proof) -> {
+                if (backup.getSpec().deletionPolicy() == DeletionPolicy.DELETE) {
+                    delete(remains.destination().store(), backup, proof.stored());
+                }
+            }
+        }
+    }
+
+    /** Deletes the object, the signature and last the manifest, so that what remains after a crash is identifiable. */
+    private static void delete(ObjectStore store, EtcdBackup backup, StoredObjectReport stored)
+            throws ProblemException, IOException {
+        String uid = Discovered.writer(backup);
+        Optional<StoredObject> manifest = manifest(store, stored);
+        if (manifest.isPresent() && !isOurs(store, manifest.get(), uid)) {
+            LOG.atWarn()
+                    .addKeyValue("backup", BackupId.of(backup))
+                    .log(
+                            "nothing was deleted: the manifest at {} no longer belongs to this backup",
+                            manifest.get().key());
+            return;
+        }
+        if (!deleteExactly(store, stored.key(), Optional.ofNullable(stored.version()))) {
+            LOG.atWarn()
+                    .addKeyValue("backup", BackupId.of(backup))
+                    .log("nothing was deleted: the object at {} has been replaced", stored.key());
+            return;
+        }
+        if (manifest.isPresent()) {
+            Optional<StoredObject> signature =
+                    store.head(BackupKeys.signatureOf(manifest.get().key()));
+            if (signature.isPresent()) {
+                deleteExactly(
+                        store,
+                        signature.get().key().value(),
+                        Optional.of(signature.get().version().value()));
+            }
+            deleteExactly(store, manifest.get().key().value(), Optional.ofNullable(stored.manifestVersion()));
+        }
+        LOG.atInfo()
+                .addKeyValue("backup", BackupId.of(backup))
+                .log("deleted {} and its manifest (deletionPolicy: Delete)", stored.key());
+    }
+
+    private static Optional<StoredObject> manifest(ObjectStore store, StoredObjectReport stored)
+            throws ObjectStoreException {
+        return stored.manifestKey() == null ? Optional.empty() : store.head(new ObjectKey(stored.manifestKey()));
+    }
+
+    private static boolean isOurs(ObjectStore store, StoredObject manifest, String uid) throws IOException {
+        return new ManifestReader(store, Optional.empty()).read(manifest, Optional.empty())
+                        instanceof ManifestReader.Reading.Parsed parsed
+                && parsed.manifest().backup().uid().equals(Optional.of(uid));
+    }
+
+    /** Returns false if the key holds another version. */
+    private static boolean deleteExactly(ObjectStore store, String key, Optional<String> version)
+            throws ProblemException, ObjectStoreException {
+        String exact = version.orElseThrow(() -> new ProblemException(
+                Reason.OBJECT_CHANGED,
+                "the status names no version of " + key + ", so it is not deleted; set deletionPolicy: Retain"));
+        try {
+            store.delete(new ObjectKey(key), new ObjectVersion(exact));
+            return true;
+        } catch (ObjectStoreException e) {
+            return switch (e.kind()) {
+                case NOT_FOUND -> true;
+                case CHANGED -> false;
+                case ALREADY_EXISTS,
+                        INVALID_RANGE,
+                        DENIED,
+                        NO_SPACE,
+                        UNAVAILABLE,
+                        UNSUPPORTED,
+                        INTERRUPTED,
+                        OUTCOME_UNKNOWN -> throw e;
+            };
+        }
     }
 }

@@ -15,7 +15,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Who is next. The work is played here; {@code BackupControllerTest} and {@code CopyControllerTest} have real one. */
+/**
+ * Tests the queue order with simulated tasks. {@code BackupControllerTest} and {@code CopyControllerTest} run real
+ * ones.
+ */
 class RunsTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
@@ -30,12 +33,12 @@ class RunsTest {
     }
 
     @Test
-    void aStoreThatIsAwayIsTriedByOneAtATimeAndAfterAllOthers() {
+    void triesUnavailableStoreLastAndOneAtATime() {
         submit("one", "silent");
         submit("two", "silent");
         submit("three", "silent");
         submit("four", "silent");
-        submit("five", "sound");
+        submit("five", "healthy");
         awaitBegun("one", "two");
 
         end("one", Run.Store.AWAY);
@@ -43,7 +46,7 @@ class RunsTest {
         end("two", Run.Store.AWAY);
         awaitBegun("one", "two", "five", "three");
         end("five", Run.Store.THERE);
-        submit("six", "sound");
+        submit("six", "healthy");
         awaitBegun("one", "two", "five", "three", "six");
 
         end("three", Run.Store.THERE);
@@ -51,8 +54,8 @@ class RunsTest {
     }
 
     @Test
-    void oneNamespaceNeverHasAllTurnsWhileAnotherWaits() {
-        Stream.of("a/1", "a/2", "a/3", "a/4", "b/1", "b/2", "c/1").forEach(name -> submit(name, "sound"));
+    void sharesSlotsBetweenNamespaces() {
+        Stream.of("a/1", "a/2", "a/3", "a/4", "b/1", "b/2", "c/1").forEach(name -> submit(name, "healthy"));
         awaitBegun("a/1", "a/2", "b/1");
         assertThat(runs.position(new BackupId("a", "a/4", "a/4"))).hasValue(3);
 
@@ -64,19 +67,19 @@ class RunsTest {
         awaitBegun("a/1", "a/2", "b/1", "c/1", "b/2");
     }
 
-    /** The API server refuses what it would write first. If it were looked at again at once, it would be refused as often as a request takes. */
+    /** The API server rejects the first write. An immediate requeue would be a busy loop. */
     @Test
-    void whoCannotBeginHoldsNobodyUpAndIsNotHeardOfAtOnce() {
-        submit("refused", "sound");
-        submit("one", "sound");
-        submit("two", "sound");
+    void failedStartFreesSlotAndDelaysRequeue() {
+        submit("refused", "healthy");
+        submit("one", "healthy");
+        submit("two", "healthy");
         awaitBegun("refused", "one");
 
         future("refused").completeExceptionally(new KubernetesClientException("no", 422, null));
         awaitBegun("refused", "one", "two");
 
         assertThat(heard).doesNotContain("refused");
-        Await.patiently("it to be heard of", PATIENCE, () -> heard.contains("refused"));
+        Await.patiently("the requeue", PATIENCE, () -> heard.contains("refused"));
     }
 
     private void submit(String name, String destination) {

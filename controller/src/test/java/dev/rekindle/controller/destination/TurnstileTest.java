@@ -12,14 +12,14 @@ class TurnstileTest {
     private final Turnstile turnstile = new Turnstile(2, Duration.ofMillis(20));
 
     @Test
-    void letsSoManyIntoOneDestinationAndOthersIntoOthers() throws ProblemException {
+    void limitsEachDestinationSeparately() throws ProblemException {
         try (var _ = turnstile.enter("silent")) {
             Turn second = turnstile.enter("silent");
 
             assertThatThrownBy(() -> turnstile.enter("silent"))
                     .isInstanceOfSatisfying(
                             ProblemException.class, e -> assertThat(e.reason()).isEqualTo(Reason.QUEUED));
-            turnstile.enter("sound").close();
+            turnstile.enter("healthy").close();
             second.close();
             turnstile.enter("silent").close();
         }

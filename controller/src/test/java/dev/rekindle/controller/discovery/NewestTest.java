@@ -10,12 +10,11 @@ import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Which objects of a listing a look goes through. */
 class NewestTest {
     private static final Instant STORED = Instant.parse("2026-11-27T00:00:00Z");
 
     @Test
-    void givesEachEtcdAnEqualShareWhereThereAreTooMany() {
+    void sharesTotalLimitEquallyBetweenEtcds() {
         var newest = new Newest(4, 6, _ -> true, new Notes());
         for (int day = 1; day <= 9; day++) {
             add(newest, "a/many/b-2026110" + day + "T000000Z.db");
@@ -30,12 +29,12 @@ class NewestTest {
                         "b/many/b-20261109T000000Z.db",
                         "b/many/b-20261108T000000Z.db",
                         "c/few/b-20260101T000000Z.db");
-        assertThat(newest.bound()).contains("at most 2 each", "no more than 6 in all");
+        assertThat(newest.bound()).contains("at most 2 each", "limited to 6 in total");
         assertThat(newest.listed()).isEqualTo(19);
     }
 
     @Test
-    void countsEtcdsByNamespaceSoThatOneTakesNoOthersPlace() {
+    void limitsEtcdsPerNamespace() {
         var newest = new Newest(1, 5000, _ -> true, new Notes());
         for (int i = 0; i < 1200; i++) {
             add(newest, "a/e" + i + "/b-20261101T000000Z.db");
@@ -43,14 +42,14 @@ class NewestTest {
         add(newest, "b/edge/b-20261101T000000Z.db");
 
         assertThat(newest.keys().map(ObjectKey::value)).hasSize(1001).contains("b/edge/b-20261101T000000Z.db");
-        assertThat(newest.bound()).isEqualTo("200 of too many etcds left out, ");
+        assertThat(newest.bound()).isEqualTo("200 skipped because there are too many etcds, ");
         assertThat(newest.elsewhere())
                 .as("no namespace that comes would bring them")
                 .isZero();
     }
 
     @Test
-    void takesNoNameAtItsWordThatIsOfTheFuture() {
+    void ignoresFutureTimestampInName() {
         var newest = new Newest(1, 5000, _ -> true, new Notes());
         add(newest, "a/edge/x-99990101T000000Z.db", STORED.minusSeconds(60));
         add(newest, "a/edge/b-20261127T000000Z.db", STORED);

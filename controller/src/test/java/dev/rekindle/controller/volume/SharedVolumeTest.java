@@ -54,7 +54,7 @@ class SharedVolumeTest {
                 Files.write(file, new byte[MIB]);
             } catch (ObjectStoreException e) {
                 assertThat(e.kind()).isEqualTo(ObjectStoreException.Kind.NO_SPACE);
-                assertThat(e).hasMessageContaining("kept for other namespaces");
+                assertThat(e).hasMessageContaining("reserved for other namespaces");
                 return i;
             }
         }
