@@ -34,7 +34,7 @@ public final class Crc32cCombiner {
      */
     public static int combine(int first, int second, long secondLength) {
         if (secondLength < 0) {
-            throw new IllegalArgumentException("a length is never negative: " + secondLength);
+            throw new IllegalArgumentException("length must not be negative: " + secondLength);
         }
         if (secondLength == 0) {
             return first;

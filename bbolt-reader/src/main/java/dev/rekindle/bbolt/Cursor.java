@@ -205,7 +205,7 @@ public final class Cursor {
 
     private Frame leaf() {
         if (place != Place.ENTRY) {
-            throw new IllegalStateException("the cursor stands at no entry");
+            throw new IllegalStateException("the cursor is not at an entry");
         }
         return top();
     }

@@ -79,7 +79,7 @@ public final class SnapshotCorruptException extends IOException {
     /** The kinds of damage. Names are part of the JSON output and never change their meaning. */
     public enum Kind {
         /** Too few bytes to hold even two meta pages. */
-        TOO_SMALL("the file is empty or was cut off; take it again from its source"),
+        TOO_SMALL("the file is empty or was cut off; fetch it again from its source"),
         /** No bbolt magic where it belongs. */
         NOT_BBOLT("this is not an etcd snapshot; check the path"),
         /** Written by bbolt on a big-endian machine. */
@@ -87,9 +87,9 @@ public final class SnapshotCorruptException extends IOException {
         /** No meta page with the right version and checksum, or one with impossible values. */
         BAD_META("the file is damaged; use another snapshot"),
         /** A page size that bbolt never writes, or one outside 512 to 65,536 bytes. */
-        PAGE_SIZE("the file is damaged, or no etcd wrote it; use another snapshot"),
+        PAGE_SIZE("the file is damaged or was not written by etcd; use another snapshot"),
         /** Shorter or longer than its meta page announces. */
-        LENGTH("the file was cut off or something was appended; take it again from its source"),
+        LENGTH("the file was cut off or something was appended; fetch it again from its source"),
         /** No SHA-256 after the last page. */
         TRAILER_MISSING(
                 "this looks like a copy of a data directory's db; allow that explicitly if etcd was stopped when it was copied"),
@@ -108,7 +108,7 @@ public final class SnapshotCorruptException extends IOException {
         /** A key or value outside its page, of an impossible size, or overlapping the page's own tables. */
         ELEMENT_BOUNDS,
         /** A value larger than this reader takes, and larger than etcd stores. */
-        ENTRY_SIZE("no etcd stores such a value; use another snapshot"),
+        ENTRY_SIZE("etcd never stores such a value; use another snapshot"),
         /** A child page with keys outside the range that its parent gives it. */
         SEPARATOR,
         /** A freelist page with impossible, unordered, repeated or reachable page numbers. */
@@ -128,9 +128,9 @@ public final class SnapshotCorruptException extends IOException {
         /** A record of members, alarms, leases or auth that cannot be decoded. */
         SCHEMA_VALUE,
         /** More, or larger, than a reader with bounded memory takes, and than any etcd writes. */
-        LIMIT("no etcd writes such a file; use another snapshot"),
+        LIMIT("etcd never writes such a file; use another snapshot"),
         /** The file changed while it was being read. */
-        CHANGED("something writes to the file; wait until it is done and use a file that nobody changes");
+        CHANGED("another process is writing to the file; wait until it finishes, or use a file that does not change");
 
         private final String advice;
 

@@ -106,7 +106,7 @@ public final class StructureCheck {
     /** Checks a page that has been claimed, and everything below it. */
     private void tree(Page page, Range range, int depth) throws IOException {
         if (depth > Cursor.DEEPEST) {
-            throw corrupt(DEPTH, "trees and buckets inside one another")
+            throw corrupt(DEPTH, "nesting of trees and buckets")
                     .page(page.id())
                     .offset(page.offset())
                     .expected("at most " + Cursor.DEEPEST + " levels")

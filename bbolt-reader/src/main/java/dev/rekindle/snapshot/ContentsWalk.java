@@ -52,7 +52,7 @@ final class ContentsWalk {
             if (!walk.seen.contains(needed)) {
                 throw corrupt(BUCKET, "root bucket")
                         .expected("etcd's bucket " + needed)
-                        .found("none of that name: no etcd wrote this");
+                        .found("no such bucket: etcd did not write this file");
             }
         }
         return walk;
@@ -192,11 +192,11 @@ final class ContentsWalk {
                         .filter(finding -> finding.kind() == KEY_VALUE)
                         .orElseGet(() -> damage(KEY_VALUE, "value of a row in bucket key", page)
                                 .expected("a protobuf message mvccpb.KeyValue")
-                                .found("bytes that are none"));
+                                .found("malformed bytes"));
             case LEASES, PLAIN, KEPT, NESTED ->
                 throw damage(REVISION_KEY, "row keys in bucket key", page)
                         .expected("revisions of 17 or 18 bytes")
-                        .found("others, between " + leaf.first() + " and " + leaf.last());
+                        .found("other keys, between " + leaf.first() + " and " + leaf.last());
         }
     }
 
@@ -204,7 +204,7 @@ final class ContentsWalk {
         if (bucket.isPresent() || leaf.content() == LeafContent.NESTED) {
             throw damage(BUCKET, "entry of a bucket", page)
                     .expected("a plain value, as in all buckets of etcd")
-                    .found("a bucket inside it");
+                    .found("a nested bucket");
         }
         LeafEntries inside = kept(page, leaf);
         for (int i = 0; i < inside.count(); i++) {
@@ -233,7 +233,7 @@ final class ContentsWalk {
         if (leaf.content() != LeafContent.KEPT) {
             throw damage(BUCKET, "leaf of the root bucket", page)
                     .expected("entries that are buckets")
-                    .found("others, between " + leaf.first() + " and " + leaf.last());
+                    .found("other keys, between " + leaf.first() + " and " + leaf.last());
         }
         byte[] bytes = scanned.kept().read(leaf.pointer());
         return new LeafEntries(new PageImage(
@@ -258,7 +258,7 @@ final class ContentsWalk {
     private void require(LeafContent content, Leaf leaf, EtcdBucket bucket, long page) throws SnapshotCorruptException {
         if (leaf.content() != content) {
             throw damage(SCHEMA_VALUE, "entry of bucket " + bucket, page)
-                    .expected("what etcd puts there")
+                    .expected("an entry in etcd's format")
                     .found("another kind of key or value, between " + leaf.first() + " and " + leaf.last());
         }
     }

@@ -33,6 +33,6 @@ enum LeafContent {
                 return content;
             }
         }
-        throw new IllegalArgumentException("no content of leaves has the number " + code);
+        throw new IllegalArgumentException("unknown leaf content code " + code);
     }
 }

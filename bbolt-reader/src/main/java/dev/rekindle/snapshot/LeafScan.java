@@ -80,7 +80,7 @@ final class LeafScan {
     SnapshotCorruptException unsoundRow(PageImage leaf) {
         return leaf.damage(KEY_VALUE, "value of element " + unsound, PageImage.element(unsound))
                 .expected("a protobuf message mvccpb.KeyValue")
-                .found("bytes that are none");
+                .found("malformed bytes");
     }
 
     private void entry(PageImage leaf, int index, int tableEnd) throws SnapshotCorruptException {

@@ -178,7 +178,7 @@ final class PageFeed {
             return missing(pages);
         }
         return corrupt(LENGTH, "length")
-                .expected(snapshotLength(pages) + " bytes, as its first pages say")
+                .expected(snapshotLength(pages) + " bytes, according to its meta pages")
                 .found(total + " bytes so far");
     }
 }

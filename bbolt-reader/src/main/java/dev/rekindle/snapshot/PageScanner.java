@@ -224,7 +224,7 @@ final class PageScanner implements SpanningPages.Outcome, AutoCloseable {
     private void checkMemory() throws SnapshotCorruptException {
         long most = MEMORY_FLOOR + MEMORY_A_PAGE * pages.pages();
         if (memory() > most || children.memory() > MOST_BRANCH_MEMORY) {
-            throw corrupt(LIMIT, "what has to be remembered of " + pages.pages() + " pages")
+            throw corrupt(LIMIT, "memory for the index of " + pages.pages() + " pages")
                     .expected("at most " + most + " bytes")
                     .found(memory() + " bytes");
         }

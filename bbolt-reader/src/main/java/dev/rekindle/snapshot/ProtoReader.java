@@ -97,7 +97,7 @@ final class ProtoReader {
         long value = 0;
         for (int shift = 0; shift <= LAST_VARINT_SHIFT; shift += 7) {
             if (at == message.byteSize()) {
-                throw malformed("a whole number", "the end of the message");
+                throw malformed("a complete varint", "the end of the message");
             }
             byte next = message.get(ValueLayout.JAVA_BYTE, at++);
             value |= (next & 0x7FL) << shift;

@@ -33,7 +33,7 @@ public record Revision(long main, long sub) implements Comparable<Revision> {
     /** Refuses negative numbers. */
     public Revision {
         if (main < 0 || sub < 0) {
-            throw new IllegalArgumentException("a revision is never negative: " + main + ", " + sub);
+            throw new IllegalArgumentException("revision must not be negative: " + main + ", " + sub);
         }
     }
 

@@ -14,7 +14,7 @@ public sealed interface RowPolicy {
         /** Refuses a negative budget. */
         public Collect {
             if (budgetBytes < 0) {
-                throw new IllegalArgumentException("a budget is never negative: " + budgetBytes);
+                throw new IllegalArgumentException("budget must not be negative: " + budgetBytes);
             }
         }
     }

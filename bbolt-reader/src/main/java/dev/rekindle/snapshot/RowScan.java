@@ -114,7 +114,7 @@ final class RowScan {
     /** The fingerprint of the key without bytes among the rows that are remembered. */
     KeyFingerprint emptyKey() {
         if (userKey == null) {
-            throw new IllegalStateException("no rows are remembered");
+            throw new IllegalStateException("rows are not collected");
         }
         return userKey.ofEmptyKey();
     }

@@ -105,9 +105,9 @@ public final class StreamedPages implements PositionalSource {
         }
         byte[] page = kept.get(id);
         if (page == null) {
-            throw corrupt(LIMIT, "page of another bucket than key")
+            throw corrupt(LIMIT, "page outside bucket key")
                     .page(id)
-                    .expected("none with keys of bucket key")
+                    .expected("no page with rows of bucket key")
                     .found("one");
         }
         return page;

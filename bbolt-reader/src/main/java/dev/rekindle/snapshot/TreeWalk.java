@@ -82,7 +82,7 @@ final class TreeWalk {
 
     private void subtree(long page, Range range, int depth, LeafVisitor visitor) throws SnapshotCorruptException {
         if (depth > DEEPEST) {
-            throw damage(DEPTH, "trees and buckets inside one another", page)
+            throw damage(DEPTH, "nesting of trees and buckets", page)
                     .expected("at most " + DEEPEST + " levels")
                     .found("one more");
         }
@@ -125,8 +125,8 @@ final class TreeWalk {
     private SnapshotCorruptException finding(long page) {
         return scanned.finding(page)
                 .orElseGet(() -> damage(PAGE_ID, "page in a tree", page)
-                        .expected("a sound branch or leaf page")
-                        .found("one of many that are damaged"));
+                        .expected("a valid branch or leaf page")
+                        .found("one of many damaged pages"));
     }
 
     private void claim(long page, long overflow) throws SnapshotCorruptException {
@@ -150,12 +150,12 @@ final class TreeWalk {
         void require(TreeWalk walk, long page, Key first, Key last) throws SnapshotCorruptException {
             if (start.isPresent() && first.compareTo(start.get()) < 0) {
                 throw walk.damage(SEPARATOR, "first key of a page", page)
-                        .expected("a key from " + start.get() + " on, as its parent says")
+                        .expected("a key from " + start.get() + " on, according to its parent")
                         .found(first.toString());
             }
             if (end.isPresent() && last.compareTo(end.get()) >= 0) {
                 throw walk.damage(SEPARATOR, "last key of a page", page)
-                        .expected("a key before " + end.get() + ", as its parent says")
+                        .expected("a key before " + end.get() + ", according to its parent")
                         .found(last.toString());
             }
         }

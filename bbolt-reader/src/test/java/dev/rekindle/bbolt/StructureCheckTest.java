@@ -309,7 +309,7 @@ class StructureCheckTest {
 
             var refusal = catchThrowableOfType(SnapshotCorruptException.class, () -> StructureCheck.run(file));
             assertThat(refusal.kind()).isEqualTo(Kind.CHANGED);
-            assertThat(refusal).hasMessageContaining("something writes to the file");
+            assertThat(refusal).hasMessageContaining("another process is writing to the file");
         }
     }
 

@@ -47,7 +47,7 @@ public record Expectations(
                 "compact-revision: must be at least -1");
         refuseUnless(
                 hashKv.isEmpty() || (revision.isPresent() && compactRevision.isPresent()),
-                "hash-kv: means nothing without revision and compact-revision");
+                "hash-kv: requires revision and compact-revision");
         sha256 = sha256.map(digits -> digits.toLowerCase(Locale.ROOT));
     }
 

@@ -56,7 +56,7 @@ public record KeptData(Path path, long bytes, Instant since) {
     static String advice(List<KeptData> kept) {
         return kept.isEmpty()
                 ? ""
-                : ", for example by deleting what earlier restores have moved aside, once nobody needs it: "
+                : ", for example by deleting data that earlier restores moved aside, if it is no longer needed: "
                         + kept.stream()
                                 .map(one -> one.path() + " (" + one.bytes() + " bytes)")
                                 .collect(Collectors.joining(", "));

@@ -82,7 +82,7 @@ record LocalizeOptions(
         } catch (IllegalArgumentException _) {
             // Said below.
         }
-        throw new UsageException("owner: expected UID:GID in numbers, found \"" + text.get() + "\"");
+        throw new UsageException("owner: expected numeric UID:GID, found \"" + text.get() + "\"");
     }
 
     /** The words before {@code --}, over the variables; and the words behind it. */

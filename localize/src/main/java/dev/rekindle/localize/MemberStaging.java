@@ -90,7 +90,7 @@ final class MemberStaging {
                 try (SnapshotFile restored = SnapshotFile.open(database)) {
                     yield Optional.of(restored.hashKv(SnapshotFile.CURRENT));
                 } catch (RevisionUnavailableException e) {
-                    throw new IllegalStateException("the current revision is always there", e);
+                    throw new IllegalStateException("the current revision is always available", e);
                 }
             }
         };

@@ -54,7 +54,8 @@ record OwnerRules(int uid, int gid, int directoryMode, int fileMode, Strictness 
     /** Gives one path its owner and mode. Says so where the owner had to stay. */
     void apply(Steps steps, Path path, Progress progress) throws IOException {
         Disk disk = steps.at(CrashPoint.SET_OWNER);
-        DiskEntry entry = disk.stat(path).orElseThrow(() -> new IOException(path + ": vanished while it was written"));
+        DiskEntry entry =
+                disk.stat(path).orElseThrow(() -> new IOException(path + ": disappeared while it was being written"));
         if (entry.uid() != uid || entry.gid() != gid) {
             try {
                 disk.setOwner(path, uid, gid);
@@ -63,8 +64,8 @@ record OwnerRules(int uid, int gid, int directoryMode, int fileMode, Strictness 
                     throw e;
                 }
                 progress.notice(
-                        path + ": stays with owner " + entry.uid() + ":" + entry.gid() + ", because giving it to " + uid
-                                + ":" + gid + " is not permitted; etcd must be able to read and write it");
+                        path + ": keeps the owner " + entry.uid() + ":" + entry.gid() + ", because changing it to "
+                                + uid + ":" + gid + " is not permitted; etcd must be able to read and write it");
             }
         }
         int mode = entry.isDirectory() ? directoryMode : fileMode;

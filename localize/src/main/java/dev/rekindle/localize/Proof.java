@@ -90,7 +90,7 @@ final class Proof {
             EtcdMinor newest = versions.newest().orElseThrow();
             throw new TargetRefusedException(
                     Reason.VERSION_TOO_NEW,
-                    source + ": it is of etcd " + newest + ", and the target's etcd " + target.get()
+                    source + ": the snapshot is from etcd " + newest + ", and the target's etcd " + target.get()
                             + " refuses to start from it; restore with etcd " + newest + " or newer",
                     "at most " + target.get(),
                     newest.toString());
@@ -102,8 +102,8 @@ final class Proof {
         Optional<EtcdMinor> target = acceptance.targetVersion();
         var versions = VersionRules.of(report.storageVersion(), report.clusterVersion());
         return target.filter(etcd -> versions.in(etcd) == VersionRules.Fit.GOES_BACK)
-                .map(etcd -> "the snapshot is of etcd " + versions.newest().orElseThrow() + ", which is newer than "
-                        + etcd + "; this etcd starts from it, though etcd's makers do not promise that");
+                .map(etcd -> "the snapshot is from etcd " + versions.newest().orElseThrow() + ", which is newer than "
+                        + etcd + "; this etcd starts from it, but the etcd project does not guarantee that");
     }
 
     private void compare(Reason reason, String what, OptionalLong expected, long found)

@@ -152,7 +152,7 @@ public final class Restore {
             lock.remove();
         } catch (IOException e) {
             progress.notice(
-                    layout.work().path() + ": could not be tidied up (" + e.getMessage() + "); it does no harm");
+                    layout.work().path() + ": could not be cleaned up (" + e.getMessage() + "); this is harmless");
         }
     }
 }

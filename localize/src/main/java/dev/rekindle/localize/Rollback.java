@@ -42,7 +42,7 @@ public final class Rollback {
     public static RollbackResult run(String token, Target target, Disk disk, Progress progress)
             throws RestoreException, IOException, InterruptedException {
         if (!RestoreRequest.isToken(token)) {
-            throw new UsageException("token: not one of a restore: \"" + token + "\"");
+            throw new UsageException("token: not a valid restore token: \"" + token + "\"");
         }
         return new Rollback(new Layout(target.dataDir(), target.walDir(), token), disk, progress, Restore.Options.USUAL)
                 .run();
@@ -89,19 +89,19 @@ public final class Rollback {
         if (archived.isEmpty()) {
             throw new TargetRefusedException(
                     Reason.TARGET_NOT_EMPTY,
-                    layout.dataDir() + ": held no member before restore " + layout.token()
-                            + ", so that there is none to go back to; what the restore put there stays, and its etcd does not"
-                            + " start. To have this member in the old cluster again, remove it there, clear its volume, and"
-                            + " add it as a new one",
+                    layout.dataDir() + ": had no member before restore " + layout.token()
+                            + ", so there is nothing to roll back to; the restored data stays, and its etcd does not"
+                            + " start. To rejoin the old cluster, remove this member from it, clear its volume, and"
+                            + " add it as a new member",
                     layout.archivedMember().toString(),
                     "no archive of this restore");
         }
         if (!restored && steps.disk().stat(layout.member()).isPresent()) {
             throw new TargetRefusedException(
                     Reason.TARGET_NOT_EMPTY,
-                    layout.member() + ": was not put there by restore " + layout.token()
-                            + ", and is not what that had moved to " + archived.get()
-                            + ", which stays there; move one of the two away",
+                    layout.member() + ": was not created by restore " + layout.token()
+                            + ", and is not the old data, which is still in " + archived.get()
+                            + "; move one of the two away",
                     "the member of restore " + layout.token(),
                     state.describe());
         }
@@ -109,10 +109,10 @@ public final class Rollback {
             throw new TargetRefusedException(
                     Reason.TARGET_NOT_EMPTY,
                     layout.dataDir() + ": restore " + layout.token()
-                            + " was rolled back before, and has data here again;" + " move " + layout.rolledBack()
-                            + " away to roll it back once more",
+                            + " was already rolled back, but has data here again;" + " move " + layout.rolledBack()
+                            + " away to roll it back again",
                     "no " + layout.rolledBack(),
-                    "what an earlier rollback has moved there");
+                    "data from an earlier rollback");
         }
         state.refuseIfInUse();
         return true;
@@ -161,7 +161,7 @@ public final class Rollback {
             lock.remove();
         } catch (IOException e) {
             progress.notice(
-                    layout.work().path() + ": could not be tidied up (" + e.getMessage() + "); it does no harm");
+                    layout.work().path() + ": could not be cleaned up (" + e.getMessage() + "); this is harmless");
         }
     }
 }

@@ -50,7 +50,7 @@ final class Settlement {
             throw new TargetRefusedException(
                     Reason.TARGET_NOT_EMPTY,
                     layout.dataDir() + ": restore " + barrier.token()
-                            + " was interrupted while it changed this directory and the " + "WAL directory "
+                            + " was interrupted while changing this directory and the " + "WAL directory "
                             + barrier.walDir().get() + "; run with that WAL directory to complete it",
                     "wal-dir " + barrier.walDir().get(),
                     "none");
@@ -64,7 +64,7 @@ final class Settlement {
         } catch (JsonException _) {
             throw new TargetRefusedException(
                     Reason.TARGET_NOT_EMPTY,
-                    layout.member() + ": is a file that is not ours; move it away",
+                    layout.member() + ": is a file that Rekindle did not create; move it away",
                     "a directory, or nothing",
                     "a file");
         }

@@ -31,8 +31,9 @@ record StagingFiles(Steps steps, Progress progress) {
 
     /** Gives a file or a tree its owner and modes, and makes it durable, from the leaves to the root. The root's own name is the caller's. */
     void settle(Path path, OwnerRules owner) throws IOException {
-        DiskEntry entry =
-                steps.disk().stat(path).orElseThrow(() -> new IOException(path + ": vanished while it was written"));
+        DiskEntry entry = steps.disk()
+                .stat(path)
+                .orElseThrow(() -> new IOException(path + ": disappeared while it was being written"));
         if (entry.isDirectory()) {
             for (String name : steps.disk().list(path)) {
                 settle(path.resolve(name), owner);

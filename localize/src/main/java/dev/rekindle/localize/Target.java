@@ -31,7 +31,7 @@ public record Target(Path dataDir, Optional<Path> walDir, ExistingData existingD
                     || wal.startsWith(target.dataDir.resolve("member"))
                     || wal.startsWith(target.dataDir.resolve(".rekindle"))) {
                 throw new UsageException("wal-dir " + wal + ": must be member/wal of the data directory "
-                        + target.dataDir + ", or lie outside its member/ and .rekindle/");
+                        + target.dataDir + ", or be outside its member/ and .rekindle/");
             }
         }
         return target;

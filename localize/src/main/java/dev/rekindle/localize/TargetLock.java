@@ -44,15 +44,15 @@ final class TargetLock {
                 return lock.get();
             }
             if (!waiting) {
-                progress.notice(layout.dataDir() + ": another restore is at work here; waiting for it, at most "
+                progress.notice(layout.dataDir() + ": another restore is running here; waiting up to "
                         + patience.toSeconds() + " s");
                 waiting = true;
             }
             if (System.nanoTime() - deadline > 0) {
                 throw new EnvironmentException(
                         Reason.RESTORE_IN_PROGRESS,
-                        layout.dataDir() + ": another restore has held this data directory for " + patience.toSeconds()
-                                + " s; wait until it has ended, then run again");
+                        layout.dataDir() + ": another restore has locked this data directory for "
+                                + patience.toSeconds() + " s; wait for it to finish, then run again");
             }
             Thread.sleep(POLL);
         }
@@ -71,8 +71,9 @@ final class TargetLock {
             } catch (NoSuchFileException _) {
                 throw new EnvironmentException(
                         Reason.DISK_FAILED,
-                        layout.dataDir() + ": is a symbolic link to something that does not exist; make or mount that,"
-                                + " or name the directory itself");
+                        layout.dataDir()
+                                + ": is a symbolic link to something that does not exist; create or mount its target,"
+                                + " or specify the directory itself");
             }
         }
     }
@@ -80,7 +81,7 @@ final class TargetLock {
     private void requireDirectory(Path path, String name) throws IOException, UsageException {
         Optional<DiskEntry> entry = steps.disk().stat(path);
         if (entry.isPresent() && entry.get().kind() == DiskEntry.Kind.FILE) {
-            throw new UsageException(path + ": is a file, and the " + name + " is to be there; name another path");
+            throw new UsageException(path + ": is a file and cannot be the " + name + "; specify another path");
         }
     }
 

@@ -115,11 +115,11 @@ final class TargetState {
         if (!movable || (kind == Kind.DATA && policy == ExistingData.REFUSE)) {
             throw new TargetRefusedException(
                     Reason.TARGET_NOT_EMPTY,
-                    layout.dataDir() + ": holds " + describe() + ", which stays untouched. To replace it, "
+                    layout.dataDir() + ": holds " + describe() + ", which was not changed. To replace it, "
                             + (movable
                                     ? "set existing-data to Archive: it is then moved to " + layout.archive()
                                     : "move it away yourself"),
-                    "no data, or what restore " + layout.token() + " itself has put there",
+                    "no data, or data that restore " + layout.token() + " created",
                     describe());
         }
         refuseIfInUse();
@@ -133,7 +133,7 @@ final class TargetState {
             throw new TargetRefusedException(
                     Reason.TARGET_NOT_EMPTY,
                     layout.dataDir() + ": restore " + layout.token() + " was rolled back (" + layout.rolledBack()
-                            + " has what it had made); restore with a fresh token",
+                            + " holds the restored data); restore with a new token",
                     "no " + layout.rolledBack(),
                     "a restore that was rolled back");
         }
@@ -147,7 +147,7 @@ final class TargetState {
                 throw new TargetRefusedException(
                         Reason.TARGET_NOT_EMPTY,
                         layout.dataDir() + ": restore " + layout.token() + " has already moved data to " + archive
-                                + ", and there is new data again; move one of the two away, or restore with a fresh token",
+                                + ", and there is new data again; move one of the two away, or restore with a new token",
                         "no " + archive,
                         "an archive of this restore");
             }
@@ -164,8 +164,8 @@ final class TargetState {
             return "a member that is not a directory";
         }
         return receipt(disk, layout.member())
-                .map(receipt -> "the member that restore " + receipt.token() + " put there")
-                .orElse("a member that no restore put there");
+                .map(receipt -> "the member that restore " + receipt.token() + " created")
+                .orElse("a member that no restore created");
     }
 
     /** Refuses a target that a running etcd holds: it locks its WAL files. */

@@ -32,7 +32,7 @@ record TerminationLine(ExitCode exitCode, String json) {
         switch (result) {
             case RestoreResult.AlreadyDone done -> {
                 line.put("reason", "AlreadyDone")
-                        .put("message", "this restore was completed before; nothing was changed");
+                        .put("message", "this restore was already completed; nothing was changed");
                 done.restoredHashKv().ifPresent(hash -> restoredHashKv(line, hash));
                 done.archived().ifPresent(path -> archived(line, path));
             }
@@ -51,17 +51,15 @@ record TerminationLine(ExitCode exitCode, String json) {
         switch (result) {
             case RollbackResult.MovedBack(Path aside) ->
                 line.put("reason", "RolledBack")
-                        .put(
-                                "message",
-                                "the old data has its place again; what the restore had made is kept in " + aside)
+                        .put("message", "the old data is back in place; the restored data is kept in " + aside)
                         .put("aside", aside.toString());
             case RollbackResult.Unchanged(Optional<Path> aside) -> {
                 line.put("reason", "AlreadyDone")
                         .put(
                                 "message",
                                 aside.isPresent()
-                                        ? "this restore was rolled back before; nothing was changed"
-                                        : "this restore has changed nothing here, and nothing was changed now");
+                                        ? "this restore was already rolled back; nothing was changed"
+                                        : "this restore did not change this member, so there is nothing to roll back");
                 aside.ifPresent(path -> line.put("aside", path.toString()));
             }
         }
@@ -75,8 +73,8 @@ record TerminationLine(ExitCode exitCode, String json) {
                 .put(
                         "message",
                         trial.whole()
-                                ? "the whole snapshot was read here and is sound; nothing was written"
-                                : "the snapshot can be read here, and begins as expected; nothing was written")
+                                ? "the whole snapshot was read here and is valid; nothing was written"
+                                : "the snapshot can be read here and starts as expected; nothing was written")
                 .put("bytes", trial.bytes());
         line.put("exitCode", ExitCode.DONE.status()).put("elapsedMs", elapsedMillis);
         return new TerminationLine(ExitCode.DONE, JsonWriter.write(line.build()));

@@ -42,7 +42,7 @@ final class TicketFiles {
             }
         } catch (IOException e) {
             throw new UsageException("ticket " + directory + ": cannot be read ("
-                    + e.getClass().getSimpleName() + "); it has to be a directory of files, such as a mounted Secret");
+                    + e.getClass().getSimpleName() + "); it must be a directory of files, such as a mounted Secret");
         }
         return new TicketFiles(directory, values);
     }
@@ -64,7 +64,7 @@ final class TicketFiles {
             }
             return text.substring(0, end);
         } catch (CharacterCodingException _) {
-            throw new UsageException("ticket " + file + ": is not text in UTF-8");
+            throw new UsageException("ticket " + file + ": is not UTF-8 text");
         } catch (IOException e) {
             throw new UsageException(
                     "ticket " + file + ": cannot be read (" + e.getClass().getSimpleName() + ")");
@@ -89,7 +89,7 @@ final class TicketFiles {
     void refuseWithout(String condition, String... names) throws UsageException {
         for (String name : names) {
             if (text(name).isPresent()) {
-                throw new UsageException("ticket " + directory.resolve(name) + ": means nothing without " + condition);
+                throw new UsageException("ticket " + directory.resolve(name) + ": requires " + condition);
             }
         }
     }
@@ -133,7 +133,7 @@ final class TicketFiles {
     void refuseUnread() throws UsageException {
         if (!unread.isEmpty()) {
             throw new UsageException("ticket " + directory.resolve(unread.first())
-                    + ": no such value is known; remove the file or correct its name");
+                    + ": unknown field; remove the file or correct its name");
         }
     }
 

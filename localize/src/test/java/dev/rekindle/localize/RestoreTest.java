@@ -128,7 +128,7 @@ class RestoreTest {
 
         assertThatExceptionOfType(UsageException.class)
                 .isThrownBy(() -> run(request("t1")))
-                .withMessageContaining("data: is a file, and the data directory is to be there");
+                .withMessageContaining("data: is a file and cannot be the data directory");
         assertThat(dataDir).hasContent("notes");
     }
 

@@ -100,7 +100,7 @@ class RollbackTest {
         oldMember("somebody else's");
         Map<String, String> before = Trees.of(dataDir);
 
-        assertRefused("t1", "was not put there by restore t1");
+        assertRefused("t1", "was not created by restore t1");
 
         assertThat(Trees.of(dataDir)).isEqualTo(before);
     }
@@ -110,7 +110,7 @@ class RollbackTest {
         restore("t1");
         Map<String, String> before = Trees.of(dataDir);
 
-        assertRefused("t1", "held no member before restore t1");
+        assertRefused("t1", "had no member before restore t1");
 
         assertThat(Trees.of(dataDir)).isEqualTo(before);
     }

@@ -111,7 +111,7 @@ class SnapshotTrialTest {
             JsonObject end = trial();
 
             assertThat(end.text("reason")).isEqualTo("Completed");
-            assertThat(end.text("message")).contains("begins as expected");
+            assertThat(end.text("message")).contains("starts as expected");
             assertThat(end.integer("bytes")).isLessThan(larger.length / 3);
             assertThat(sent.get()).isBetween(1L, larger.length * 2L / 3);
         } finally {

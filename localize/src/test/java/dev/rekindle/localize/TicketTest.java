@@ -117,7 +117,7 @@ class TicketTest {
 
     @ParameterizedTest
     @CsvSource({
-        "login-hash, " + HASH + ", login-hash: means nothing without login-user",
+        "login-hash, " + HASH + ", login-hash: requires login-user",
         "login-user, root, login-hash: is missing",
     })
     void refusesHalfALogin(String file, String value, String message) throws Exception {
@@ -146,13 +146,13 @@ class TicketTest {
             encoding=zstd                                       | encoding: expected gzip
             encoding=aes256-gcm-hkdf-1mb, gzip                  | encoding: expected gzip
             encoding=gzip                                       | size: is missing
-            encoding=gzip;size=1;data-key=5ec2                  | data-key: means nothing without
+            encoding=gzip;size=1;data-key=5ec2                  | data-key: requires
             encoding=aes256-gcm-hkdf-1mb;size=1                 | data-key: is missing
             encoding=aes256-gcm-hkdf-1mb;size=1;data-key=5ec2;associated-data=x | data-key: expected 64
             encoding=gzip;size=1;stored-size=-1                 | stored-size: must not be negative
             encoding=gzip;size=1;stored-sha256=5ec2             | stored-sha256: expected 64
-            data-key=5ec2                                       | data-key: means nothing without encoding
-            stored-size=12                                      | stored-size: means nothing without encoding
+            data-key=5ec2                                       | data-key: requires encoding
+            stored-size=12                                      | stored-size: requires encoding
             """)
     void refusesAnEncodingThatMakesNoSense(String files, String message) throws Exception {
         put("url", "file:///backup/snapshot.db");

@@ -20,10 +20,10 @@ public enum FileKind {
     AGE("encrypted with age", "decrypt it first, with age -d -i KEYFILE -o SNAPSHOT", false),
     OPENSSL(
             "encrypted with openssl enc",
-            "decrypt it first, with openssl enc -d and the options it was made with",
+            "decrypt it first, with openssl enc -d and the options it was encrypted with",
             false),
-    TAR("a tar archive", "unpack it first, with tar -xf, and name the snapshot that was in it", false),
-    JSON("a JSON file, such as a manifest", "name the snapshot itself", false),
+    TAR("a tar archive", "unpack it first, with tar -xf, and specify the extracted snapshot", false),
+    JSON("a JSON file, such as a manifest", "specify the snapshot itself", false),
     TEXT("a text file, perhaps the error page of a failed download", "fetch the snapshot again", false);
 
     /** So many first bytes are enough to tell. */

@@ -52,7 +52,7 @@ public final class UnpackedStream extends InputStream {
      */
     public static UnpackedStream open(InputStream packed, FileKind kind) throws IOException {
         if (!kind.isUnpacked()) {
-            throw new IllegalArgumentException(kind + " is not unpacked");
+            throw new IllegalArgumentException(kind + " cannot be unpacked");
         }
         // GZIPInputStream asks how much is available to find out whether another member follows.
         var whole = new BufferedInputStream(new Hopeful(packed), BUFFER_BYTES);
@@ -72,15 +72,14 @@ public final class UnpackedStream extends InputStream {
 
     private void begin() throws IOException {
         if (unpacked instanceof ZipInputStream zip && nextFile(zip).isEmpty()) {
-            throw new PackedFileException(
-                    "is a zip archive without a file in it, or was not fetched whole", "an etcd snapshot", "no file");
+            throw new PackedFileException("is an empty or incomplete zip archive", "an etcd snapshot", "no file");
         }
         byte[] first = unpacked.readNBytes(MetaPages.HEAD_BYTES);
         Optional<FileKind> inner = FileKind.of(Arrays.copyOf(first, Math.min(first.length, FileKind.BYTES)));
         if (inner.isPresent()) {
             throw new PackedFileException(
-                    "is " + kind.what() + ", and in it is something that is "
-                            + inner.get().what() + "; " + inner.get().advice(),
+                    "is " + kind.what() + ", and its content is " + inner.get().what() + "; "
+                            + inner.get().advice(),
                     "an etcd snapshot",
                     inner.get().toString());
         }
@@ -127,7 +126,7 @@ public final class UnpackedStream extends InputStream {
             passed += count;
             if (passed > most) {
                 throw new PackedFileException(
-                        "unpacks to more than its first pages announce; it is no snapshot, and nothing more was read",
+                        "unpacks to more than its meta pages declare; it is not a snapshot, so reading stopped",
                         "at most " + most + " bytes",
                         "more");
             }
@@ -144,7 +143,7 @@ public final class UnpackedStream extends InputStream {
             Optional<ZipEntry> second = nextFile(zip);
             if (second.isPresent()) {
                 throw new PackedFileException(
-                        "is a zip archive of several files; unpack it, and name the snapshot that was in it",
+                        "is a zip archive of several files; unpack it and specify the extracted snapshot",
                         "one file",
                         "another one: " + second.get().getName());
             }
@@ -155,8 +154,7 @@ public final class UnpackedStream extends InputStream {
     private static PackedFileException damaged(FileKind kind, IOException e) {
         String why = e instanceof EOFException ? "it ends too early" : String.valueOf(e.getMessage());
         return new PackedFileException(
-                "is " + kind.what() + ", and cannot be unpacked: " + why + "; it is damaged, or was not fetched whole",
-                e);
+                "is " + kind.what() + ", and cannot be unpacked: " + why + "; it is damaged or incomplete", e);
     }
 
     @Override

@@ -73,7 +73,7 @@ class UnpackedStreamTest {
     @Test
     void refusesSeveralFilesAndNone() throws IOException {
         assertRefused(zip(snapshot, "one", "two"), "several files");
-        assertRefused(zip(snapshot), "without a file");
+        assertRefused(zip(snapshot), "empty or incomplete zip archive");
         assertThat(unpack(zip(snapshot, "backup/", "backup/one"))).isEqualTo(snapshot);
     }
 
@@ -97,7 +97,7 @@ class UnpackedStreamTest {
             }
         }
 
-        assertRefused(packed.toByteArray(), "more than its first pages announce");
+        assertRefused(packed.toByteArray(), "more than its meta pages declare");
     }
 
     @ParameterizedTest

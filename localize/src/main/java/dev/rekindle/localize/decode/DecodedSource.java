@@ -84,7 +84,7 @@ public record DecodedSource(SnapshotSource stored, Encoding encoding) implements
                 throw new SnapshotRefusedException(
                         Reason.SIZE_MISMATCH,
                         name + ": decodes to more than the " + declared
-                                + " bytes that its manifest declares; it is not that snapshot, and nothing more was read",
+                                + " bytes that its manifest declares; it is not that snapshot, so reading stopped",
                         Long.toString(declared),
                         "more");
             }

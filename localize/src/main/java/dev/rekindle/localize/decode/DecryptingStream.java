@@ -107,7 +107,7 @@ final class DecryptingStream implements SnapshotStream {
         fill();
         if (cipherText.hasRemaining() || cipherText.get(0) != HEADER_BYTES) {
             throw refused(
-                    "it does not begin as an encrypted object does; it is another object, or damaged",
+                    "it has no valid encryption header; it is a different object, or damaged",
                     "a header of " + HEADER_BYTES + " bytes",
                     cipherText.position() + " bytes");
         }
@@ -146,15 +146,15 @@ final class DecryptingStream implements SnapshotStream {
     private String meaning(Place place, boolean elsewhere) {
         if (elsewhere) {
             return place == Place.LAST
-                    ? "it ends behind segment " + index + ", but more belongs to it: it was cut short"
+                    ? "it ends after segment " + index + ", which is not the last one: it is truncated"
                     : "it should end with segment " + index + ", but bytes follow: something was appended";
         }
         return index == 0
-                ? "not even its first segment can be opened: the data key or the associated data are those of another "
-                        + "object, or its bytes are damaged; which of them, no one can tell from here. Compare the "
-                        + "object's SHA-256 with its manifest first"
-                : "segment " + index + " is not authentic though " + index
-                        + " before it were, so the key is right: bytes were changed, cut off, appended or moved";
+                ? "its first segment fails authentication: either the data key or associated data belong to another "
+                        + "object, or its bytes are damaged. To find out which, compare the "
+                        + "object's SHA-256 with its manifest"
+                : "segment " + index + " fails authentication, but the " + index
+                        + " before it passed, so the key is right: bytes were changed, cut off, appended or moved";
     }
 
     private boolean decrypts(SecretKey derived, int length, Place place) {

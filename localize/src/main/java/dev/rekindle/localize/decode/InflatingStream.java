@@ -61,9 +61,9 @@ final class InflatingStream implements SnapshotStream {
             if (inflater.finished()) {
                 endMember();
             } else if (inflater.needsDictionary()) {
-                throw refused("it needs a dictionary, which gzip does not have");
+                throw refused("it needs a dictionary, which gzip does not support");
             } else if (!more()) {
-                throw refused("it ends inside a member");
+                throw refused("it ends inside a gzip member");
             }
         }
         return -1;
@@ -90,8 +90,8 @@ final class InflatingStream implements SnapshotStream {
         if (input.getInt(input.position()) != BEGINNING) {
             throw refused(
                     state == State.BEFORE_FIRST
-                            ? "it does not begin as our gzip objects do"
-                            : "behind its last member lie bytes that are not one");
+                            ? "it does not start with the gzip header that Rekindle writes"
+                            : "unexpected bytes follow its last gzip member");
         }
         input.position(input.position() + HEADER_BYTES);
         inflater.reset();
@@ -104,7 +104,7 @@ final class InflatingStream implements SnapshotStream {
     private void endMember() throws RestoreException, IOException, InterruptedException {
         require(TRAILER_BYTES);
         if (input.getInt() != (int) crc.getValue() || input.getInt() != (int) memberBytes) {
-            throw refused("a member's checksum or length is not that of its content");
+            throw refused("the checksum or length of a gzip member does not match its content");
         }
         state = State.BETWEEN;
     }
@@ -112,7 +112,7 @@ final class InflatingStream implements SnapshotStream {
     private void require(int bytes) throws RestoreException, IOException, InterruptedException {
         while (input.remaining() < bytes) {
             if (!more()) {
-                throw refused("it ends inside a member");
+                throw refused("it ends inside a gzip member");
             }
         }
     }

@@ -24,8 +24,7 @@ public record Failure(Reason reason, String message, String expected, String fou
             default ->
                 new Failure(
                         Reason.INTERNAL,
-                        "a defect of this program: " + thrown.getClass().getName() + ": " + text(thrown)
-                                + "; please report it",
+                        "internal error: " + thrown.getClass().getName() + ": " + text(thrown) + "; please report it",
                         "",
                         "");
         };
@@ -51,10 +50,7 @@ public record Failure(Reason reason, String message, String expected, String fou
                 || lower.contains("not permitted")
                 || lower.contains("permission denied")) {
             return new Failure(
-                    Reason.PERMISSION_DENIED,
-                    text + "; run as a user who may write there, or correct its owner",
-                    "",
-                    "");
+                    Reason.PERMISSION_DENIED, text + "; run as a user with write access, or change the owner", "", "");
         }
         return new Failure(Reason.DISK_FAILED, text, "", "");
     }

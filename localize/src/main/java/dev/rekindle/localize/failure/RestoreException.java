@@ -15,7 +15,7 @@ public abstract sealed class RestoreException extends Exception
     RestoreException(Reason reason, ExitCode family, String message, String expected, String found) {
         super(message);
         if (reason.exitCode() != family) {
-            throw new IllegalArgumentException(reason + " does not end with " + family);
+            throw new IllegalArgumentException(reason + " does not have the exit code " + family);
         }
         this.reason = reason;
         this.expected = expected;

@@ -69,7 +69,7 @@ public record InitialCluster(Map<String, List<PeerUrl>> members) {
         List<PeerUrl> sorted = advertised.stream().sorted().toList();
         if (!sorted.equals(listed)) {
             throw new UsageException("initial cluster: member \"" + localName + "\" is listed with " + listed
-                    + " but advertises " + sorted + "; both must be the same, letter by letter");
+                    + " but advertises " + sorted + "; both must match exactly");
         }
         List<MemberIdentity> identities = new ArrayList<>(members.size());
         for (Map.Entry<String, List<PeerUrl>> member : members.entrySet()) {

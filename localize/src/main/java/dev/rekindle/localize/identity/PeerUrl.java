@@ -39,12 +39,11 @@ public record PeerUrl(String text) implements Comparable<PeerUrl> {
         String trimmed = text.strip();
         // A user name may come with a password, so such a text is never quoted back.
         if (trimmed.indexOf('@') >= 0) {
-            throw new UsageException(
-                    "a peer URL must not hold an @, such as a user name; give scheme://host:port alone");
+            throw new UsageException("a peer URL must not contain an @ or a user name; use scheme://host:port");
         }
         Matcher parts = SCHEME.matcher(trimmed);
         if (!parts.matches()) {
-            throw refused(trimmed, "it does not begin with http://, https://, unix:// or unixs://");
+            throw refused(trimmed, "it does not start with http://, https://, unix:// or unixs://");
         }
         String scheme = parts.group(1).toLowerCase(Locale.ROOT);
         String rest = parts.group(2);
@@ -95,7 +94,7 @@ public record PeerUrl(String text) implements Comparable<PeerUrl> {
         String host = rest.substring(0, colon);
         String port = rest.substring(colon + 1);
         if (!NAME.matcher(host).matches() && !IPV6.matcher(host).matches()) {
-            throw refused(url, "its host is neither a name nor an address (IPv6 stands in brackets)");
+            throw refused(url, "its host is neither a name nor an address (put IPv6 in brackets)");
         }
         if (!PORT.matcher(port).matches() || Integer.parseInt(port) < 1 || Integer.parseInt(port) > MAX_PORT) {
             throw refused(url, "its port is not a number from 1 to 65535");

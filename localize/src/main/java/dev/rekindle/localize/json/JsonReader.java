@@ -51,7 +51,7 @@ public final class JsonReader {
                     .decode(ByteBuffer.wrap(bytes))
                     .toString());
         } catch (CharacterCodingException e) {
-            throw new JsonException("not a text in UTF-8", e);
+            throw new JsonException("not UTF-8 text", e);
         }
     }
 

@@ -153,7 +153,7 @@ public final class RestoredDatabase {
         }
         if (!raised.isEmpty()) {
             putBucket(ALARM, alarms.get().sequence(), new Entries("bucket " + ALARM));
-            notes.add("alarms that were raised when the snapshot was taken are cleared: " + String.join(", ", raised));
+            notes.add("cleared the alarms that were active when the snapshot was taken: " + String.join(", ", raised));
         }
     }
 
@@ -182,7 +182,7 @@ public final class RestoredDatabase {
         Optional<Bucket> auth = bucket(AUTH);
         if (user.isEmpty() || auth.isEmpty()) {
             throw new UsageException("the snapshot has no user " + password.user()
-                    + ", so no password can be set for it; name a user that etcd had when the snapshot was taken");
+                    + ", so its password cannot be set; specify a user that existed when the snapshot was taken");
         }
         Entry row = Entry.value(MemorySegment.ofArray(name), password.applyTo(user.get()));
         root.put(Entry.bucket(AUTH_USERS, new RowReplacement(database, pages).replace(users.get(), AUTH_USERS, row)));
@@ -192,7 +192,7 @@ public final class RestoredDatabase {
         long old = revision.isPresent() ? revision.get().value().asByteBuffer().getLong() : 0;
         putBucket(AUTH, auth.get().sequence(), rows.put(Entry.value(AUTH_REVISION, bigEndian(old + 1))));
         notes.add("user " + password.user()
-                + " has the new password; all others have theirs from the time of the snapshot");
+                + " has the new password; all other users keep their passwords from the snapshot");
     }
 
     private DatabaseEdit finish() throws SnapshotCorruptException {

@@ -51,7 +51,7 @@ public record EncodedField(int number, MemorySegment bytes, MemorySegment value)
             }
             return fields;
         } catch (BufferUnderflowException | ArithmeticException e) {
-            throw new IllegalArgumentException("a field ends behind its message", e);
+            throw new IllegalArgumentException("a field extends past the end of its message", e);
         }
     }
 

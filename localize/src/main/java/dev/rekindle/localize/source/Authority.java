@@ -52,7 +52,7 @@ public final class Authority {
         } catch (CertificateException e) {
             throw new IllegalArgumentException("ca: expected certificates in PEM (BEGIN CERTIFICATE)", e);
         } catch (GeneralSecurityException | IOException e) {
-            throw new IllegalStateException("every Java can make a TLS context", e);
+            throw new IllegalStateException("cannot create a TLS context", e);
         }
     }
 

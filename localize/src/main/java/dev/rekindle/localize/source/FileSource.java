@@ -22,7 +22,7 @@ public record FileSource(Path path) implements SnapshotSource {
         if (Files.isDirectory(path)) {
             throw new SnapshotRefusedException(
                     Reason.SNAPSHOT_CORRUPT,
-                    path + ": is a directory; name the snapshot file itself",
+                    path + ": is a directory; specify the snapshot file itself",
                     "a file",
                     "a directory");
         }
@@ -38,11 +38,11 @@ public record FileSource(Path path) implements SnapshotSource {
             throw new EnvironmentException(
                     Reason.SOURCE_NOT_FOUND,
                     Files.isSymbolicLink(path)
-                            ? path + ": is a symbolic link to something that does not exist; check where it leads"
+                            ? path + ": is a symbolic link to something that does not exist; check its target"
                             : path + ": there is no such file; check the path");
         } catch (AccessDeniedException _) {
             throw new EnvironmentException(
-                    Reason.PERMISSION_DENIED, path + ": reading is not permitted; run as a user who may read it");
+                    Reason.PERMISSION_DENIED, path + ": reading is not permitted; run as a user with read access");
         }
     }
 

@@ -18,7 +18,7 @@ public record HttpLimits(int rangeBytes, int parallel, Duration stall, Duration 
     public HttpLimits {
         if (rangeBytes < 1 || parallel < 1 || stall.isNegative() || stall.isZero() || patience.compareTo(stall) < 0) {
             throw new IllegalArgumentException("limits: rangeBytes " + rangeBytes + ", parallel " + parallel
-                    + ", stall " + stall + ", patience " + patience);
+                    + ", stall " + stall + ", timeout " + patience);
         }
     }
 }

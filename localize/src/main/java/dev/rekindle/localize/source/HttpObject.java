@@ -124,10 +124,10 @@ final class HttpObject implements AutoCloseable {
         if (life.isPresent() && life.get().endedBefore(response.headers())) {
             throw new EnvironmentException(
                     Reason.SOURCE_EXPIRED,
-                    source.describe() + ": this presigned URL ended at "
-                            + life.get().end() + " (HTTP status " + status + "); ask for a fresh URL",
+                    source.describe() + ": this presigned URL expired at "
+                            + life.get().end() + " (HTTP status " + status + "); request a new URL",
                     "a URL that is still valid",
-                    "one that ended at " + life.get().end());
+                    "one that expired at " + life.get().end());
         }
     }
 
@@ -150,7 +150,7 @@ final class HttpObject implements AutoCloseable {
             } catch (TimeoutException _) {
                 if (receiver.silence() > stall) {
                     throw new PassingFailure(
-                            "nothing came for " + source.limits().stall().toSeconds() + " s");
+                            "no data received for " + source.limits().stall().toSeconds() + " s");
                 }
                 if (System.nanoTime() - start > allowed.toNanos()) {
                     throw new PassingFailure("too slow: not done after " + allowed.toSeconds() + " s");
@@ -168,7 +168,7 @@ final class HttpObject implements AutoCloseable {
                 throw new EnvironmentException(
                         Reason.DOWNLOAD_FAILED,
                         source.describe() + ": the server's certificate is not trusted: " + deeper.getMessage()
-                                + "; give this program the right CA, or correct the host name");
+                                + "; configure the right CA, or correct the host name");
             }
         }
         // The client's messages speak of hosts, ports and lengths; the request line is in none of them.

@@ -40,8 +40,7 @@ public record HttpSource(
             throw new IllegalArgumentException("url: expected http:// or https://");
         }
         if (url.getHost() == null || url.getRawUserInfo() != null || url.getRawFragment() != null) {
-            throw new IllegalArgumentException(
-                    "url: expected a host, and neither a user in front of it nor a # behind it");
+            throw new IllegalArgumentException("url: expected a host, without user information or a # fragment");
         }
         Map<String, String> copy = new LinkedHashMap<>();
         headers.forEach((name, value) -> {

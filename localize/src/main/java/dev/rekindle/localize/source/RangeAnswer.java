@@ -29,7 +29,7 @@ record RangeAnswer(String object, long first, long last, Optional<ObjectHead> pi
             Optional<ContentRange> range = ContentRange.of(headers);
             if (range.isEmpty() || !range.get().answers(first, last)) {
                 throw new PassingFailure("asked for bytes " + first + "-" + last + ", the server sent "
-                        + range.map(ContentRange::toString).orElse("an unnamed range"));
+                        + range.map(ContentRange::toString).orElse("no valid Content-Range"));
             }
             ObjectHead head = head(range.get(), headers);
             if (pinned.isPresent() && !pinned.get().sameObject(head)) {

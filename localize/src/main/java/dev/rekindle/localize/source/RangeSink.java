@@ -16,7 +16,7 @@ final class RangeSink implements ByteSink {
     @Override
     public void accept(ByteBuffer bytes) throws PassingFailure {
         if (bytes.remaining() > target.remaining()) {
-            throw new PassingFailure("more bytes came than were announced");
+            throw new PassingFailure("received more bytes than announced");
         }
         target.put(bytes);
     }

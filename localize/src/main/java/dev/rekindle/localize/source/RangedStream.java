@@ -73,7 +73,7 @@ final class RangedStream implements SnapshotStream {
                     retry.succeeded();
                     return head;
                 }
-                retry.pause(failures, new PassingFailure("the answer ended early"));
+                retry.pause(failures, new PassingFailure("the response ended early"));
             } catch (PassingFailure e) {
                 retry.pause(failures, e);
             }
@@ -118,7 +118,7 @@ final class RangedStream implements SnapshotStream {
             try {
                 object.range(first + sink.received(), last, Optional.of(head), sink);
                 if (!sink.isComplete()) {
-                    throw new PassingFailure("the answer ended early");
+                    throw new PassingFailure("the response ended early");
                 }
             } catch (PassingFailure e) {
                 retry.pause(failures, e);

@@ -38,9 +38,9 @@ final class Retry {
         if (end > patience.toNanos()) {
             throw new EnvironmentException(
                     Reason.DOWNLOAD_FAILED,
-                    what + ": given up after " + (failures + 1) + " tries in a row without progress for "
+                    what + ": gave up after " + (failures + 1) + " consecutive attempts without progress for "
                             + Duration.ofNanos(System.nanoTime() - lastSuccess.get())
-                                    .toSeconds() + " s; the last one: "
+                                    .toSeconds() + " s; last error: "
                             + last.getMessage() + ". Check the network and the object store, then run again");
         }
         Thread.sleep(millis);

@@ -25,8 +25,8 @@ final class StatusMeaning {
                 throw new EnvironmentException(
                         Reason.SOURCE_FORBIDDEN,
                         object + ": " + answer
-                                + ": the object store refuses this URL; it may not be signed or have expired, or "
-                                + "the clock of who signed it may be wrong: ask for a fresh URL",
+                                + ": the object store refuses this URL; it may be unsigned or expired, or "
+                                + "the signer's clock may be wrong: request a new URL",
                         "200 or 206",
                         answer);
             case 404, 410 ->
@@ -41,7 +41,7 @@ final class StatusMeaning {
                     yield new PassingFailure(answer, retryAfter(headers));
                 }
                 String redirect =
-                        status >= 300 && status < 400 ? ": redirects are not followed; give the final URL" : "";
+                        status >= 300 && status < 400 ? ": redirects are not followed; use the final URL" : "";
                 throw new EnvironmentException(
                         Reason.DOWNLOAD_FAILED, object + ": " + answer + redirect, "200 or 206", answer);
             }
@@ -53,8 +53,8 @@ final class StatusMeaning {
         return new EnvironmentException(
                 Reason.SOURCE_CHANGED,
                 object
-                        + ": the object is another one than was named or read before; something writes to a key that should never "
-                        + "change: run again to restore what is there now, if that is the snapshot you want");
+                        + ": the object changed since it was selected or first read; something overwrites a key that should never "
+                        + "change. Run again to restore the current object, if that is the snapshot you want");
     }
 
     /** An entity tag that may be used with {@code If-Match}: a strong one (RFC 9110, section 13.1.1). */

@@ -84,7 +84,7 @@ final class WholeStream implements SnapshotStream {
             bytes.position(bytes.position() + skipped);
             skip -= skipped;
             if (head.size().isPresent() && bytes.remaining() > head.size().getAsLong() - delivered) {
-                throw new PassingFailure("more bytes came than were announced");
+                throw new PassingFailure("received more bytes than announced");
             }
             while (bytes.hasRemaining()) {
                 ByteBuffer target = filling == null ? free.take().clear() : filling;
@@ -106,7 +106,7 @@ final class WholeStream implements SnapshotStream {
 
         void finish() throws PassingFailure, InterruptedException {
             if (skip > 0 || (head.size().isPresent() && delivered != head.size().getAsLong())) {
-                throw new PassingFailure("the answer ended early");
+                throw new PassingFailure("the response ended early");
             }
             if (filling != null) {
                 hand(filling);

@@ -96,10 +96,11 @@ class DecodedSourceTest {
     void refusesAnotherKeyAnotherMeaningAndAnotherObject() throws Exception {
         byte[] sealed = Sealed.encrypt(PLAIN);
 
-        assertNotOpened(sealed, encrypted(PLAIN.length, OTHER_KEY, Sealed.MEANING), "no one can tell", "first segment");
+        assertNotOpened(
+                sealed, encrypted(PLAIN.length, OTHER_KEY, Sealed.MEANING), "To find out which", "first segment");
         assertNotOpened(sealed, encrypted(PLAIN.length, Sealed.KEY, Sealed.MEANING + "x"), "first segment");
         assertNotOpened(Sealed.encrypt(PLAIN, OTHER_KEY, Sealed.MEANING), encrypted(PLAIN.length), "first segment");
-        assertNotOpened(PLAIN, encrypted(PLAIN.length), "does not begin as an encrypted object");
+        assertNotOpened(PLAIN, encrypted(PLAIN.length), "has no valid encryption header");
     }
 
     @ParameterizedTest
@@ -127,7 +128,7 @@ class DecodedSourceTest {
     void refusesAnObjectCutShortAnywhere(int length) throws Exception {
         byte[] cut = Arrays.copyOf(Sealed.encrypt(PLAIN), length);
 
-        assertNotOpened(cut, encrypted(PLAIN.length), length > 0 && length % SEGMENT == 0 ? "cut short" : "");
+        assertNotOpened(cut, encrypted(PLAIN.length), length > 0 && length % SEGMENT == 0 ? "truncated" : "");
     }
 
     @Test
@@ -261,9 +262,12 @@ class DecodedSourceTest {
                 concat(zipped, new byte[100]),
                 compressed(PLAIN.length),
                 Reason.DECOMPRESSION_FAILED,
-                "behind its last member");
+                "follow its last gzip member");
         assertRefused(
-                concat(zipped, new byte[1]), compressed(PLAIN.length), Reason.DECOMPRESSION_FAILED, "inside a member");
+                concat(zipped, new byte[1]),
+                compressed(PLAIN.length),
+                Reason.DECOMPRESSION_FAILED,
+                "inside a gzip member");
     }
 
     @Test

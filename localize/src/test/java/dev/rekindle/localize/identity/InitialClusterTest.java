@@ -90,7 +90,7 @@ class InitialClusterTest {
     void refusesAnAdvertisedUrlThatDiffersInALetter(String advertised) {
         assertThatThrownBy(() -> identify("a=http://127.0.0.1:1", "a", "t", advertised))
                 .isInstanceOf(UsageException.class)
-                .hasMessageContaining("letter by letter");
+                .hasMessageContaining("must match exactly");
     }
 
     @Test

@@ -32,9 +32,9 @@ class PeerUrlTest {
 
     @ParameterizedTest
     @CsvSource({
-        "'',                        does not begin with",
-        "localhost:2380,            does not begin with",
-        "mailto:a,                  does not begin with",
+        "'',                        does not start with",
+        "localhost:2380,            does not start with",
+        "mailto:a,                  does not start with",
         "ftp://localhost:2380,      scheme must be",
         "http://localhost,          has no port",
         "http://[::1],              has no port",

@@ -92,7 +92,7 @@ class OldStateTest {
             assertThat(left.cursor().first()).isFalse();
         }
         assertThat(edit.notes())
-                .containsExactly("alarms that were raised when the snapshot was taken are cleared: CORRUPT, NOSPACE");
+                .containsExactly("cleared the alarms that were active when the snapshot was taken: CORRUPT, NOSPACE");
         BboltCli.check(file);
     }
 

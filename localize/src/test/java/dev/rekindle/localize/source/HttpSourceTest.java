@@ -294,7 +294,7 @@ class HttpSourceTest {
                     .isThrownBy(() ->
                             new HttpSource(url, Map.of(), limits(Duration.ofMillis(400), Duration.ofSeconds(3))).open())
                     .satisfies(e -> assertThat(e.reason()).isEqualTo(Reason.DOWNLOAD_FAILED))
-                    .withMessageContaining("nothing came for")
+                    .withMessageContaining("no data received for")
                     .withMessageNotContaining(ObjectServer.SIGNATURE);
         }
     }
