@@ -10,14 +10,16 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * A bbolt file opened for reading, of any size. Opening reads the metas and compares the length; every page is checked when it is read;
- * {@link StructureCheck} checks them all. Bytes behind the last page, such as a snapshot's trailer, are ignored.
+ * A read-only bbolt file of any size. Opening reads the meta pages and checks the length. Each page is checked when it
+ * is read, and {@link StructureCheck} checks all of them. Bytes after the last page, such as a snapshot's trailer, are
+ * ignored.
  *
- * <p>The file is never written and never locked. Pages are read by position into the heap, a bounded number of them kept, so a file that shrinks or
- * a disk that fails shows as an exception ({@link SnapshotCorruptException.Kind#CHANGED}, {@code IOException}). A file that another program
- * <em>writes</em> meanwhile may show as any damage: take a snapshot of a running etcd, never its {@code db}.
+ * <p>The file is never written or locked. Pages are read into the heap with positional reads and a bounded cache, so a
+ * shrinking file or a failing disk causes an exception ({@link SnapshotCorruptException.Kind#CHANGED}, {@code
+ * IOException}). Concurrent <em>writes</em> by another program may appear as any kind of damage: for a running etcd,
+ * read a snapshot and never its {@code db}.
  *
- * <p>May be shared between threads. An interrupted thread closes the file, as {@link FileChannel} demands.
+ * <p>Thread-safe. Interrupting a reading thread closes the file, as {@link FileChannel} specifies.
  */
 public final class BboltFile implements AutoCloseable {
     private final Optional<Path> path;
@@ -37,7 +39,7 @@ public final class BboltFile implements AutoCloseable {
     /**
      * Opens a file.
      *
-     * @throws SnapshotCorruptException if it is no bbolt file, or shorter than its meta page says
+     * @throws SnapshotCorruptException if it is not a bbolt file, or is shorter than its meta page declares
      * @throws IOException if it cannot be read
      */
     public static BboltFile open(Path path) throws IOException {
@@ -45,10 +47,10 @@ public final class BboltFile implements AutoCloseable {
     }
 
     /**
-     * Opens a file that is not on the local disk, such as an object in a store. Reads only the pages that are asked for.
+     * Opens a file that is not on the local disk, such as an object in a store. Reads pages on demand.
      *
-     * @param source closed with the file, and when this fails
-     * @throws SnapshotCorruptException if it is no bbolt file, or shorter than its meta page says
+     * @param source closed with the file, or if opening fails
+     * @throws SnapshotCorruptException if it is not a bbolt file, or is shorter than its meta page declares
      * @throws IOException if it cannot be read
      */
     public static BboltFile open(PositionalSource source) throws IOException {
@@ -78,7 +80,7 @@ public final class BboltFile implements AutoCloseable {
     }
 
     /**
-     * The file as it was named to {@link #open(Path)}.
+     * Returns the path passed to {@link #open(Path)}.
      *
      * @throws IllegalStateException if it was opened from another source
      */
@@ -86,22 +88,22 @@ public final class BboltFile implements AutoCloseable {
         return path.orElseThrow(() -> new IllegalStateException("the file was not opened by a path"));
     }
 
-    /** Bytes of the file when it was opened, those behind the last page included. */
+    /** Returns the file's size when it was opened, including any bytes after the last page. */
     public long size() {
         return size;
     }
 
-    /** The meta that counts. */
+    /** Returns the active meta. */
     public Meta meta() {
         return metas.chosen();
     }
 
-    /** Both metas. */
+    /** Returns both metas. */
     public MetaPages metas() {
         return metas;
     }
 
-    /** The bucket of buckets. */
+    /** Returns the root bucket. */
     public Bucket root() {
         return Bucket.root(reads);
     }

@@ -8,11 +8,12 @@ import java.lang.foreign.MemorySegment;
 import java.util.Optional;
 
 /**
- * A sorted map of keys to values and further buckets: a tree of pages, or a single page image inside its parent's leaf (inline). Cheap to make;
- * pages are read when they are needed. It does not change and may be shared between threads, as long as its {@link BboltFile} is open.
+ * A sorted map from keys to values and nested buckets. It is stored as a tree of pages, or inline as a single page
+ * image in its parent's leaf. Cheap to create, because pages are read on demand. Immutable and thread-safe while its
+ * {@link BboltFile} is open.
  */
 public final class Bucket {
-    /** In {@link #rootPage}: the bucket is inline. */
+    /** The {@link #rootPage} of an inline bucket. */
     public static final long INLINE = 0;
 
     private final PageReads reads;
@@ -76,27 +77,27 @@ public final class Bucket {
         return Page.of(0, new Extent.InMemory(offset, bytes));
     }
 
-    /** The page of this bucket's tree, or {@link #INLINE}. Not yet checked to exist. */
+    /** Returns the root page of this bucket's tree, or {@link #INLINE}. Does not check that the page exists. */
     public long rootPage() {
         return rootPage;
     }
 
-    /** Whether the bucket lies inside its parent's leaf. */
+    /** Returns whether the bucket is stored inside its parent's leaf. */
     public boolean isInline() {
         return image.isPresent();
     }
 
-    /** The bucket's sequence; etcd does not use it. */
+    /** Returns the bucket's sequence, which etcd does not use. */
     public long sequence() {
         return sequence;
     }
 
-    /** The first page of the bucket: the root of its tree, or the inline image. */
+    /** Returns the bucket's first page: the root of its tree, or the inline image. */
     public Page first() throws IOException {
         return image.isPresent() ? image.get() : reads.page(rootPage).requireTree();
     }
 
-    /** The bucket of that name, or nothing if the name is missing or belongs to a plain value. */
+    /** Returns the nested bucket, or empty if the name is missing or belongs to a plain value. */
     public Optional<Bucket> bucket(byte[] name) throws IOException {
         Cursor cursor = cursor();
         return cursor.seek(name) && isAt(cursor, name) && cursor.isBucket()
@@ -104,7 +105,7 @@ public final class Bucket {
                 : Optional.empty();
     }
 
-    /** The value of that key, read-only, or nothing if the key is missing or names a bucket. */
+    /** Returns the read-only value, or empty if the key is missing or names a bucket. */
     public Optional<MemorySegment> get(byte[] key) throws IOException {
         Cursor cursor = cursor();
         return cursor.seek(key) && isAt(cursor, key) && !cursor.isBucket()
@@ -112,7 +113,7 @@ public final class Bucket {
                 : Optional.empty();
     }
 
-    /** A new cursor that stands nowhere yet. */
+    /** Returns a new, unpositioned cursor. */
     public Cursor cursor() {
         return new Cursor(this);
     }

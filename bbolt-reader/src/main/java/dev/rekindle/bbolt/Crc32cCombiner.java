@@ -1,7 +1,7 @@
 package dev.rekindle.bbolt;
 
 /**
- * Combines CRC-32C values: from those of two runs of bytes, that of their concatenation, without the bytes.
+ * Computes the CRC-32C of two concatenated byte sequences from their individual CRCs.
  *
  * <p>A CRC is the remainder of a polynomial over GF(2). Appending n bytes multiplies it by x^(8n), so {@code crc(A‖B) = crc(A)·x^(8·|B|) + crc(B)}
  * modulo the Castagnoli polynomial; the initial and final inversions of the standard CRC cancel. Powers for every bit of a length are tabulated, and
@@ -26,7 +26,7 @@ public final class Crc32cCombiner {
     private Crc32cCombiner() {}
 
     /**
-     * The CRC-32C of A‖B.
+     * Returns the CRC-32C of A‖B.
      *
      * @param first the CRC-32C of A
      * @param second the CRC-32C of B
@@ -53,7 +53,7 @@ public final class Crc32cCombiner {
         return shifted ^ second;
     }
 
-    /** The product of two polynomials modulo P. */
+    /** Multiplies two polynomials modulo P. */
     private static int times(int a, int b) {
         int product = 0;
         int shifted = b;

@@ -11,17 +11,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Walks through the entries of one bucket in key order, unsigned byte by byte. A fresh cursor stands nowhere: {@link #next} then begins at the
- * first entry and {@link #previous} at the last, so {@code while (cursor.next())} visits everything. Having run off an end it stays there, and only
- * turns back.
+ * Iterates over the entries of one bucket in unsigned byte order. A new cursor is unpositioned: {@link #next} starts at
+ * the first entry and {@link #previous} at the last, so {@code while (cursor.next())} visits everything. After passing
+ * either end, it stays there until it is moved in the other direction.
  *
- * <p>Hostile trees end in a {@link SnapshotCorruptException}: descents are capped at {@link #DEEPEST} pages, keys must move in the cursor's
- * direction, and no more pages are entered between two keys than the file has. So a cycle, or a page with two parents, cannot keep it busy.
+ * <p>A malicious tree causes a {@link SnapshotCorruptException}: depth is limited to {@link #DEEPEST} pages, keys must
+ * advance in the cursor's direction, and at most as many pages are entered between two keys as the file has. So neither
+ * a cycle nor a page with two parents can make it hang.
  *
- * <p>For one thread. What {@link #key} and {@link #value} return stays valid after the cursor moves on.
+ * <p>Not thread-safe. The results of {@link #key} and {@link #value} stay valid after the cursor moves.
  */
 public final class Cursor {
-    /** A tree of pages with two children each has more pages than any file long before this depth. */
+    /** Even with two children per branch, a tree of this depth would not fit in any file. */
     static final int DEEPEST = 64;
 
     private final Bucket bucket;
@@ -43,7 +44,7 @@ public final class Cursor {
         return restart(Step.BACKWARD);
     }
 
-    /** Moves to the next entry; false, and stays behind the last one, if there is none. */
+    /** Moves to the next entry. If there is none, returns false and stays after the last one. */
     public boolean next() throws IOException {
         return switch (place) {
             case FRESH, BEFORE_FIRST -> restart(Step.FORWARD);
@@ -52,7 +53,7 @@ public final class Cursor {
         };
     }
 
-    /** Moves to the entry before; false, and stays before the first one, if there is none. */
+    /** Moves to the previous entry. If there is none, returns false and stays before the first one. */
     public boolean previous() throws IOException {
         return switch (place) {
             case FRESH, AFTER_LAST -> restart(Step.BACKWARD);
@@ -61,7 +62,10 @@ public final class Cursor {
         };
     }
 
-    /** Moves to the first entry whose key is not less than {@code key}; false, and stays behind the last one, if there is none. */
+    /**
+     * Moves to the first entry whose key is not less than {@code key}. If there is none, returns false and stays after
+     * the last one.
+     */
     public boolean seek(byte[] key) throws IOException {
         enter(bucket.first());
         while (top().page.type() == Page.Type.BRANCH) {
@@ -77,22 +81,22 @@ public final class Cursor {
         return top().index < top().page.count() || advance(Step.FORWARD);
     }
 
-    /** The key of the current entry, read-only. */
+    /** Returns the current key, read-only. */
     public MemorySegment key() throws IOException {
         return leaf().page.key(top().index);
     }
 
-    /** The value of the current entry, read-only; of a bucket entry its header and, if it is inline, its page image. */
+    /** Returns the current value, read-only. For a bucket this is its header and, if it is inline, its page image. */
     public MemorySegment value() throws IOException {
         return leaf().page.value(top().index);
     }
 
-    /** Whether the current entry is a bucket. */
+    /** Returns whether the current entry is a bucket. */
     public boolean isBucket() throws IOException {
         return leaf().page.isBucket(top().index);
     }
 
-    /** The bucket at the current entry, which has to be one. */
+    /** Returns the current entry, which must be a bucket. */
     public Bucket bucket() throws IOException {
         if (!isBucket()) {
             throw new IllegalStateException("the entry is not a bucket");
@@ -100,7 +104,7 @@ public final class Cursor {
         return Bucket.at(bucket.reads(), top().page, top().index);
     }
 
-    /** The leaf of the current entry. */
+    /** Returns the leaf of the current entry. */
     public Page page() {
         return leaf().page;
     }
@@ -144,13 +148,13 @@ public final class Cursor {
         return true;
     }
 
-    /** Leaves the current leaf for the nearest entry of another one. */
+    /** Moves from the current leaf to the nearest entry of the next one. */
     private boolean advance(Step step) throws IOException {
         entered = 0;
         return climb(step) && arrive(step);
     }
 
-    /** From the top of the path, whose index is set, down to a leaf with entries, passing over empty leaves. */
+    /** Descends from the top of the path, whose index is set, to the nearest non-empty leaf. */
     private boolean arrive(Step step) throws IOException {
         while (true) {
             while (top().page.type() == Page.Type.BRANCH) {
@@ -167,7 +171,7 @@ public final class Cursor {
         }
     }
 
-    /** Up to the nearest branch with a further child, and on to that child; false at the end of the bucket. */
+    /** Ascends to the nearest branch with another child and selects it. Returns false at the end of the bucket. */
     private boolean climb(Step step) {
         path.removeLast();
         while (!path.isEmpty()) {

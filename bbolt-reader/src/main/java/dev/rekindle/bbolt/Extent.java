@@ -3,21 +3,24 @@ package dev.rekindle.bbolt;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 
-/** The bytes of one page with its overflow pages, wherever they are. Slices are read-only and no larger than their caller has checked. */
+/**
+ * The bytes of one page and its overflow pages, in memory or on disk. Slices are read-only, and the caller checks their
+ * size.
+ */
 sealed interface Extent {
-    /** Where the extent begins, in bytes from the start of the file. */
+    /** Returns the page's offset in the file. */
     long start();
 
-    /** Bytes of the extent. */
+    /** Returns the size in bytes, including overflow pages. */
     long size();
 
-    /** The first bytes of the extent: page header and element table at least. */
+    /** Returns the first bytes: at least the page header and element table. */
     MemorySegment table();
 
-    /** {@code length} bytes from {@code offset}; both are inside the extent. */
+    /** Returns {@code length} bytes from {@code offset}. The range must be inside the page. */
     MemorySegment slice(long offset, long length) throws IOException;
 
-    /** An extent that is in memory as a whole. */
+    /** A page that is entirely in memory. */
     record InMemory(long start, MemorySegment table) implements Extent {
         @Override
         public long size() {
@@ -30,7 +33,7 @@ sealed interface Extent {
         }
     }
 
-    /** An extent too large to hold: beyond its element table, bytes are read when they are asked for. */
+    /** A page too large to keep in memory. Bytes after its element table are read on demand. */
     record OnDisk(long start, long size, MemorySegment table, PageReads reads) implements Extent {
         @Override
         public MemorySegment slice(long offset, long length) throws IOException {

@@ -10,8 +10,9 @@ import java.util.Arrays;
 /**
  * A local file.
  *
- * <p>Positional reads and not a mapping: a file that shrinks, or a disk that fails, under a mapping raises SIGBUS, of which the JVM dies when it
- * happens inside an intrinsic such as CRC-32C ({@code docs/decisions/0004-positional-reads-not-a-mapping.md}).
+ * <p>Uses positional reads instead of mmap. With a mapping, a shrinking file or failing disk raises SIGBUS, which kills
+ * the JVM if it happens inside an intrinsic such as CRC-32C ({@code
+ * docs/decisions/0004-positional-reads-not-a-mapping.md}).
  */
 final class FileSource implements PositionalSource {
     private final FileChannel channel;

@@ -8,12 +8,11 @@ import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 
 /**
- * A stored freelist: page numbers, ascending. Their count is in the page's header, or, from 65,535 on, the first of the numbers (bbolt
- * {@code internal/common/page.go}, {@code FreelistPageCount}).
+ * A stored freelist: ascending page numbers. The count is in the page header or, for 65,535 or more, precedes the
+ * numbers (bbolt {@code internal/common/page.go}, {@code FreelistPageCount}).
  *
- * @param page the page that holds it
- * @param start where the first number lies, in bytes from the start of the page
- * @param count how many there are; the page has room for them
+ * @param start offset of the first number in the page
+ * @param count number of entries; already checked to fit in the page
  */
 record Freelist(Page page, long start, long count) {
     private static final int READ_BYTES = 8192;
@@ -44,7 +43,7 @@ record Freelist(Page page, long start, long count) {
         return new Freelist(page, start, count);
     }
 
-    /** Hands out every number, after finding that they ascend and name pages that can be free at all. */
+    /** Visits every entry, checking that the numbers ascend and refer to pages that can be free. */
     void forEach(int highWaterMark, FreePage each) throws IOException {
         long previous = LAST_META;
         long end = start + count * PageLayout.FREELIST_ENTRY;
@@ -66,7 +65,7 @@ record Freelist(Page page, long start, long count) {
         }
     }
 
-    /** Hears of a free page, and of where in the file it is named. */
+    /** Receives a free page and the file offset of its freelist entry. */
     interface FreePage {
         void found(int id, long offset) throws SnapshotCorruptException;
     }

@@ -23,8 +23,8 @@ import static dev.rekindle.bbolt.SnapshotCorruptException.corrupt;
 import java.lang.foreign.MemorySegment;
 
 /**
- * What one meta page says of the whole file. Values are plausible on their own (page size, page numbers below the high-water mark, a length that
- * fits a {@code long}); whether the file is as long as they say is the reader's question.
+ * The content of one meta page. The values are validated on their own (page size, page numbers below the high-water
+ * mark, a length that fits a {@code long}). The caller checks the file's actual length.
  *
  * @param pageSize bytes of a page: a power of two from 512 to 65,536
  * @param root page of the root bucket's tree
@@ -39,19 +39,19 @@ public record Meta(int pageSize, long root, long rootSequence, long freelist, lo
 
     private static final int MAGIC_SWAPPED = Integer.reverseBytes(MAGIC);
 
-    /** Bytes of all pages: where the pages end, and a snapshot's trailer begins. */
+    /** Returns the size of all pages in bytes, which is also the offset of a snapshot's trailer. */
     public long length() {
         return highWaterMark * pageSize;
     }
 
-    /** Whether the freelist is stored in the file. etcd on Linux never stores it. */
+    /** Returns whether the freelist is stored in the file. etcd on Linux never stores it. */
     public boolean hasFreelist() {
         return freelist != NO_FREELIST;
     }
 
     /**
-     * Demands of the meta in the page that begins {@code start} bytes into {@code bytes} what bbolt's {@code Meta.Validate} demands: magic,
-     * version and checksum (as of bbolt 1.3.12: a checksum of zero is no longer accepted).
+     * Validates the meta page at offset {@code start} as bbolt's {@code Meta.Validate} does: magic, version and
+     * checksum (as of bbolt 1.3.12, which no longer accepts a zero checksum).
      *
      * @param bytes at least {@link PageLayout#META_END} bytes from {@code start} on; {@code start} is also the offset in the file
      * @param page the page's number, 0 or 1, for the message
@@ -84,7 +84,7 @@ public record Meta(int pageSize, long root, long rootSequence, long freelist, lo
         }
     }
 
-    /** Reads a valid meta and refuses values that no bbolt writes, although the checksum vouches for them. */
+    /** Reads a valid meta. Rejects values that bbolt never writes, even though the checksum matches. */
     static Meta read(MemorySegment bytes, long start, long page) throws SnapshotCorruptException {
         long pageSize = PageLayout.unsigned(bytes, start + META_PAGE_SIZE);
         if (pageSize < PageLayout.SMALLEST_PAGE || pageSize > PageLayout.LARGEST_PAGE || Long.bitCount(pageSize) != 1) {

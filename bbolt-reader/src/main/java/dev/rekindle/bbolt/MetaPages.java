@@ -8,14 +8,15 @@ import java.lang.foreign.MemorySegment;
 import java.util.Optional;
 
 /**
- * The two meta pages at the head of a file, and which of them counts. A pure function of the first bytes, so that it serves a file and a stream
- * alike.
+ * The two meta pages at the start of a file, and which one is active. Depends only on the first bytes, so it works for
+ * both files and streams.
  *
- * <p>The page size is found as bbolt finds it since 1.3.7 ({@code db.go}, {@code getPageSize}): from page 0 if that is valid, else from the first
- * valid meta at 1024, 2048, … bytes. The meta that counts is the valid one with the higher transaction ({@code db.go}, {@code meta()}).
+ * <p>The page size is detected as in bbolt since 1.3.7 ({@code db.go}, {@code getPageSize}): from page 0 if it is
+ * valid, otherwise from the first valid meta at 1024, 2048, … bytes. The active meta is the valid one with the higher
+ * transaction ({@code db.go}, {@code meta()}).
  */
 public final class MetaPages {
-    /** So many bytes from the start of a file always suffice, whatever its page size; of a shorter file all of it. */
+    /** The number of leading bytes that suffices for any page size. For a shorter file, pass all of it. */
     public static final int HEAD_BYTES = PageLayout.LARGEST_PAGE + PageLayout.META_END;
 
     private static final int FIRST_PROBE = 1024;
@@ -34,7 +35,8 @@ public final class MetaPages {
      * Reads both metas.
      *
      * @param head the first {@link #HEAD_BYTES} bytes of the file, or all of a shorter one
-     * @throws SnapshotCorruptException if neither is valid, with the reason that page 0 was refused for; if a valid one has impossible values
+     * @throws SnapshotCorruptException if neither is valid (with the error for page 0), or a valid one has impossible
+     *     values
      */
     public static MetaPages read(MemorySegment head) throws SnapshotCorruptException {
         Slot zero = Slot.at(head, 0, 0);
@@ -46,29 +48,29 @@ public final class MetaPages {
         return new MetaPages(zero, one, choose(zero, one));
     }
 
-    /** The meta that counts. */
+    /** Returns the active meta. */
     public Meta chosen() {
         return chosen;
     }
 
-    /** The number of the page that {@link #chosen} was read from, 0 or 1. */
+    /** Returns the page that {@link #chosen} was read from, 0 or 1. */
     public int chosenPage() {
         return zero().filter(chosen::equals).isPresent() ? 0 : 1;
     }
 
-    /** The meta of page 0, if it is valid. */
+    /** Returns the meta of page 0, if it is valid. */
     public Optional<Meta> zero() {
         return zero.meta();
     }
 
-    /** The meta of page 1, if it is valid. */
+    /** Returns the meta of page 1, if it is valid. */
     public Optional<Meta> one() {
         return one.meta();
     }
 
     /**
-     * Demands that both metas are valid, as they are in every snapshot that etcd streamed (bbolt {@code Tx.WriteTo} writes both anew). A copy of a
-     * data directory whose machine lost power may well have a torn one.
+     * Requires both metas to be valid, as they are in every snapshot that etcd streams (bbolt {@code Tx.WriteTo}
+     * rewrites both). A data directory copied after a power loss may have a torn one.
      */
     public void requireBoth() throws SnapshotCorruptException {
         zero.require();
@@ -103,7 +105,7 @@ public final class MetaPages {
         return Long.compareUnsigned(second.transaction(), first.transaction()) > 0 ? second : first;
     }
 
-    /** The place where a meta page should be. */
+    /** The result of reading one meta page position. */
     private sealed interface Slot {
         static Slot at(MemorySegment head, int start, int page) throws SnapshotCorruptException {
             if (head.byteSize() - start < PageLayout.META_END) {

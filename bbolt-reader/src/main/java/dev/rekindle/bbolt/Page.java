@@ -19,8 +19,8 @@ import java.util.Locale;
  */
 public final class Page {
     /**
-     * The largest value that is read, in bytes. etcd refuses requests over 1.5 MiB unless told otherwise, and warns above 10 MiB; the limit keeps a
-     * forged size from exhausting the heap.
+     * The maximum value size in bytes, so that a forged size cannot exhaust the heap. etcd rejects requests over 1.5
+     * MiB by default, and warns if configured above 10 MiB.
      */
     static final int LARGEST_VALUE = 64 << 20;
 
@@ -37,7 +37,7 @@ public final class Page {
     }
 
     /**
-     * Reads the header at the start of an extent.
+     * Reads and checks the page header.
      *
      * @param id the page's number, already compared with the header, or 0 for the image inside an inline bucket
      */
@@ -64,38 +64,38 @@ public final class Page {
         return new Page(id, extent, type, count);
     }
 
-    /** The page's number; 0 for the image inside an inline bucket. */
+    /** Returns the page number, or 0 for the image inside an inline bucket. */
     public long id() {
         return id;
     }
 
-    /** What the page holds. */
+    /** Returns the page type. */
     public Type type() {
         return type;
     }
 
-    /** Number of elements; of a freelist page the count in its header. */
+    /** Returns the number of elements. For a freelist page this is the count in its header. */
     public int count() {
         return count;
     }
 
-    /** Bytes of the page with its overflow pages. */
+    /** Returns the size in bytes, including overflow pages. */
     public long size() {
         return extent.size();
     }
 
-    /** Where the page begins, in bytes from the start of the file. */
+    /** Returns the page's byte offset in the file. */
     public long offset() {
         return extent.start();
     }
 
-    /** The key of element {@code index} of a branch or leaf: one byte or more. */
+    /** Returns the key of element {@code index} of a branch or leaf. It is never empty. */
     public MemorySegment key(int index) throws IOException {
         long element = element(index);
         return extent.slice(keyStart(element), keySize(element));
     }
 
-    /** The value of element {@code index} of a leaf; of a bucket entry, the bucket's header and page image. */
+    /** Returns the value of element {@code index} of a leaf. For a bucket this is its header and page image. */
     public MemorySegment value(int index) throws IOException {
         long element = element(index);
         long size = valueSize(element);
@@ -109,7 +109,7 @@ public final class Page {
         return extent.slice(keyStart(element) + keySize(element), size);
     }
 
-    /** Whether the value of element {@code index} of a leaf is a bucket. */
+    /** Returns whether element {@code index} of a leaf is a bucket. */
     public boolean isBucket(int index) throws SnapshotCorruptException {
         long element = element(index);
         long flags = PageLayout.unsigned(extent.table(), element + PageLayout.LEAF_FLAGS);
@@ -123,12 +123,15 @@ public final class Page {
         return flags == PageLayout.ENTRY_BUCKET;
     }
 
-    /** The child page of element {@code index} of a branch, as stored: any 64-bit number. */
+    /** Returns the child page of element {@code index} of a branch, unchecked: it may be any 64-bit number. */
     public long child(int index) {
         return extent.table().get(PageLayout.U64, element(index) + PageLayout.BRANCH_CHILD);
     }
 
-    /** Index of the first element whose key is not less than {@code key}, or {@link #count} if there is none. Trusts the order of the keys. */
+    /**
+     * Returns the index of the first key not less than {@code key}, or {@link #count} if there is none. Assumes that
+     * the keys are sorted.
+     */
     int search(byte[] key) throws IOException {
         int low = 0;
         int high = count;
@@ -143,7 +146,7 @@ public final class Page {
         return low;
     }
 
-    /** The page demanded to be a branch or a leaf. */
+    /** Returns this page after checking that it is a branch or leaf. */
     Page requireTree() throws SnapshotCorruptException {
         if (!type.hasElements()) {
             throw corrupt(PAGE_FLAGS, "page in a tree")
@@ -187,7 +190,10 @@ public final class Page {
         return type == Type.LEAF ? PageLayout.unsigned(extent.table(), element + PageLayout.LEAF_VALUE_SIZE) : 0;
     }
 
-    /** Where the key begins in this page, after key and value have been found to lie between the element table and the end of the page. */
+    /**
+     * Returns the key's offset in this page, after checking that key and value are between the element table and the
+     * end of the page.
+     */
     private long keyStart(long element) throws SnapshotCorruptException {
         long position = PageLayout.unsigned(
                 extent.table(), element + (type == Type.LEAF ? PageLayout.LEAF_POSITION : PageLayout.BRANCH_POSITION));
@@ -230,7 +236,7 @@ public final class Page {
             this.flag = flag;
         }
 
-        /** The type that the flags of a page header name: bbolt sets exactly one. */
+        /** Returns the type for the flags of a page header. bbolt sets exactly one flag. */
         public static Type of(int flags) {
             return switch (flags) {
                 case PageLayout.FLAG_BRANCH -> BRANCH;
@@ -241,7 +247,7 @@ public final class Page {
             };
         }
 
-        /** The flags of a page header of this type. */
+        /** Returns the page header flag of this type. */
         public int flag() {
             return flag;
         }

@@ -10,12 +10,13 @@ import java.lang.foreign.ValueLayout;
 import java.util.HexFormat;
 
 /**
- * Where everything lies in a bbolt page: the offsets and sizes of on-disk format 2 (bbolt {@code internal/common/page.go}, {@code meta.go},
- * {@code bucket.go}), and accessors that widen unsigned fields. All integers are little-endian here; a file of a big-endian machine is refused by
- * {@link MetaPages}.
+ * The offsets and sizes of bbolt's on-disk format 2 (bbolt {@code internal/common/page.go}, {@code meta.go}, {@code
+ * bucket.go}), and accessors that widen unsigned fields. All integers are little-endian; {@link MetaPages} rejects
+ * files from big-endian machines.
  *
- * <p>The accessors check nothing but the bounds of their segment, and leave it with an {@code IndexOutOfBoundsException}: a caller makes sure of
- * 16 bytes before it reads a header. Offsets named {@code META_…} count from the start of the page, the others from the start of their structure.
+ * <p>The accessors check only the bounds of their segment and throw {@code IndexOutOfBoundsException}, so a caller must
+ * ensure that 16 bytes are available before it reads a header. Offsets named {@code META_…} are relative to the page,
+ * the others to their structure.
  */
 public final class PageLayout {
     /** Unsigned 16 bit, any alignment. */
@@ -70,7 +71,7 @@ public final class PageLayout {
     public static final int META_TRANSACTION = 64;
     /** Meta page: u64, FNV-1a 64 over the bytes from {@link #META_MAGIC} up to here. */
     public static final int META_CHECKSUM = 72;
-    /** Bytes of a meta page that mean something, header included. */
+    /** The used bytes of a meta page, including the header. */
     public static final int META_END = 80;
 
     /** First four bytes of a meta, read little-endian. */
@@ -102,9 +103,9 @@ public final class PageLayout {
     /** Branch element: u64, page number of the child. */
     public static final int BRANCH_CHILD = 8;
 
-    /** Bytes of a bucket header, with which a bucket's value begins. */
+    /** Bytes of the bucket header at the start of a bucket's value. */
     public static final int BUCKET_HEADER = 16;
-    /** Bucket header: u64, page of the bucket's tree; 0 says that a page image follows in the value (an inline bucket). */
+    /** Bucket header: u64, root page of the bucket's tree; 0 means that a page image follows (an inline bucket). */
     public static final int BUCKET_ROOT = 0;
     /** Bucket header: u64, the bucket's sequence. */
     public static final int BUCKET_SEQUENCE = 8;
@@ -122,39 +123,39 @@ public final class PageLayout {
 
     private PageLayout() {}
 
-    /** The page number in the header at {@code start}. */
+    /** Returns the page number in the header at {@code start}. */
     public static long pageId(MemorySegment bytes, long start) {
         return bytes.get(U64, start + PAGE_ID);
     }
 
-    /** The flags in the header at {@code start}, 0 to 65,535. */
+    /** Returns the flags in the header at {@code start}, 0 to 65,535. */
     public static int flags(MemorySegment bytes, long start) {
         return Short.toUnsignedInt(bytes.get(U16, start + PAGE_FLAGS));
     }
 
-    /** The element count in the header at {@code start}, 0 to 65,535. */
+    /** Returns the element count in the header at {@code start}, 0 to 65,535. */
     public static int count(MemorySegment bytes, long start) {
         return Short.toUnsignedInt(bytes.get(U16, start + PAGE_COUNT));
     }
 
-    /** The overflow in the header at {@code start}, 0 to 4,294,967,295 pages. */
+    /** Returns the overflow in the header at {@code start}, 0 to 4,294,967,295 pages. */
     public static long overflow(MemorySegment bytes, long start) {
         return unsigned(bytes, start + PAGE_OVERFLOW);
     }
 
-    /** The unsigned 32-bit number at {@code offset}. */
+    /** Returns the unsigned 32-bit number at {@code offset}. */
     public static long unsigned(MemorySegment bytes, long offset) {
         return Integer.toUnsignedLong(bytes.get(U32, offset));
     }
 
-    /** Offset of element {@code index} from the start of its page; leaf and branch elements are of one size. */
+    /** Returns the offset of element {@code index} in its page. Leaf and branch elements have the same size. */
     public static long element(int index) {
         return PAGE_HEADER + (long) index * LEAF_ELEMENT;
     }
 
     /**
-     * The checksum of the meta in the page at {@code start}: FNV-1a 64 (Fowler, Noll, Vo) over its fields, as bbolt's {@code Meta.Sum64} computes
-     * it.
+     * Computes the checksum of the meta page at {@code start}: FNV-1a 64 (Fowler, Noll, Vo) over its fields, as in
+     * bbolt's {@code Meta.Sum64}.
      */
     public static long metaChecksum(MemorySegment bytes, long start) {
         var hash = 0xCBF29CE484222325L;
@@ -179,7 +180,7 @@ public final class PageLayout {
         return Byte.compareUnsigned(one.get(ValueLayout.JAVA_BYTE, at), other.get(ValueLayout.JAVA_BYTE, at));
     }
 
-    /** A key for a message: its first bytes in hexadecimal. */
+    /** Formats the first bytes of a key in hexadecimal, for messages. */
     public static String describe(MemorySegment key) {
         byte[] shown = key.asSlice(0, Math.min(key.byteSize(), DESCRIBED_BYTES)).toArray(ValueLayout.JAVA_BYTE);
         return "key 0x" + HexFormat.of().formatHex(shown) + (key.byteSize() > DESCRIBED_BYTES ? "…" : "");

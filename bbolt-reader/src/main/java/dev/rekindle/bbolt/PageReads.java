@@ -11,9 +11,12 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Reads pages of one file by position, and keeps the recently used small ones. Safe for several threads. */
+/** Reads the pages of one file by position, and caches recently used small ones. Thread-safe. */
 final class PageReads {
-    /** Extents up to this size are read as a whole; of larger ones the header and the element table, which never exceed it. */
+    /**
+     * Pages up to this size are read whole. For larger ones only the header and element table are read, which never
+     * exceed it.
+     */
     private static final int LARGEST_WHOLE_EXTENT = 1 << 20;
 
     private static final int LARGEST_KEPT_EXTENT = 64 << 10;
@@ -33,15 +36,15 @@ final class PageReads {
         return meta;
     }
 
-    /** The page {@code id} that the meta page names. */
+    /** Reads a page that has no parent page, such as one that the meta refers to. */
     Page page(long id) throws IOException {
         return page(id, NO_REFERRER);
     }
 
     /**
-     * Reads a page, and checks its number and that it lies in the file with all its overflow.
+     * Reads a page, and checks its number and that it fits in the file with all its overflow.
      *
-     * @param referrer the page that names this one, for the message
+     * @param referrer the parent page, for messages
      */
     Page page(long id, long referrer) throws IOException {
         if (id < 0 || id >= meta.highWaterMark()) {
@@ -110,7 +113,7 @@ final class PageReads {
                 start, size, table <= pageSize ? first : read(start, Math.toIntExact(Math.min(table, size))), this);
     }
 
-    /** The recently used pages, at most so many bytes of them. */
+    /** An LRU cache of pages, limited by total size. */
     private static final class Recent {
         private final Map<Long, Page> pages = new LinkedHashMap<>(256, 0.75f, true);
         private long bytes;

@@ -4,26 +4,26 @@ import java.io.Closeable;
 import java.io.IOException;
 
 /**
- * Bytes that can be read from any position, such as those of a local file, or of an object whose store serves ranges. Safe for as many threads as the
- * {@link BboltFile} that reads it.
+ * Random-access bytes, such as a local file or an object in a store that serves ranges. Must be safe for as many
+ * threads as use the {@link BboltFile} that reads it.
  */
 public interface PositionalSource extends Closeable {
-    /** The number of bytes. It does not change. */
+    /** Returns the size in bytes, which does not change. */
     long size() throws IOException;
 
     /**
-     * Reads bytes into an array of their own.
+     * Reads bytes into a new array.
      *
-     * @param position from 0 on
-     * @param length at most 64 MiB. A damaged or forged file can ask for that much, so a source that has to save memory refuses it with an exception
-     *     before it allocates anything
-     * @return {@code length} bytes; fewer only where the source ends before
+     * @param position zero-based
+     * @param length at most 64 MiB. A damaged or forged file can request that much, so a source with a memory limit
+     *     should throw before it allocates
+     * @return {@code length} bytes, or fewer only if the source ends first
      */
     byte[] read(long position, int length) throws IOException;
 
     /**
-     * Hears of each page that is used, also of one that was read before and is still in memory. A forged file can lead from one such page to the next nearly
-     * without end, so a source that has to save time counts them, and gives up with an exception.
+     * Reports each page access, including cache hits. A forged file can cause an almost endless walk through cached
+     * pages, so a source with a time limit should count the calls and throw.
      */
     default void used(long page) throws IOException {}
 }

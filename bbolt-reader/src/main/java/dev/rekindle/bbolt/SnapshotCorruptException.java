@@ -5,8 +5,9 @@ import java.io.Serial;
 import java.util.OptionalLong;
 
 /**
- * Says that bytes are not a sound bbolt file or etcd snapshot: what was looked at, where, what had to be there, what was there, and what to do
- * next. The message names no file, because the bytes may come from a stream; whoever knows the source puts it in front.
+ * Signals that bytes are not a valid bbolt file or etcd snapshot. The message gives the structure, its location, the
+ * expected and actual values, and the next step. It has no file name, because the bytes may come from a stream; the
+ * caller adds the source.
  *
  * <p>Built in one line where the damage is seen:
  *
@@ -38,40 +39,43 @@ public final class SnapshotCorruptException extends IOException {
     }
 
     /**
-     * Begins a refusal.
+     * Starts building an exception.
      *
-     * @param what the thing that was being read, in a person's words, such as {@code "leaf page"}
+     * @param what a readable name for the structure being read, such as {@code "leaf page"}
      */
     public static Finding corrupt(Kind kind, String what) {
         return new Finding(kind, what);
     }
 
-    /** The kind of damage; its name is stable and meant for machines. */
+    /** Returns the kind of damage. Its name is stable and machine-readable. */
     public Kind kind() {
         return kind;
     }
 
-    /** What was looked at and where, such as {@code leaf page (page 7, byte 28672)}: the message without its comparison and advice. */
+    /**
+     * Returns the structure and its location, such as {@code leaf page (page 7, byte 28672)}: the message without
+     * comparison and advice.
+     */
     public String what() {
         return what;
     }
 
-    /** The bbolt page in which the damage was seen, where it belongs to one. */
+    /** Returns the damaged bbolt page, if applicable. */
     public OptionalLong page() {
         return page == UNKNOWN ? OptionalLong.empty() : OptionalLong.of(page);
     }
 
-    /** The offset of the damage in bytes from the start of the file, where it has one. */
+    /** Returns the byte offset of the damage in the file, if applicable. */
     public OptionalLong offset() {
         return offset == UNKNOWN ? OptionalLong.empty() : OptionalLong.of(offset);
     }
 
-    /** What a sound file has there. */
+    /** Returns what a valid file contains at this location. */
     public String expected() {
         return expected;
     }
 
-    /** What this one has there. */
+    /** Returns what this file contains at this location. */
     public String found() {
         return found;
     }
@@ -80,7 +84,7 @@ public final class SnapshotCorruptException extends IOException {
     public enum Kind {
         /** Too few bytes to hold even two meta pages. */
         TOO_SMALL("the file is empty or was cut off; fetch it again from its source"),
-        /** No bbolt magic where it belongs. */
+        /** The bbolt magic number is missing. */
         NOT_BBOLT("this is not an etcd snapshot; check the path"),
         /** Written by bbolt on a big-endian machine. */
         BIG_ENDIAN("only etcd on a machine of the same byte order can read it; restore it there"),
@@ -93,13 +97,13 @@ public final class SnapshotCorruptException extends IOException {
         /** No SHA-256 after the last page. */
         TRAILER_MISSING(
                 "this looks like a copy of a data directory's db; allow that explicitly if etcd was stopped when it was copied"),
-        /** The SHA-256 after the last page is not that of the bytes before it. */
+        /** The SHA-256 after the last page does not match the bytes before it. */
         TRAILER_MISMATCH("the file was changed or damaged after etcd wrote it; use another snapshot"),
         /** A page that carries another page's number. */
         PAGE_ID,
-        /** A page that is not of the type its place in the tree demands. */
+        /** A page of the wrong type for its position in the tree. */
         PAGE_FLAGS,
-        /** A page number, an overflow or an element count that leads outside the file. */
+        /** A page number, overflow or element count that points outside the file. */
         PAGE_RANGE,
         /** A page that two parents claim, or that overlaps another. */
         PAGE_REFERENCED_TWICE,
@@ -107,27 +111,27 @@ public final class SnapshotCorruptException extends IOException {
         KEY_ORDER,
         /** A key or value outside its page, of an impossible size, or overlapping the page's own tables. */
         ELEMENT_BOUNDS,
-        /** A value larger than this reader takes, and larger than etcd stores. */
+        /** A value larger than this reader accepts, and larger than etcd stores. */
         ENTRY_SIZE("etcd never stores such a value; use another snapshot"),
         /** A child page with keys outside the range that its parent gives it. */
         SEPARATOR,
         /** A freelist page with impossible, unordered, repeated or reachable page numbers. */
         FREELIST,
-        /** A bucket header, an inline bucket or a bucket entry that makes no sense. */
+        /** An invalid bucket header, inline bucket or bucket entry. */
         BUCKET,
         /** A tree deeper than any that bbolt can build: a cycle, or a forgery. */
         DEPTH,
-        /** A key of bucket {@code key} that is no revision. */
+        /** A key of bucket {@code key} that is not a revision. */
         REVISION_KEY,
         /** Revisions that do not ascend, or a compaction later than the last write. */
         REVISION_ORDER,
         /** A value of bucket {@code meta} of the wrong width or form. */
         META_VALUE,
-        /** A value of bucket {@code key} that is no {@code mvccpb.KeyValue}. */
+        /** A value of bucket {@code key} that is not an {@code mvccpb.KeyValue}. */
         KEY_VALUE,
         /** A record of members, alarms, leases or auth that cannot be decoded. */
         SCHEMA_VALUE,
-        /** More, or larger, than a reader with bounded memory takes, and than any etcd writes. */
+        /** A count or size beyond this reader's memory limits, and beyond anything that etcd writes. */
         LIMIT("etcd never writes such a file; use another snapshot"),
         /** The file changed while it was being read. */
         CHANGED("another process is writing to the file; wait until it finishes, or use a file that does not change");
@@ -142,13 +146,13 @@ public final class SnapshotCorruptException extends IOException {
             this.advice = advice;
         }
 
-        /** What a person should do next. */
+        /** Returns what the user should do next. */
         public String advice() {
             return advice;
         }
     }
 
-    /** A refusal in the making; {@link #found} completes it. */
+    /** Builds an exception; {@link #found} completes it. */
     public static final class Finding {
         private final Kind kind;
         private final String what;
@@ -161,25 +165,25 @@ public final class SnapshotCorruptException extends IOException {
             this.what = what;
         }
 
-        /** Names the bbolt page. */
+        /** Sets the bbolt page. */
         public Finding page(long id) {
             page = id;
             return this;
         }
 
-        /** Names the offset in bytes from the start of the file. */
+        /** Sets the byte offset in the file. */
         public Finding offset(long bytes) {
             offset = bytes;
             return this;
         }
 
-        /** Says what a sound file has there. */
+        /** Sets the expected value. */
         public Finding expected(String value) {
             expected = value;
             return this;
         }
 
-        /** Says what this file has there, and yields the exception to throw. */
+        /** Sets the actual value and returns the exception to throw. */
         public SnapshotCorruptException found(String value) {
             return new SnapshotCorruptException(this, value);
         }

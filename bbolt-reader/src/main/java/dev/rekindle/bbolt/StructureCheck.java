@@ -15,21 +15,22 @@ import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the whole structure of a file: everything that bbolt's {@code Tx.Check} ({@code tx_check.go}) and the scan of bbolt 1.3.7 and later on
- * opening check, and inline buckets and element bounds besides, which those trust.
+ * Checks the whole structure of a file. Covers everything that bbolt checks in {@code Tx.Check} ({@code tx_check.go})
+ * and, since 1.3.7, on opening, plus inline buckets and element bounds, which bbolt trusts.
  *
  * <ul>
- *   <li>both meta pages carry their number and type;
- *   <li>every page in a tree carries its number, is a branch or leaf, and lies below the high-water mark with its overflow;
- *   <li>no page is part of two pages, or of a tree and of the freelist;
- *   <li>keys ascend strictly, and lie within what the branches above promise; all elements lie within their page;
- *   <li>a stored freelist ascends, names no page twice, and together with the trees accounts for every page.
+ *   <li>both meta pages have the right number and type;
+ *   <li>every page in a tree has the right number, is a branch or leaf, and is below the high-water mark with its
+ *       overflow;
+ *   <li>no pages overlap, and none is both in a tree and in the freelist;
+ *   <li>keys ascend strictly and are within their parent branches' ranges; all elements are within their page;
+ *   <li>a stored freelist ascends, has no duplicates, and together with the trees accounts for every page.
  * </ul>
  *
- * <p>Stops at the first finding. Reads in key order, page by page; memory is one bit a page and the pages of one path.
+ * <p>Stops at the first error. Reads page by page in key order. Needs one bit per page plus the pages of one path.
  */
 public final class StructureCheck {
-    /** The bitmap of so many pages takes 64 MiB. No etcd comes near: it recommends 8 GiB, which are 2 million pages. */
+    /** A bitmap for this many pages takes 64 MiB. etcd's recommended limit of 8 GiB is only 2 million pages. */
     private static final long MOST_PAGES = 1L << 29;
 
     private final BboltFile file;
@@ -52,16 +53,16 @@ public final class StructureCheck {
     }
 
     /**
-     * Checks the file, and returns what it holds.
+     * Checks the file and returns its page and entry counts.
      *
-     * @throws SnapshotCorruptException at the first thing that is wrong
+     * @throws SnapshotCorruptException at the first error
      */
     public static Counts run(BboltFile file) throws IOException {
         return new StructureCheck(file).all();
     }
 
     /**
-     * What a sound file holds.
+     * The page and entry counts of a valid file.
      *
      * @param reachablePages pages in trees, overflow included, with the two metas and the stored freelist
      * @param freePages pages that nothing refers to
@@ -158,7 +159,7 @@ public final class StructureCheck {
         }
     }
 
-    /** Marks a page and its overflow as used, unless something else has. */
+    /** Marks a page and its overflow as used. Throws if any of them is already used or free. */
     private void claim(Page page) throws SnapshotCorruptException {
         int from = Math.toIntExact(page.id());
         int to = Math.toIntExact(from + page.size() / file.meta().pageSize());
@@ -210,7 +211,7 @@ public final class StructureCheck {
         }
     }
 
-    /** The keys that a subtree may hold: from {@code start}, inclusive, to {@code end}, exclusive; null where nothing bounds them. */
+    /** The key range of a subtree: {@code start} inclusive, {@code end} exclusive; null means unbounded. */
     private record Range(
             @Nullable MemorySegment start, @Nullable MemorySegment end) {
         void require(Page page, int index) throws IOException {

@@ -6,7 +6,7 @@ import dev.rekindle.bbolt.SnapshotCorruptException;
 import java.lang.foreign.MemorySegment;
 
 /**
- * An alarm that was raised and not disarmed; it stays raised in what etcdutl restores from the snapshot.
+ * An active alarm. It stays active if etcdutl restores the snapshot.
  *
  * @param memberId the member that raised it, unsigned
  */

@@ -3,7 +3,7 @@ package dev.rekindle.snapshot;
 import java.util.List;
 
 /**
- * Who may do what, by name only: passwords and permissions stay in the file.
+ * The names of users and roles. Passwords and permissions are not read.
  *
  * @param authentication whether clients must authenticate
  * @param users names in byte order

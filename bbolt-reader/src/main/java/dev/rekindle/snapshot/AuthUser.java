@@ -11,11 +11,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * A user of etcd's authentication, as bucket {@code authUsers} stores it ({@code authpb.User}). Its text does not contain the hash.
+ * An etcd user as stored in bucket {@code authUsers} ({@code authpb.User}). {@code toString} omits the hash.
  *
- * @param name as clients give it
- * @param passwordHash of bcrypt, such as {@code $2a$10$…}; empty for a user who logs in by certificate alone
- * @param root whether it has the role {@code root}, which may do everything
+ * @param name the login name
+ * @param passwordHash a bcrypt hash such as {@code $2a$10$…}; empty for a certificate-only user
+ * @param root whether the user has the role {@code root}, which permits everything
  */
 public record AuthUser(String name, Optional<String> passwordHash, boolean root) {
     private static final String ROOT = "root";
@@ -26,7 +26,7 @@ public record AuthUser(String name, Optional<String> passwordHash, boolean root)
     private static final int OPTIONS = 4;
     private static final int NO_PASSWORD = 1;
 
-    /** Looks for a user. Reads only the pages on the way to it, so that it is cheap for a file that is not on the local disk. */
+    /** Looks up a user. Reads only the pages on the path to it, so it is cheap for a remote file. */
     public static Optional<AuthUser> find(BboltFile snapshot, String name) throws IOException {
         Optional<MemorySegment> record = new ClusterBuckets(snapshot.root()).value("authUsers", name);
         return record.isPresent() ? Optional.of(parse(name, record.get())) : Optional.empty();

@@ -7,8 +7,8 @@ import java.util.Arrays;
 import java.util.HexFormat;
 
 /**
- * SHA-256 over a stream whose last 32 bytes may be the SHA-256 of the bytes before them. Which bytes are the last is known only at the end, so the
- * newest 32 are always held back. One thread at a time.
+ * Computes SHA-256 over a stream whose last 32 bytes may be the SHA-256 of the bytes before them. The end is not known
+ * in advance, so the latest 32 bytes are always held back. Not thread-safe.
  */
 final class BodyDigest {
     /** Bytes of a trailer. */
@@ -27,7 +27,7 @@ final class BodyDigest {
         }
     }
 
-    /** Takes the next bytes of the stream. */
+    /** Consumes the next bytes of the stream. */
     void update(ByteBuffer bytes) {
         total += bytes.remaining();
         int leaving = bytes.remaining() - (TRAILER - heldBytes);
@@ -46,7 +46,7 @@ final class BodyDigest {
         heldBytes += kept;
     }
 
-    /** Bytes taken so far. */
+    /** Returns the bytes consumed so far. */
     long total() {
         return total;
     }
@@ -66,7 +66,7 @@ final class BodyDigest {
     }
 
     /**
-     * What a stream came to, in lower-case hex.
+     * The digests of a stream, in lower-case hex.
      *
      * @param whole SHA-256 of all bytes
      * @param body SHA-256 of all but the last 32

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The children of branch pages. A busy etcd leaves many old versions of a branch behind in free pages, each equal to the next but for its last few
- * children; so children go into blocks of sixteen, each of which points to the block before it, and a block that is there already is used again.
- * Exact: blocks are compared byte by byte.
+ * Stores the children of branch pages compactly. A busy etcd leaves many old versions of a branch in free pages, which
+ * differ only in their last few children. So children are stored in blocks of sixteen, each pointing to the previous
+ * block, and identical blocks are shared. Sharing is exact: blocks are compared byte by byte.
  *
  * <pre>
  *   block   = back head head×child        back: distance to the block before, 0 for the first
@@ -15,7 +15,7 @@ import java.util.List;
  *   key     = row key, relative to the one before | length bytes (in a RAW block)
  * </pre>
  *
- * One thread at a time.
+ * Not thread-safe.
  */
 final class BranchLog {
     private static final int BLOCK = 16;
@@ -26,7 +26,7 @@ final class BranchLog {
 
     private final ByteLog blocks = new ByteLog();
     private final ByteLog block = new ByteLog();
-    /** Places of blocks, open addressing; 0 is an empty slot. */
+    /** Block offsets, with open addressing; 0 is an empty slot. */
     private int[] table = new int[FIRST_TABLE];
 
     private int tabled;
@@ -52,12 +52,12 @@ final class BranchLog {
     /** One child of a branch. */
     record Child(Key key, long page) {}
 
-    /** Bytes of memory taken. */
+    /** Returns the memory used, in bytes. */
     long memory() {
         return blocks.memory() + block.memory() + (long) table.length * Integer.BYTES;
     }
 
-    /** Begins the next branch. */
+    /** Starts the next branch. */
     void begin(KeyForm keys) {
         form = keys;
         lastBlock = 0;
@@ -87,7 +87,7 @@ final class BranchLog {
         }
     }
 
-    /** Ends the branch, and returns what {@link #read} takes. */
+    /** Ends the branch and returns its handle for {@link #read}. */
     long end() {
         if (inBlock > 0) {
             closeBlock();
@@ -95,7 +95,7 @@ final class BranchLog {
         return lastBlock;
     }
 
-    /** The children of a branch. */
+    /** Returns the children of a branch. */
     List<Child> read(long lastOfBranch, int count) {
         var places = new ArrayList<Long>();
         for (long place = lastOfBranch; place != 0; place = before(place)) {
@@ -150,7 +150,7 @@ final class BranchLog {
         block.truncate(0);
     }
 
-    /** The slot of the block that equals the current one, or the empty slot for it. */
+    /** Returns the slot of an identical block, or the empty slot for the current one. */
     private int find(int head) {
         int slot = hash(block.read(0), block.size(), lastBlock) & table.length - 1;
         while (table[slot] != 0 && !equalsCurrent(table[slot], head)) {
@@ -169,8 +169,8 @@ final class BranchLog {
             return false;
         }
         ByteLog.Reader current = block.read(0);
-        // Children are self-delimiting, so of two blocks with equal heads neither is a prefix of the other: the end of
-        // the log is never passed.
+        // Children are self-delimiting, so with equal heads neither block is a prefix of the other. The loop therefore
+        // never reads past the end of the buffer.
         while (current.at() < block.size()) {
             if (stored.get() != current.get()) {
                 return false;
@@ -197,7 +197,7 @@ final class BranchLog {
         }
     }
 
-    /** Bytes of the children of a stored block. */
+    /** Returns the encoded size of a stored block's children. */
     private long lengthOf(long place) {
         ByteLog.Reader reader = blocks.read(place);
         reader.getVarint();

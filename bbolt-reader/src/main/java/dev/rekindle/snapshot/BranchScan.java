@@ -6,7 +6,7 @@ import dev.rekindle.bbolt.PageLayout;
 import dev.rekindle.bbolt.SnapshotCorruptException;
 import dev.rekindle.snapshot.BranchLog.KeyForm;
 
-/** Proves one branch that is in memory as a whole, and remembers its children. One thread at a time. */
+/** Verifies a branch that is entirely in memory, and records its children. Not thread-safe. */
 final class BranchScan {
     private static final long FIRST_TREE_PAGE = 2;
 
@@ -22,8 +22,8 @@ final class BranchScan {
     /**
      * Scans a branch.
      *
-     * @return where its children are in the {@link BranchLog}
-     * @throws SnapshotCorruptException if it is not sound
+     * @return the position of its children in the {@link BranchLog}
+     * @throws SnapshotCorruptException if it is invalid
      */
     long scan(PageImage branch) throws SnapshotCorruptException {
         int tableEnd = branch.tableEnd();

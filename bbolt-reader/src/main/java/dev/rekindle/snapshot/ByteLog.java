@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** A growing sequence of bytes in chunks of 64 KiB: appended at the end, read anywhere, never copied to grow. One thread at a time. */
+/**
+ * An appendable, random-access byte buffer. Grows in 64 KiB chunks, so full chunks are never copied. Not thread-safe.
+ */
 final class ByteLog {
     private static final int CHUNK_BITS = 16;
     private static final int CHUNK = 1 << CHUNK_BITS;
@@ -18,12 +20,12 @@ final class ByteLog {
     private int used;
     private long before;
 
-    /** Bytes appended so far: where the next goes. */
+    /** Returns the bytes appended so far, which is the next write position. */
     long size() {
         return before + used;
     }
 
-    /** Bytes of memory taken. */
+    /** Returns the memory used, in bytes. */
     long memory() {
         return (chunks.isEmpty() ? 0 : (chunks.size() - 1L) * CHUNK) + tail.length;
     }
@@ -58,7 +60,7 @@ final class ByteLog {
         putInt((int) (value >>> Integer.SIZE));
     }
 
-    /** A number in as many groups of seven bits as it needs, the lowest first. */
+    /** Appends a varint: groups of seven bits, lowest first. */
     void putVarint(long value) {
         long rest = value;
         while ((rest & ~0x7FL) != 0) {
@@ -68,7 +70,7 @@ final class ByteLog {
         put((int) rest);
     }
 
-    /** A number below 2^40 in five bytes, which {@link #setPointer} can replace later. */
+    /** Appends a number below 2^40 as five bytes, which {@link #setPointer} can overwrite later. */
     void putPointer(long value) {
         checkPointer(value);
         for (int i = 0; i < POINTER_BYTES; i++) {
@@ -83,7 +85,7 @@ final class ByteLog {
         }
     }
 
-    /** Appends all of another log. */
+    /** Appends the content of another buffer. */
     void putAll(ByteLog other) {
         long rest = other.size();
         for (byte[] chunk : other.chunks) {
@@ -93,7 +95,7 @@ final class ByteLog {
         }
     }
 
-    /** Forgets everything from {@code size} on, which is not larger than {@link #size} and in the newest chunk or before it. */
+    /** Discards everything from {@code size} on, which must not exceed {@link #size}. */
     void truncate(long size) {
         while (size < before) {
             chunks.removeLast();
@@ -103,7 +105,7 @@ final class ByteLog {
         used = (int) (size - before);
     }
 
-    /** A reader that stands at {@code at}. */
+    /** Returns a reader positioned at {@code at}. */
     Reader read(long at) {
         return new Reader(at);
     }
@@ -130,7 +132,7 @@ final class ByteLog {
         }
     }
 
-    /** Reads forward from one place. */
+    /** Reads sequentially from a position. */
     final class Reader {
         private long at;
 

@@ -32,7 +32,7 @@ final class Bytes {
         return (long) LONG.get(bytes, at);
     }
 
-    /** The number as etcd writes it into keys: most significant byte first. */
+    /** Reads a big-endian number, as etcd writes it in keys. */
     static long bigEndian(byte[] bytes, int at) {
         return (long) BIG_LONG.get(bytes, at);
     }

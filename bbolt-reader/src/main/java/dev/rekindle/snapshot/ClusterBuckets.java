@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Reads what a snapshot says of its cluster, from every bucket but {@code key} (etcd {@code server/storage/schema/}). A missing bucket is empty. */
+/**
+ * Reads cluster state from every bucket except {@code key} (etcd {@code server/storage/schema/}). A missing bucket
+ * counts as empty.
+ */
 final class ClusterBuckets {
     private static final int AUTH_ENABLED = 1;
 
@@ -28,7 +31,7 @@ final class ClusterBuckets {
         return root.bucket(name.getBytes(UTF_8));
     }
 
-    /** The main revision under a key of bucket {@code meta}. */
+    /** Returns the main revision stored under a key of bucket {@code meta}. */
     OptionalLong compaction(String key) throws IOException {
         Optional<MemorySegment> value = value("meta", key);
         if (value.isEmpty()) {
@@ -42,7 +45,7 @@ final class ClusterBuckets {
         return OptionalLong.of(Revision.decode(value.get()).main());
     }
 
-    /** A text value, such as a version. */
+    /** Returns a text value, such as a version. */
     Optional<String> text(String bucket, String key) throws IOException {
         return value(bucket, key).map(ClusterBuckets::text);
     }
@@ -73,7 +76,7 @@ final class ClusterBuckets {
                 rows("authRoles", cursor -> text(cursor.key())));
     }
 
-    /** The value under a key of a bucket; empty where one of the two is missing. */
+    /** Returns a value, or empty if the bucket or key is missing. */
     Optional<MemorySegment> value(String bucket, String key) throws IOException {
         Optional<Bucket> found = bucket(bucket);
         return found.isPresent() ? found.get().get(key.getBytes(UTF_8)) : Optional.empty();

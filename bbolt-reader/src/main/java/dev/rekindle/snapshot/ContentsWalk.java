@@ -19,9 +19,11 @@ import java.util.Set;
 import java.util.zip.CRC32C;
 
 /**
- * Goes through a scanned snapshot from its root in key order: proves every tree, demands of each of etcd's buckets what etcd puts there, and adds up
- * the status hash (etcd {@code etcdutl/snapshot/v3_snapshot.go}, {@code Status}: root buckets in order; of each its name, then key and value of
- * every entry, of a bucket inside a bucket only the name).
+ * Walks a scanned snapshot from its root in key order. Verifies every tree, checks etcd's buckets against etcd's
+ * schema, and computes the status hash.
+ *
+ * <p>The hash follows etcd {@code etcdutl/snapshot/v3_snapshot.go}, {@code Status}: for each root bucket in order, its
+ * name and then the key and value of every entry. A nested bucket contributes only its name.
  */
 final class ContentsWalk {
     private static final Set<EtcdBucket> NEEDED = EnumSet.of(EtcdBucket.KEY, EtcdBucket.META);
@@ -43,7 +45,7 @@ final class ContentsWalk {
                 scanned.rows().log().map(log -> new LiveKeys(log, scanned.rows().emptyKey()));
     }
 
-    /** Proves everything that the root leads to. */
+    /** Verifies everything that is reachable from the root. */
     static ContentsWalk of(PageScanner scanned) throws SnapshotCorruptException {
         var walk = new ContentsWalk(scanned);
         walk.trees.tree(scanned.meta().root(), 0, 0, walk::rootLeaf);
@@ -58,32 +60,32 @@ final class ContentsWalk {
         return walk;
     }
 
-    /** CRC-32C over all buckets, unsigned 32 bit. */
+    /** Returns the CRC-32C over all buckets, unsigned 32 bit. */
     long statusHash() {
         return Integer.toUnsignedLong(hash);
     }
 
-    /** Entries of all buckets. */
+    /** Returns the number of entries in all buckets. */
     long entries() {
         return entries;
     }
 
-    /** Main revision of the last row, or 0. */
+    /** Returns the main revision of the last row, or 0. */
     long revision() {
         return revision;
     }
 
-    /** Number of leases. */
+    /** Returns the number of leases. */
     long leases() {
         return leases;
     }
 
-    /** What the small buckets say. */
+    /** Returns the content of the small buckets. */
     SchemaRows schema() {
         return schema;
     }
 
-    /** The rows, if they were all remembered. */
+    /** Returns the rows, if all of them were collected. */
     Optional<LiveKeys> liveKeys() {
         return liveKeys.filter(
                 rows -> scanned.rows().log().filter(log -> !log.isOver()).isPresent());
@@ -114,14 +116,14 @@ final class ContentsWalk {
         }
     }
 
-    /** Proves the page of an inline bucket. */
+    /** Verifies the page of an inline bucket. */
     private Leaf inline(PageImage image) throws SnapshotCorruptException {
         var log = new PageLog();
         log.leaf(scanned.leaves().scan(image));
         return (Leaf) log.read(0);
     }
 
-    /** A leaf of a root bucket. */
+    /** Visits a leaf of a top-level bucket. */
     private void leaf(Optional<EtcdBucket> bucket, long page, Leaf leaf, int depth) throws SnapshotCorruptException {
         entries += leaf.count();
         boolean buckets = leaf.content() == LeafContent.KEPT && hasBuckets(kept(page, leaf));
@@ -143,7 +145,7 @@ final class ContentsWalk {
                 leases += leaf.count();
             }
             case META, CLUSTER, AUTH -> {
-                // A leaf that is not kept has no key whose value is known.
+                // Only kept leaves can contain keys that the schema defines.
                 if (leaf.content() == LeafContent.KEPT) {
                     values(bucket, kept(page, leaf));
                 }
@@ -217,7 +219,7 @@ final class ContentsWalk {
         }
     }
 
-    /** A leaf of a bucket inside a bucket that is not etcd's: proved, but not part of the hash. */
+    /** Verifies a leaf of a bucket nested in a non-etcd bucket. It is not part of the hash. */
     private void nestedLeaf(long page, Leaf leaf, int depth) throws SnapshotCorruptException {
         if (leaf.content() == LeafContent.KEPT) {
             LeafEntries inside = kept(page, leaf);

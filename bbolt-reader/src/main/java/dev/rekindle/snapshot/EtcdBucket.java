@@ -22,12 +22,12 @@ enum EtcdBucket {
         this.id = id;
     }
 
-    /** The bucket with that name, unless it is not one of etcd's. */
+    /** Returns the etcd bucket with this name, if there is one. */
     static Optional<EtcdBucket> named(String name) {
         return Arrays.stream(values()).filter(bucket -> bucket.id.equals(name)).findAny();
     }
 
-    /** Whether every entry of a root leaf, proved by a scan, is one of these: then no bucket of the file is inside another. */
+    /** Returns whether all entries of a verified root leaf are etcd buckets. If so, the file has no nested buckets. */
     static boolean areAllOf(LeafEntries root) {
         for (int i = 0; i < root.count(); i++) {
             if (!root.isBucket(i) || named(root.name(i)).isEmpty()) {

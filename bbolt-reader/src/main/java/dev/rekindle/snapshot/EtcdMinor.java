@@ -4,13 +4,13 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A minor release of etcd, such as 3.6: what decides whether a server can read a store. */
+/** A minor release of etcd, such as 3.6. It determines whether a server can read a store. */
 public record EtcdMinor(int major, int minor) implements Comparable<EtcdMinor> {
     private static final Pattern VERSION = Pattern.compile("v?(\\d{1,4})\\.(\\d{1,4})(?:[.+-].*)?");
 
     private static final int ETCD = 3;
 
-    /** Refuses negative numbers. */
+    /** Rejects negative numbers. */
     public EtcdMinor {
         if (major < 0 || minor < 0) {
             throw new IllegalArgumentException(major + "." + minor);
@@ -26,8 +26,8 @@ public record EtcdMinor(int major, int minor) implements Comparable<EtcdMinor> {
     }
 
     /**
-     * By the tag of an image, such as {@code registry:5000/etcd:v3.6.16@sha256:…}; empty where it has none, or one that is no release of etcd 3: an image of
-     * one's own may count its releases otherwise.
+     * Parses the tag of an image such as {@code registry:5000/etcd:v3.6.16@sha256:…}. Returns empty if there is no tag
+     * or it is not an etcd 3 release, because a custom image may use its own version numbers.
      */
     public static Optional<EtcdMinor> ofImage(String image) {
         String named = image.split("@", 2)[0];

@@ -10,11 +10,12 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 
 /**
- * Feeds a local file to a {@link SnapshotScanner} in one sequential pass: this thread reads and examines the pages, a second one hashes. Large reads
- * in file order are what disks and a small page cache are good at. Memory is a few buffers and what the scanner takes.
+ * Feeds a local file to a {@link SnapshotScanner} in one sequential pass. The calling thread reads and checks the
+ * pages, and a second thread hashes. Large sequential reads suit disks and a small page cache. Needs a few buffers in
+ * addition to the scanner's memory.
  */
 final class FileScan implements AutoCloseable {
-    /** A ring that stays in the processor's caches. Outside the heap, where a channel reads without copying once more. */
+    /** The buffer ring fits in the CPU caches. It is off-heap, which saves a copy on each channel read. */
     private static final int BUFFERS = 16;
 
     private static final int BUFFER_BYTES = 256 << 10;
@@ -68,7 +69,10 @@ final class FileScan implements AutoCloseable {
         return scanner.finish();
     }
 
-    /** Hashes until a buffer without bytes comes. A buffer is free again when it is hashed: the reader, who alone takes it, is done with it first. */
+    /**
+     * Hashes until an empty buffer arrives. A hashed buffer can be freed at once, because only the reader reuses it,
+     * and only after it has finished with it.
+     */
     private void digest() {
         try {
             for (ByteBuffer buffer = filled.take(); buffer.hasRemaining(); buffer = filled.take()) {
@@ -80,7 +84,7 @@ final class FileScan implements AutoCloseable {
         }
     }
 
-    /** Stops the digest thread, if it still runs, and waits until it has: it never waits for long itself. */
+    /** Stops the digest thread and waits for it, which never takes long. */
     @Override
     public void close() {
         digest.interrupt();

@@ -1,6 +1,6 @@
 package dev.rekindle.snapshot;
 
-/** A set of at most so many fingerprints: open addressing, a quarter of the slots empty, sixteen bytes for each. */
+/** A fixed-capacity set of fingerprints. Uses open addressing with a quarter of the slots empty: 16 bytes per entry. */
 final class FingerprintSet {
     private static final int SPARE_SHIFT = 3;
 
@@ -9,14 +9,14 @@ final class FingerprintSet {
 
     private final int[] second;
 
-    /** @param most fingerprints that will be added at most */
+    /** Creates a set with the given maximum number of fingerprints. */
     FingerprintSet(long most) {
         int slots = Math.toIntExact(most + most / 3 + 1);
         first = new long[slots];
         second = new int[slots];
     }
 
-    /** Adds one; {@code false} if it was there. */
+    /** Adds a fingerprint. Returns false if it was already present. */
     boolean add(long firstPart, int secondPart) {
         // The first part is evenly spread below 2^61, and so is its product with the number of slots.
         int slot = (int) Math.unsignedMultiplyHigh(firstPart << SPARE_SHIFT, first.length);

@@ -11,14 +11,14 @@ import dev.rekindle.bbolt.SnapshotCorruptException;
 import java.util.BitSet;
 
 /**
- * Proves a stored freelist as its pages pass: a freelist page with this page's number, whose entries ascend and lie in the file. etcd stores none on
- * Linux; databases from elsewhere have one.
+ * Verifies a stored freelist as its pages stream by: it has the right page type and number, and its entries ascend and
+ * are within the file. etcd stores no freelist on Linux, but databases from other systems have one.
  */
 final class FreelistScan {
     private static final long FIRST_TREE_PAGE = 2;
 
     private final Meta meta;
-    /** The distance of every entry to the one before: a byte or two each. */
+    /** The delta from each entry to the previous one: one or two bytes each. */
     private final ByteLog distances = new ByteLog();
 
     private long overflow;
@@ -30,17 +30,17 @@ final class FreelistScan {
         this.meta = meta;
     }
 
-    /** Whether page {@code id} is part of the freelist, all pages before it having been taken. */
+    /** Returns whether page {@code id} belongs to the freelist. All earlier pages must have been consumed. */
     boolean wants(long id) {
         return meta.hasFreelist() && id >= meta.freelist() && id <= meta.freelist() + overflow;
     }
 
-    /** Further pages that the freelist takes. */
+    /** Returns the freelist's number of overflow pages. */
     long overflow() {
         return overflow;
     }
 
-    /** Takes the next page. */
+    /** Consumes the next page. */
     void take(PageImage image) throws SnapshotCorruptException {
         int at = 0;
         if (image.page() == meta.freelist()) {
@@ -51,7 +51,7 @@ final class FreelistScan {
         }
     }
 
-    /** The free pages. */
+    /** Returns the free pages. */
     BitSet pages() {
         var pages = new BitSet();
         ByteLog.Reader reader = distances.read(0);

@@ -9,16 +9,17 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
- * Computes HashKV(R, C) by walking back through the rows from R (etcd {@code server/storage/mvcc/hash.go}, {@code kvHasher}; {@code key_index.go},
- * {@code keep}).
+ * Computes HashKV(R, C) by walking the rows backwards from R (etcd {@code server/storage/mvcc/hash.go}, {@code
+ * kvHasher}; {@code key_index.go}, {@code keep}).
  *
- * <p>etcd hashes forward: the name of the bucket, then key and value of every row up to R, except (1) a row up to C that is not the newest of its
- * key up to R, or is a deletion, unless no key is live at R at all; (2) a deletion at C itself. Walking back, whether a row is the newest of its key
- * is whether the key has not been met; and the CRC of the rows behind is prefixed with that of each row ({@link Crc32cCombiner}).
+ * <p>etcd hashes forwards: the bucket name, then key and value of every row up to R, except (1) a row up to C that is
+ * not the newest of its key up to R, or is a deletion, unless no key is live at R at all; (2) a deletion at C itself.
+ * In a backward walk, a row is the newest of its key if the key has not been seen yet, and each row's CRC is prepended
+ * to that of the later rows ({@link Crc32cCombiner}).
  *
- * <p>A finished compaction has left at most one row for each key up to its revision. So only the keys of later rows are remembered ({@link KeySet}):
- * memory grows with the number of keys written since the last compaction, minutes in a Kubernetes cluster, and of a never compacted store with that
- * of all its keys.
+ * <p>A finished compaction leaves at most one row per key up to its revision, so only the keys of later rows are
+ * tracked ({@link KeySet}). Memory grows with the number of keys written since the last compaction: a few minutes'
+ * worth in a Kubernetes cluster, or all keys in a store that was never compacted.
  */
 final class HashKvWalk {
     private static final byte[] NAME = {'k', 'e', 'y'};
@@ -28,9 +29,9 @@ final class HashKvWalk {
     private final KeySet seen = new KeySet();
     private byte[] scratch = new byte[64 << 10];
 
-    /** The rows hashed whether or not any key is live, and those of rule (1) kept. */
+    /** The rows that are hashed if any key is live, that is, with rule (1) applied. */
     private final Suffix kept = new Suffix();
-    /** The same and the rows that rule (1) leaves out; given up as soon as a live key is met. */
+    /** The same plus the rows that rule (1) omits. No longer updated once a live key is seen. */
     private final Suffix all = new Suffix();
 
     private boolean anyLive;
@@ -41,8 +42,10 @@ final class HashKvWalk {
     }
 
     /**
-     * @param compacted the compaction C to take account of, −1 for none; not below {@code finished}
-     * @param finished the last compaction that has removed its rows, −1 for none
+     * Computes the hash.
+     *
+     * @param compacted the compaction C, or −1 for none; at least {@code finished}
+     * @param finished the last compaction that has removed its rows, or −1 for none
      */
     static HashKv hash(Optional<Bucket> keys, long revision, long compacted, long finished) throws IOException {
         var walk = new HashKvWalk(compacted, finished);
@@ -90,7 +93,7 @@ final class HashKvWalk {
         crc.update(scratch, 0, length);
     }
 
-    /** The end of a run of bytes: its CRC-32C and length. */
+    /** The CRC-32C and length of a suffix of the hashed bytes. */
     private static final class Suffix {
         private int crc;
         private long length;

@@ -26,7 +26,7 @@ final class JsonReader {
     private int at;
     private int depth;
 
-    /** @param what whose value this is, for people */
+    /** Creates a reader; {@code what} names the value in messages. */
     JsonReader(MemorySegment utf8, String what) throws SnapshotCorruptException {
         this.what = what;
         try {
@@ -39,7 +39,7 @@ final class JsonReader {
         }
     }
 
-    /** Reads the value of the member with this name, exactly. */
+    /** Consumes exactly the value of the named member. */
     interface MemberValue {
         void read(String name) throws SnapshotCorruptException;
     }
@@ -118,7 +118,7 @@ final class JsonReader {
         return string.toString();
     }
 
-    /** Passes over one value of any type. */
+    /** Skips one value of any type. */
     void skip() throws SnapshotCorruptException {
         blank();
         switch (at < text.length() ? text.charAt(at) : ' ') {
@@ -131,7 +131,7 @@ final class JsonReader {
         }
     }
 
-    /** Demands that nothing follows. */
+    /** Requires the end of the input. */
     void end() throws SnapshotCorruptException {
         blank();
         if (at != text.length()) {
@@ -139,7 +139,7 @@ final class JsonReader {
         }
     }
 
-    /** {@code text} with everything outside printable ASCII replaced, and cut to a length that a message can carry. */
+    /** Replaces everything outside printable ASCII and truncates the text, for messages. */
     static String printable(String text) {
         String plain = text.replaceAll("[^ -~]", "?");
         return plain.length() > SHOWN ? plain.substring(0, SHOWN) + "…" : plain;

@@ -8,9 +8,10 @@ import java.util.zip.Deflater;
 import java.util.zip.Inflater;
 
 /**
- * The bytes of leaves that are read once the tree is known: those of the root bucket, and those with entries of etcd's small buckets. Every commit
- * of etcd writes a new root leaf, nearly equal to the last, and leaves the old one behind in a free page; so leaves are kept in groups of 64 KiB
- * that are compressed as they fill, which leaves some forty bytes of each. One thread at a time; {@link #close} frees the compressor.
+ * Stores the leaves that are read once the tree is known: those of the root bucket and of etcd's small buckets. Every
+ * etcd commit writes an almost identical root leaf and leaves the old one in a free page. So leaves are stored in 64
+ * KiB groups that are compressed when full, to about 40 bytes per leaf. Not thread-safe; {@link #close} frees the
+ * compressor.
  */
 final class KeptLeaves implements AutoCloseable {
     private static final int GROUP_BITS = 16;
@@ -24,7 +25,7 @@ final class KeptLeaves implements AutoCloseable {
     private int inflatedGroup = -1;
     private byte[] inflated = new byte[0];
 
-    /** Keeps bytes, and returns where. */
+    /** Stores bytes and returns a pointer to them. */
     long add(byte[] bytes, int from, int to) {
         if (filling.size() >= GROUP) {
             compress();
@@ -35,12 +36,12 @@ final class KeptLeaves implements AutoCloseable {
         return pointer;
     }
 
-    /** Bytes of memory taken. */
+    /** Returns the memory used, in bytes. */
     long memory() {
         return memory + filling.memory();
     }
 
-    /** A copy of what {@link #add} was given. */
+    /** Returns a copy of the bytes passed to {@link #add}. */
     byte[] read(long pointer) {
         int group = (int) (pointer >>> GROUP_BITS);
         if (group != inflatedGroup || group == groups.size()) {

@@ -3,23 +3,23 @@ package dev.rekindle.snapshot;
 import java.util.Arrays;
 import java.util.HexFormat;
 
-/** A key taken out of its page. Sorts as bbolt sorts: by unsigned bytes. */
+/** A key copied out of its page. Sorts by unsigned bytes, as bbolt does. */
 final class Key implements Comparable<Key> {
     private static final int SHOWN = 24;
 
     private final byte[] bytes;
 
-    /** @param bytes not changed by anybody from now on */
+    /** Wraps an array, which must not be modified afterwards. */
     Key(byte[] bytes) {
         this.bytes = bytes;
     }
 
-    /** The bytes themselves, not to be changed. */
+    /** Returns the backing array, which must not be modified. */
     byte[] bytes() {
         return bytes;
     }
 
-    /** The main revision, if this has the form of a row key. */
+    /** Returns the main revision. Valid only for a row key. */
     long main() {
         return RowKey.main(bytes, 0);
     }
@@ -39,13 +39,13 @@ final class Key implements Comparable<Key> {
         return Arrays.hashCode(bytes);
     }
 
-    /** The first bytes in hex. */
+    /** Returns the first bytes in hex. */
     @Override
     public String toString() {
         return show(bytes, 0, bytes.length);
     }
 
-    /** The first bytes of a key in hex, for a message. */
+    /** Formats the first bytes of a key in hex, for messages. */
     static String show(byte[] bytes, int from, int to) {
         int shown = Math.min(to - from, SHOWN);
         return HexFormat.of().formatHex(bytes, from, from + shown) + (shown < to - from ? "…" : "");

@@ -3,9 +3,10 @@ package dev.rekindle.snapshot;
 import java.security.SecureRandom;
 
 /**
- * Tells user keys apart in twelve bytes. Two polynomial hashes modulo the Mersenne prime 2^61−1, whose bases are drawn at random for every scan: for
- * any two different keys, chosen by whomever, 61 bits of one and 32 of the other agree with a probability below (length/4) · 2^−92. Ten million keys
- * of a hundred bytes collide with a probability below 10^−12. One thread at a time.
+ * Computes a 12-byte fingerprint of a user key from two polynomial hashes modulo the Mersenne prime 2^61−1, with random
+ * bases for every scan. For any two different keys, even adversarial ones, 61 bits of one hash and 32 of the other
+ * match with a probability below (length/4) · 2^−92. Ten million 100-byte keys collide with a probability below 10^−12.
+ * Not thread-safe.
  */
 final class KeyFingerprint {
     /** Bytes of a fingerprint. */
@@ -32,12 +33,12 @@ final class KeyFingerprint {
         this.base2 = base2;
     }
 
-    /** Another one that gives equal keys equal fingerprints. */
+    /** Returns a new instance that computes the same fingerprints. */
     KeyFingerprint sibling() {
         return new KeyFingerprint(base1, base2);
     }
 
-    /** The fingerprint that this one gives the key without bytes. */
+    /** Returns the fingerprint of the empty key. */
     KeyFingerprint ofEmptyKey() {
         KeyFingerprint empty = sibling();
         empty.begin();
@@ -45,7 +46,7 @@ final class KeyFingerprint {
         return empty;
     }
 
-    /** Begins the next key. */
+    /** Starts the next key. */
     void begin() {
         hash1 = 0;
         hash2 = 0;
@@ -53,7 +54,7 @@ final class KeyFingerprint {
         word = 0;
     }
 
-    /** Takes the key's next bytes. */
+    /** Consumes the key's next bytes. */
     void update(byte[] bytes, int from, int to) {
         int at = from;
         for (; at < to && (length & 3) != 0; at++) {
@@ -74,12 +75,12 @@ final class KeyFingerprint {
         fold(length);
     }
 
-    /** Sixty-one bits. */
+    /** Returns the first 61 bits. */
     long first() {
         return hash1;
     }
 
-    /** Thirty-two bits. */
+    /** Returns the remaining 32 bits. */
     int second() {
         return (int) hash2;
     }

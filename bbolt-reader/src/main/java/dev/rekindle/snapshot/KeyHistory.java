@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What user keys were at a revision, and how they became so. Bucket {@code key} is ordered by time, so every question walks back from its revision:
- * the first row of a key that is met is the one that counts.
+ * Queries the state of user keys at a revision, and their history. Bucket {@code key} is ordered by revision, so a
+ * query walks backwards from its revision and uses the first row that it finds for each key.
  */
 final class KeyHistory {
     private static final Comparator<Row> BY_KEY = (one, other) -> PageLayout.compareKeys(one.key(), other.key());
@@ -22,7 +22,7 @@ final class KeyHistory {
         this.keys = keys;
     }
 
-    /** Live keys that begin with {@code prefix}, as a range read returns them, sorted. */
+    /** Returns the live keys that start with {@code prefix}, sorted, as a range read would. */
     List<Row> list(byte[] prefix, long revision) throws IOException {
         List<Row> rows = new ArrayList<>();
         forEachLive(prefix, revision, cursor -> {
@@ -35,7 +35,7 @@ final class KeyHistory {
         return rows;
     }
 
-    /** Number of keys that {@link #list} returns. */
+    /** Counts the keys that {@link #list} returns. */
     long count(byte[] prefix, long revision) throws IOException {
         var count = new Tally();
         forEachLive(
@@ -43,7 +43,7 @@ final class KeyHistory {
         return count.sum;
     }
 
-    /** Number of live keys, with and without the empty one. */
+    /** Counts the live keys, with and without the empty key. */
     KeyCounts counts(long revision) throws IOException {
         var readable = new Tally();
         var live = new Tally();
@@ -54,7 +54,7 @@ final class KeyHistory {
         return new KeyCounts(readable.sum, live.sum);
     }
 
-    /** The key as a read returns it. */
+    /** Returns the key as a read would. */
     Optional<KeyValue> get(byte[] key, long revision) throws IOException {
         MemorySegment wanted = MemorySegment.ofArray(key);
         var cursor = new RowCursor(keys);
@@ -67,7 +67,7 @@ final class KeyHistory {
         return Optional.empty();
     }
 
-    /** All rows of the key, oldest first. */
+    /** Returns all rows of the key, oldest first. */
     List<Row> history(byte[] key) throws IOException {
         MemorySegment wanted = MemorySegment.ofArray(key);
         List<Row> rows = new ArrayList<>();

@@ -3,8 +3,8 @@ package dev.rekindle.snapshot;
 import java.util.Arrays;
 
 /**
- * The keys of one page as they go by: how many, whether they ascend, whether all have the form of a row key, and which were the first and the
- * last. Holds on to the arrays that the first and the newest key lie in; nothing is copied.
+ * Tracks the keys of one page: their count, whether they ascend, whether all are row keys, and the first and last key.
+ * References the arrays of the first and latest key instead of copying them.
  */
 final class KeyRun {
     private byte[] first = new byte[0];
@@ -18,13 +18,12 @@ final class KeyRun {
     private long lastMain;
     private long lastSub;
 
-    /** Forgets everything. */
     void clear() {
         count = 0;
         rowKeys = true;
     }
 
-    /** Takes the next key; {@code false} if it does not sort after the one before, as unsigned bytes. */
+    /** Adds the next key. Returns false if it does not sort after the previous one, as unsigned bytes. */
     boolean add(byte[] bytes, int from, int to) {
         boolean ascends;
         if (rowKeys && RowKey.is(bytes, from, to)) {
@@ -50,7 +49,7 @@ final class KeyRun {
         return ascends;
     }
 
-    /** Moves the first key to an array of its own, for when its page will not stay. */
+    /** Copies the first key, so that its buffer can be reused. */
     void copyFirst() {
         first = Arrays.copyOfRange(first, firstFrom, firstTo);
         firstFrom = 0;
@@ -61,7 +60,7 @@ final class KeyRun {
         return count;
     }
 
-    /** Whether there are keys, and all of them have the form of a row key. */
+    /** Returns whether there are keys and all of them have the form of a row key. */
     boolean rowKeys() {
         return rowKeys && count > 0;
     }
@@ -72,7 +71,7 @@ final class KeyRun {
         RowKey.write(log, RowKey.main(first, firstFrom), last, lastFrom, lastTo);
     }
 
-    /** Appends the first and the last key as they are; nothing of an empty run. */
+    /** Appends the first and last key unchanged, or nothing if there are no keys. */
     void writeKeys(ByteLog log) {
         if (count > 0) {
             log.putVarint(firstTo - firstFrom);

@@ -8,8 +8,8 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /**
- * A set of user keys that remembers the first 127 bits of their SHA-256: 24 to 48 bytes a key, however long it is. Two keys that meet there are out
- * of anybody's reach, a forger's included, so membership counts as exact.
+ * A set of user keys that stores 127 bits of their SHA-256: 24 to 48 bytes per key, regardless of its length. A
+ * collision is infeasible even for an attacker, so membership is treated as exact.
  */
 final class KeySet {
     private static final int FIRST_CAPACITY = 1024;
@@ -18,7 +18,7 @@ final class KeySet {
     private final MessageDigest sha256;
     private final byte[] digest = new byte[32];
     private final ByteBuffer words = ByteBuffer.wrap(digest);
-    /** Open addressing: two longs a slot, of which the second is never 0 in a used one. */
+    /** Open addressing with two longs per slot. The second is never 0 in a used slot. */
     private long[] slots = new long[FIRST_CAPACITY * LONGS];
 
     private int size;
@@ -31,7 +31,7 @@ final class KeySet {
         }
     }
 
-    /** Adds a key; false if it was there. */
+    /** Adds a key. Returns false if it was already present. */
     boolean add(MemorySegment key) {
         hash(key);
         long first = words.getLong(0);
@@ -49,7 +49,6 @@ final class KeySet {
         return true;
     }
 
-    /** Whether a key was added. */
     boolean contains(MemorySegment key) {
         hash(key);
         return slots[find(slots, words.getLong(0), words.getLong(Long.BYTES) | 1) + 1] != 0;
@@ -68,7 +67,7 @@ final class KeySet {
         }
     }
 
-    /** The slot of the key, or the free one where it belongs. The hash is uniform already, so its low bits choose. */
+    /** Returns the key's slot, or the free slot for it. The hash is already uniform, so its low bits are the index. */
     private static int find(long[] slots, long first, long second) {
         int mask = slots.length / LONGS - 1;
         int slot = (int) first & mask;

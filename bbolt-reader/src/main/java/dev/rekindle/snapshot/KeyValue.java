@@ -7,11 +7,11 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 
 /**
- * The value of a row in bucket {@code key}: {@code mvccpb.KeyValue} (etcd {@code api/mvccpb/kv.proto}). A deletion's has only the key; a revision
- * bump's is empty.
+ * The value of a row in bucket {@code key}: {@code mvccpb.KeyValue} (etcd {@code api/mvccpb/kv.proto}). For a deletion it has only the key;
+ * for a revision bump it is empty.
  *
  * <p>{@code key} and {@code value} are slices of the bytes it was read from, and live as long as those do. {@link #toString} shows their sizes
- * only: a value may be anybody's Secret.
+ * only: a value may be a Secret.
  *
  * @param key the user's key
  * @param createRevision main revision of the write that created the key
@@ -36,9 +36,9 @@ public record KeyValue(
     private static final MemorySegment NONE = MemorySegment.ofArray(new byte[0]);
 
     /**
-     * Reads one message; of a field that comes twice the later counts, as in protobuf.
+     * Parses one message. If a field occurs twice the last one wins, as in protobuf.
      *
-     * @throws SnapshotCorruptException if a field leads outside the message or has another type than etcd gives it
+     * @throws SnapshotCorruptException if a field extends past the message or has the wrong type
      */
     public static KeyValue parse(MemorySegment message) throws SnapshotCorruptException {
         var fields = new ProtoReader(message, KEY_VALUE, "key-value");
@@ -57,12 +57,12 @@ public record KeyValue(
                 key, numbers[CREATE_REVISION], numbers[MOD_REVISION], numbers[VERSION], value, numbers[LEASE]);
     }
 
-    /** A copy of the user's key. */
+    /** Returns a copy of the user's key. */
     public byte[] keyBytes() {
         return key.toArray(ValueLayout.JAVA_BYTE);
     }
 
-    /** A copy of the user's value. */
+    /** Returns a copy of the user's value. */
     public byte[] valueBytes() {
         return value.toArray(ValueLayout.JAVA_BYTE);
     }

@@ -3,8 +3,8 @@ package dev.rekindle.snapshot;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a value is a {@code mvccpb.KeyValue} while its bytes arrive in pieces, by the same rules as {@link KeyValue#parse}, and feeds the
- * user's key to a fingerprint if there is one. One thread at a time.
+ * Validates an {@code mvccpb.KeyValue} incrementally, by the same rules as {@link KeyValue#parse}, and optionally
+ * fingerprints the user's key. Not thread-safe.
  */
 final class KeyValueWalk {
     private static final int LAST_VARINT_SHIFT = 63;
@@ -20,7 +20,7 @@ final class KeyValueWalk {
     private long number;
     private long field;
 
-    /** @param fingerprint takes the user's key of every message; null if nobody wants it */
+    /** Creates a validator that feeds each message's user key to {@code fingerprint}, unless that is null. */
     KeyValueWalk(@Nullable KeyFingerprint fingerprint) {
         this.fingerprint = fingerprint;
     }
@@ -33,7 +33,7 @@ final class KeyValueWalk {
         MALFORMED
     }
 
-    /** Begins a message of so many bytes. */
+    /** Starts a message of the given length. */
     void begin(long length) {
         state = State.TAG;
         remaining = length;
@@ -46,7 +46,7 @@ final class KeyValueWalk {
         }
     }
 
-    /** Takes the next bytes of the message. */
+    /** Consumes the next bytes of the message. */
     void update(byte[] bytes, int from, int to) {
         int at = from;
         while (at < to && state != State.MALFORMED) {
@@ -65,7 +65,7 @@ final class KeyValueWalk {
         }
     }
 
-    /** Ends the message; whether it was sound. */
+    /** Ends the message and returns whether it was valid. */
     boolean end() {
         if (fingerprint != null) {
             fingerprint.end();

@@ -11,9 +11,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a value written by a Kubernetes API server calls itself; a label for people, not a decoder. Built-in kinds are stored as protobuf in an
- * envelope that begins with {@code k8s\0} (Kubernetes {@code apimachinery/pkg/runtime/generated.proto}, {@code Unknown}), custom resources as JSON
- * that begins with kind and version.
+ * The type of a value written by a Kubernetes API server, for display only; the object is not decoded. Built-in kinds
+ * are stored as protobuf in an envelope that starts with {@code k8s\0} (Kubernetes {@code
+ * apimachinery/pkg/runtime/generated.proto}, {@code Unknown}), custom resources as JSON that starts with kind and
+ * version.
  *
  * @param apiVersion group and version, such as {@code apps/v1}, or a version alone for the core group
  * @param kind such as {@code Deployment}
@@ -24,7 +25,7 @@ public record KubernetesValue(String apiVersion, String kind) {
     private static final int API_VERSION = 1;
     private static final int KIND = 2;
 
-    /** So much of a JSON value holds both names, if they come first. */
+    /** A JSON prefix of this length contains both names, if they come first. */
     private static final int JSON_HEAD = 512;
 
     private static final int LONGEST_NAME = 253;
@@ -32,7 +33,10 @@ public record KubernetesValue(String apiVersion, String kind) {
     private static final Pattern JSON = Pattern.compile("\\s*\\{\\s*\"(apiVersion|kind)\"\\s*:\\s*\"([^\"\\\\]*)\"\\s*,"
             + "\\s*\"(apiVersion|kind)\"\\s*:\\s*\"([^\"\\\\]*)\"");
 
-    /** What the value calls itself, or nothing if it is no Kubernetes object, is encrypted, or has a name that no API server accepts. */
+    /**
+     * Detects the type. Returns empty if the value is not a Kubernetes object, is encrypted, or has a type name that no
+     * API server accepts.
+     */
     public static Optional<KubernetesValue> recognise(MemorySegment value) {
         boolean envelope = value.byteSize() > MAGIC.length
                 && value.asSlice(0, MAGIC.length).mismatch(MemorySegment.ofArray(MAGIC)) < 0;

@@ -7,8 +7,9 @@ import dev.rekindle.bbolt.SnapshotCorruptException;
 import java.util.zip.CRC32C;
 
 /**
- * A leaf too large to hold: its element table comes first and is kept, its keys and values are proved as they pass. They must lie in order and
- * without gaps, as bbolt has always written them, and must be nothing whose value is read.
+ * A leaf too large to keep in memory. Its element table is stored, and its keys and values are verified as they stream
+ * by. They must be in order and contiguous, as bbolt has always written them, and must not include an entry whose value
+ * the scan needs.
  */
 final class LargeLeaf implements SpanningPage {
     private final PageImage table;
@@ -18,7 +19,7 @@ final class LargeLeaf implements SpanningPage {
     private final KeyRun keys = new KeyRun();
     private final CRC32C crc = new CRC32C();
 
-    /** Bytes of the page that have passed. */
+    /** Bytes of the page consumed so far. */
     private long passed;
 
     private int index;
@@ -28,9 +29,11 @@ final class LargeLeaf implements SpanningPage {
     private byte[] keyBefore = new byte[0];
 
     /**
+     * Starts a leaf.
+     *
      * @param header the page's first piece, with its header
      * @param size bytes of the page with all its overflow
-     * @param rows a scan {@link RowScan#aside}
+     * @param rows a scan from {@link RowScan#aside}
      */
     LargeLeaf(PageImage header, long size, RowScan rows) throws SnapshotCorruptException {
         this.overflow = header.overflow();
@@ -65,7 +68,7 @@ final class LargeLeaf implements SpanningPage {
         }
     }
 
-    /** The facts, once all of the page has passed; {@code all} takes over the rows. */
+    /** Returns the summary once the whole page is consumed, and moves the rows to {@code all}. */
     LeafFacts facts(RowScan all) {
         LeafContent content = LeafContent.PLAIN;
         if (keys.rowKeys()) {
@@ -75,7 +78,7 @@ final class LargeLeaf implements SpanningPage {
         return new LeafFacts(keys, (int) crc.getValue(), length, content, pointer);
     }
 
-    /** Takes at most {@code count} bytes, all of which belong to one thing; returns how many. */
+    /** Consumes up to {@code count} bytes of one table, key, value or gap, and returns how many. */
     private int step(byte[] bytes, int at, int count) throws SnapshotCorruptException {
         if (passed < tableEnd) {
             int n = (int) Math.min(count, tableEnd - passed);

@@ -1,18 +1,18 @@
 package dev.rekindle.snapshot;
 
-/** What a leaf holds, judged by its own entries, before anybody knows to which bucket it belongs. */
+/** The kind of content in a leaf, inferred from its entries before its bucket is known. */
 enum LeafContent {
-    /** Keys with the form of row keys, and every value a key-value. */
+    /** Row keys, and every value is a valid KeyValue. */
     ROWS(2),
-    /** Keys with the form of row keys, and a value that is no key-value. */
+    /** Row keys, and at least one value is not a valid KeyValue. */
     UNSOUND_ROWS(3),
-    /** Leases under their own ids. */
+    /** Leases keyed by their ids. */
     LEASES(4),
-    /** Entries of which only the hash matters. */
+    /** Entries that matter only for the hash. */
     PLAIN(5),
-    /** Buckets, or entries with a name or form whose values are read: the leaf's bytes are kept. */
+    /** Buckets, or entries whose values are needed later. The leaf's bytes are kept. */
     KEPT(6),
-    /** Buckets, although the root is known to be elsewhere and to hold only buckets that have none inside: the remains of an old root. */
+    /** Buckets, although the root is another page and has no nested buckets: a stale root. */
     NESTED(9);
 
     private final int code;
@@ -21,12 +21,11 @@ enum LeafContent {
         this.code = code;
     }
 
-    /** The number in a {@link PageLog}. */
+    /** Returns the code used in a {@link PageLog}. */
     int code() {
         return code;
     }
 
-    /** The content with that number. */
     static LeafContent of(int code) {
         for (LeafContent content : values()) {
             if (content.code == code) {

@@ -7,20 +7,14 @@ import dev.rekindle.bbolt.SnapshotCorruptException;
 import java.lang.foreign.MemorySegment;
 import java.nio.charset.StandardCharsets;
 
-/**
- * The entries of a leaf that a {@link LeafScan} has proved.
- *
- * @param leaf the leaf's bytes
- */
+/** The entries of a leaf that a {@link LeafScan} has verified. */
 record LeafEntries(PageImage leaf) {
     private static final long INLINE = 0;
 
-    /** Number of entries. */
     int count() {
         return leaf.count();
     }
 
-    /** Whether the entry is a bucket. */
     boolean isBucket(int index) {
         return leaf.leafFlags(index) == PageLayout.ENTRY_BUCKET;
     }
@@ -33,7 +27,7 @@ record LeafEntries(PageImage leaf) {
         return slice(keyStart(index) + leaf.leafKeySize(index), leaf.leafValueSize(index));
     }
 
-    /** The key as text, a character for every byte. */
+    /** Returns the key as text, one character per byte. */
     String name(int index) {
         return new String(
                 leaf.bytes(),
@@ -42,7 +36,7 @@ record LeafEntries(PageImage leaf) {
                 StandardCharsets.ISO_8859_1);
     }
 
-    /** The bucket that the entry is. */
+    /** Parses the entry as a bucket. */
     Content bucket(int index) throws SnapshotCorruptException {
         long size = leaf.leafValueSize(index);
         if (size < PageLayout.BUCKET_HEADER) {
@@ -69,7 +63,7 @@ record LeafEntries(PageImage leaf) {
         return new Inline(image);
     }
 
-    /** Begins a refusal of one entry. */
+    /** Creates the exception for an invalid entry. */
     SnapshotCorruptException damage(int index, String expected, String found) {
         return leaf.damage(BUCKET, "entry " + JsonReader.printable(name(index)), PageImage.element(index))
                 .expected(expected)
@@ -91,6 +85,6 @@ record LeafEntries(PageImage leaf) {
     /** In a tree of pages. */
     record Tree(long root) implements Content {}
 
-    /** In a page inside the entry, not proved yet. */
+    /** In a page inside the entry, not yet verified. */
     record Inline(PageImage image) implements Content {}
 }

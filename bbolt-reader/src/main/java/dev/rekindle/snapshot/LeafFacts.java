@@ -1,14 +1,13 @@
 package dev.rekindle.snapshot;
 
 /**
- * What a scan found out about one sound leaf.
+ * The summary of one valid leaf.
  *
- * @param keys its keys
  * @param crc CRC-32C over key and value of every entry in order
- * @param length bytes under {@code crc}
- * @param pointer where the rows or the leaf's bytes were put, or {@link #NOWHERE}
+ * @param length bytes covered by {@code crc}
+ * @param pointer where the rows or the leaf's bytes are stored, or {@link #NOWHERE}
  */
 record LeafFacts(KeyRun keys, int crc, long length, LeafContent content, long pointer) {
-    /** Nothing but this record remains of the leaf. */
+    /** Only this summary of the leaf is stored. */
     static final long NOWHERE = -1;
 }

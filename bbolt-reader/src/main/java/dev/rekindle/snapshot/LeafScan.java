@@ -10,8 +10,8 @@ import java.lang.foreign.MemorySegment;
 import java.util.zip.CRC32C;
 
 /**
- * Proves one leaf that is in memory as a whole: bounds, sizes and order of its entries; and finds out what it holds. The facts refer to this scan's
- * state and are good until the next {@link #scan}. One thread at a time.
+ * Verifies the bounds, sizes and order of the entries of an in-memory leaf, and classifies its content. The result
+ * shares this instance's state and is valid until the next {@link #scan}. Not thread-safe.
  */
 final class LeafScan {
     private static final int NONE = -1;
@@ -23,7 +23,7 @@ final class LeafScan {
 
     /** Bytes of keys and values so far. */
     private long length;
-    /** Where keys and values begin and end in the page, and whether they lie there in order without gaps, as bbolt writes them. */
+    /** The range of keys and values in the page, and whether they are in order and contiguous, as bbolt writes them. */
     private long start;
 
     private long end;
@@ -49,7 +49,7 @@ final class LeafScan {
     /**
      * Scans a leaf.
      *
-     * @throws SnapshotCorruptException if it is not sound; a value that is no key-value does not make it unsound
+     * @throws SnapshotCorruptException if its structure is invalid; not for a malformed KeyValue
      */
     LeafFacts scan(PageImage leaf) throws SnapshotCorruptException {
         keys.clear();
@@ -71,12 +71,12 @@ final class LeafScan {
         return new LeafFacts(keys, checksum(leaf, tableEnd), length, content(), pointer(leaf));
     }
 
-    /** From now on, buckets in a leaf are known to be the remains of an old root. */
+    /** Treats any later leaf that contains buckets as a stale root. */
     void expectNoNestedBuckets() {
         nested = Nested.IMPOSSIBLE;
     }
 
-    /** What is wrong with the leaf just scanned, whose content is {@link LeafContent#UNSOUND_ROWS}. */
+    /** Creates the exception for the leaf just scanned, whose content is {@link LeafContent#UNSOUND_ROWS}. */
     SnapshotCorruptException unsoundRow(PageImage leaf) {
         return leaf.damage(KEY_VALUE, "value of element " + unsound, PageImage.element(unsound))
                 .expected("a protobuf message mvccpb.KeyValue")

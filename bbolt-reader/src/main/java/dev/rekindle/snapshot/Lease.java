@@ -22,9 +22,9 @@ public record Lease(long id, long ttl, long remainingTtl) {
     private static final int REMAINING_TTL = 3;
 
     /**
-     * Reads one row of bucket {@code lease}.
+     * Parses one row of bucket {@code lease}.
      *
-     * @throws SnapshotCorruptException if the key is not eight bytes, the value no lease, or the two name different ids
+     * @throws SnapshotCorruptException if the key is not eight bytes, the value is not a lease, or their ids differ
      */
     public static Lease parse(MemorySegment key, MemorySegment value) throws SnapshotCorruptException {
         if (key.byteSize() != Long.BYTES) {

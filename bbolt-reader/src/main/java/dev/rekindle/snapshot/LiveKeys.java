@@ -6,12 +6,14 @@ import java.util.BitSet;
 import java.util.zip.CRC32C;
 
 /**
- * Counts live keys and computes HashKV from the rows that a scan remembered, without their bytes.
+ * Counts live keys and computes HashKV from the row summaries that a scan collected.
  *
- * <p>HashKV at the current revision with a compaction at C (etcd {@code server/storage/mvcc/hash.go}): rows after C count; of those up to C only the
- * newest of every key counts, and only if it is no deletion; if no key is alive, all rows up to C count; a deletion at exactly C never does. Which
- * row is the newest is seen when walking backwards, what a row adds to a CRC when walking forwards; so there are two passes, over 20 to 30 bytes a
- * row, and in between one bit a row and a set of fingerprints.
+ * <p>HashKV at the current revision with a compaction at C (etcd {@code server/storage/mvcc/hash.go}) includes all rows
+ * after C. A row up to C is included only if it is the newest of its key and not a deletion. If no key is live, all
+ * rows up to C are included. A deletion at exactly C is never included.
+ *
+ * <p>Finding the newest rows needs a backward pass, and computing the CRC a forward pass. Both read 20 to 30 bytes per
+ * row, and additionally need one bit per row and a set of fingerprints.
  */
 final class LiveKeys {
     private static final byte[] SEED = "key".getBytes(StandardCharsets.US_ASCII);
@@ -19,12 +21,12 @@ final class LiveKeys {
 
     private final RowLog rows;
     private final KeyFingerprint emptyKey;
-    /** For every leaf of bucket key in order: where its rows are, and how many. */
+    /** The position and count of the rows of each leaf of bucket key, in order. */
     private final ByteLog leaves = new ByteLog();
 
     private long rowCount;
 
-    /** @param emptyKey the fingerprint of the key without bytes, as the rows have it */
+    /** Creates an instance; {@code emptyKey} is the fingerprint that these rows use for the empty key. */
     LiveKeys(RowLog rows, KeyFingerprint emptyKey) {
         this.rows = rows;
         this.emptyKey = emptyKey;
@@ -38,15 +40,14 @@ final class LiveKeys {
     }
 
     /**
-     * What comes out.
+     * The key counts and the hash.
      *
-     * @param live number of live keys
-     * @param readable number of live keys that a client can read: all but the empty one, which a raised revision leaves behind
+     * @param readable live keys that a client can read: all except the empty key that a revision bump leaves
      */
     record Result(long live, long readable, HashKv hashKv) {}
 
     /**
-     * Computes all of it.
+     * Computes the key counts and the hash.
      *
      * @param revision the current revision, not before any row
      * @param compactRevision the last compaction, or −1

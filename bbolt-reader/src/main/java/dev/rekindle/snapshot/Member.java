@@ -10,7 +10,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * A member of the cluster that the snapshot was taken of, as bucket {@code members} holds it (etcd {@code server/etcdserver/api/membership/member.go}).
+ * A member of the snapshot's cluster, as stored in bucket {@code members} (etcd {@code
+ * server/etcdserver/api/membership/member.go}).
  *
  * @param id unsigned 64 bit; etcd prints it in hex
  * @param name empty until the member has published itself
@@ -24,10 +25,11 @@ public record Member(long id, String name, List<String> peerUrls, List<String> c
     }
 
     /**
-     * Reads one row of bucket {@code members}: the id in lower-case hex, and JSON with the members {@code id}, {@code peerURLs}, {@code isLearner},
-     * {@code name}, {@code clientURLs}, of which etcd omits what is empty. Others are passed over.
+     * Parses one row of bucket {@code members}. The key is the id in lower-case hex. The value is JSON with {@code id},
+     * {@code peerURLs}, {@code isLearner}, {@code name} and {@code clientURLs}; etcd omits empty fields. Unknown fields
+     * are skipped.
      *
-     * @throws SnapshotCorruptException if the value is no such JSON, or names another id than the key
+     * @throws SnapshotCorruptException if the value is malformed, or its id differs from the key
      */
     public static Member parse(MemorySegment key, MemorySegment value) throws SnapshotCorruptException {
         String keyText = new String(key.toArray(ValueLayout.JAVA_BYTE), StandardCharsets.ISO_8859_1);

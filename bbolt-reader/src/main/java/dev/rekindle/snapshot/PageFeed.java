@@ -15,8 +15,8 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cuts a stream into pages for a {@link PageScanner}: gathers the head until the metas can be read, and judges the length, at the end and as soon as
- * it is too long. One thread at a time, except for {@link #announcedLength}.
+ * Splits a stream into pages for a {@link PageScanner}. Buffers the start until the metas can be read. Checks the
+ * length at the end, and fails early if the stream is too long. Not thread-safe, except for {@link #announcedLength}.
  */
 final class PageFeed {
     private static final long MOST_PAGES = 1L << 29;
@@ -40,23 +40,23 @@ final class PageFeed {
         this.rows = rows;
     }
 
-    /** What lies behind the pages. */
+    /** What follows the pages. */
     enum Ending {
         TRAILER,
         NOTHING
     }
 
-    /** Bytes taken so far. */
+    /** Returns the bytes consumed so far. */
     long total() {
         return total;
     }
 
-    /** Pages and trailer in bytes, once the metas say so. Any thread. */
+    /** Returns the size of pages and trailer, once the metas are read. Thread-safe. */
     OptionalLong announcedLength() {
         return announced == UNKNOWN ? OptionalLong.empty() : OptionalLong.of(announced);
     }
 
-    /** Takes the next bytes of the file. */
+    /** Consumes the next bytes of the file. */
     void update(ByteBuffer bytes) throws SnapshotCorruptException {
         total += bytes.remaining();
         PageScanner pages = scanner;
@@ -87,7 +87,7 @@ final class PageFeed {
         return pages;
     }
 
-    /** What lies behind the pages of a stream that has ended. */
+    /** Returns what follows the pages. Call after the stream has ended. */
     Ending ending() throws SnapshotCorruptException {
         PageScanner pages = finish();
         boolean trailer = total == snapshotLength(pages);
@@ -129,7 +129,10 @@ final class PageFeed {
         return pages;
     }
 
-    /** Whether the metas are as bbolt's {@code Tx.WriteTo} makes them: page 0 with the transaction, page 1 with one less, else equal. */
+    /**
+     * Returns whether the metas are as bbolt's {@code Tx.WriteTo} writes them: equal, except that the transaction of
+     * page 1 is one less.
+     */
     private static boolean areOfOneTransaction(MetaPages metas) {
         return metas.zero()
                 .filter(zero -> metas.one()

@@ -25,8 +25,8 @@ import dev.rekindle.bbolt.SnapshotCorruptException;
 import dev.rekindle.bbolt.SnapshotCorruptException.Kind;
 
 /**
- * A branch or leaf page in an array: with all its overflow, or, of a page that is too large for that, its header and element table. Also the page
- * inside an inline bucket.
+ * A branch or leaf page in an array, with all its overflow. For a very large page, only the header and element table.
+ * Also used for the page inside an inline bucket.
  */
 final class PageImage {
     private final byte[] bytes;
@@ -35,12 +35,6 @@ final class PageImage {
     private final long page;
     private final long offset;
 
-    /**
-     * @param from where the page begins in {@code bytes}
-     * @param size bytes of the page, which may be more than the array holds
-     * @param page the page's number, or that of the page around an inline bucket
-     * @param offset where the page begins in the file, in bytes
-     */
     PageImage(byte[] bytes, int from, long size, long page, long offset) {
         this.bytes = bytes;
         this.from = from;
@@ -53,27 +47,27 @@ final class PageImage {
         return bytes;
     }
 
-    /** Where the page begins in {@link #bytes}. */
+    /** Returns the page's offset in {@link #bytes}. */
     int from() {
         return from;
     }
 
-    /** Bytes of the page, which may be more than the array holds. */
+    /** Returns the page's size in bytes, which may exceed the array. */
     long size() {
         return size;
     }
 
-    /** The page's number, or that of the page around an inline bucket. */
+    /** Returns the page number, or that of the enclosing page for an inline bucket. */
     long page() {
         return page;
     }
 
-    /** Where the page begins in the file, in bytes. */
+    /** Returns the page's byte offset in the file. */
     long offset() {
         return offset;
     }
 
-    /** The number in the header. */
+    /** Returns the page number stored in the header. */
     long id() {
         return Bytes.u64(bytes, from + PageLayout.PAGE_ID);
     }
@@ -86,12 +80,12 @@ final class PageImage {
         return Bytes.u16(bytes, from + PAGE_COUNT);
     }
 
-    /** Further pages that belong to this one, unsigned 32 bit. */
+    /** Returns the number of overflow pages, unsigned 32 bit. */
     long overflow() {
         return Bytes.u32(bytes, from + PAGE_OVERFLOW);
     }
 
-    /** Demands the header of a meta page. */
+    /** Requires a meta page header. */
     void requireMeta() throws SnapshotCorruptException {
         if (id() != page) {
             throw strangeId("meta page");
@@ -108,7 +102,7 @@ final class PageImage {
         }
     }
 
-    /** A refusal of this page, which has another page's number or is neither branch nor leaf. */
+    /** Creates the exception for a page that has the wrong number or is neither branch nor leaf. */
     SnapshotCorruptException notATree() {
         if (id() != page) {
             return strangeId("page in a tree");
@@ -118,7 +112,7 @@ final class PageImage {
                 .found("flags 0x%02x".formatted(flags()));
     }
 
-    /** Bytes of header and element table; refuses a table that is longer than the page. */
+    /** Returns the size of header and element table. Rejects a table that is longer than the page. */
     int tableEnd() throws SnapshotCorruptException {
         int end = PAGE_HEADER + count() * LEAF_ELEMENT;
         if (end > size) {
@@ -141,7 +135,7 @@ final class PageImage {
         return Bytes.u32(bytes, from + element(index) + LEAF_VALUE_SIZE);
     }
 
-    /** Where the key of a leaf's element begins in the page, after key and value have been found to lie behind the table and inside the page. */
+    /** Returns the offset of a leaf key, after checking that key and value are between the table and the page end. */
     long leafKeyStart(int index, int tableEnd) throws SnapshotCorruptException {
         int element = element(index);
         long start = element + Bytes.u32(bytes, from + element + LEAF_POSITION);
@@ -153,7 +147,7 @@ final class PageImage {
         return Bytes.u32(bytes, from + element(index) + BRANCH_KEY_SIZE);
     }
 
-    /** Where the key of a branch's element begins in the page, after it has been found to lie behind the table and inside the page. */
+    /** Returns the offset of a branch key, after checking that it is between the table and the page end. */
     long branchKeyStart(int index, int tableEnd) throws SnapshotCorruptException {
         int element = element(index);
         long start = element + Bytes.u32(bytes, from + element + BRANCH_POSITION);
@@ -161,24 +155,24 @@ final class PageImage {
         return start;
     }
 
-    /** The child of a branch's element, as stored. */
+    /** Returns the child page of a branch element, unchecked. */
     long child(int index) {
         return Bytes.u64(bytes, from + element(index) + BRANCH_CHILD);
     }
 
-    /** Begins a refusal of something in this page, {@code at} bytes from its start. */
+    /** Starts an exception for offset {@code at} in this page. */
     SnapshotCorruptException.Finding damage(Kind kind, String what, long at) {
         return corrupt(kind, what).page(page).offset(offset + at);
     }
 
-    /** A refusal of element {@code index}, whose key does not sort after the one before. */
+    /** Creates the exception for an element whose key does not sort after the previous one. */
     SnapshotCorruptException disorder(int index, byte[] key, int keyFrom, int keyTo) {
         return damage(KEY_ORDER, "key of element " + index, element(index))
                 .expected("a key greater than the one before")
                 .found(Key.show(key, keyFrom, keyTo));
     }
 
-    /** Offset of element {@code index} from the start of the page. */
+    /** Returns the offset of element {@code index} in the page. */
     static int element(int index) {
         return PAGE_HEADER + index * LEAF_ELEMENT;
     }

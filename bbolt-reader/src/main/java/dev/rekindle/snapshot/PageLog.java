@@ -6,8 +6,9 @@ import dev.rekindle.snapshot.PageRecord.Leaf;
 import dev.rekindle.snapshot.PageRecord.Unknown;
 
 /**
- * A few bytes for every page, in page order, with an index that names the place of every sixteenth. What is known of a page with overflow only
- * pages later goes into a second log, to which its place in the first points.
+ * Stores a record of a few bytes per page, in page order, and the offset of every sixteenth record. The record of a
+ * page with overflow is complete only after later pages, so it is stored in a second buffer and referenced from the
+ * first.
  *
  * <pre>
  *   record   = UNKNOWN | DAMAGED | LATE pointer | leaf | BRANCH count children
@@ -29,41 +30,43 @@ final class PageLog {
     private final ByteLog index = new ByteLog();
     private long pages;
 
-    /** Pages written so far. */
+    /** Returns the number of pages recorded. */
     long pages() {
         return pages;
     }
 
-    /** Bytes of memory taken. */
+    /** Returns the memory used, in bytes. */
     long memory() {
         return records.memory() + late.memory() + index.memory();
     }
 
-    /** The next page has no header of its own. */
+    /** Records that the next page has no header of its own. */
     void unknown() {
         begin();
         records.put(UNKNOWN);
     }
 
-    /** The next page cannot be right. */
+    /** Records that the next page is invalid. */
     void damaged() {
         begin();
         records.put(DAMAGED);
     }
 
-    /** The next page is a leaf. */
+    /** Records that the next page is a leaf. */
     void leaf(LeafFacts leaf) {
         begin();
         writeLeaf(records, leaf);
     }
 
-    /** The next page is a branch. */
+    /** Records that the next page is a branch. */
     void branch(int count, long children) {
         begin();
         writeBranch(records, count, children);
     }
 
-    /** The next page has overflow; what it is will be known later. Returns its ticket for one of the methods with {@code late} in their names. */
+    /**
+     * Reserves a record for the next page, which has overflow. Returns a handle for one of the {@code late} methods.
+     */
     long reserve() {
         begin();
         records.put(LATE);
@@ -72,25 +75,25 @@ final class PageLog {
         return ticket;
     }
 
-    /** A reserved page is a leaf. */
+    /** Records that a reserved page is a leaf. */
     void lateLeaf(long ticket, long overflow, LeafFacts leaf) {
         beginLate(ticket, overflow);
         writeLeaf(late, leaf);
     }
 
-    /** A reserved page is a branch. */
+    /** Records that a reserved page is a branch. */
     void lateBranch(long ticket, long overflow, int count, long children) {
         beginLate(ticket, overflow);
         writeBranch(late, count, children);
     }
 
-    /** A reserved page cannot be right. */
+    /** Records that a reserved page is invalid. */
     void lateDamaged(long ticket) {
         beginLate(ticket, 0);
         late.put(DAMAGED);
     }
 
-    /** What is remembered of page {@code id}, which is below {@link #pages}. */
+    /** Returns the record of page {@code id}, which must be below {@link #pages}. */
     PageRecord read(long id) {
         ByteLog.Reader reader =
                 records.read(index.read(id / INDEX_EVERY * INDEX_BYTES).getPointer());

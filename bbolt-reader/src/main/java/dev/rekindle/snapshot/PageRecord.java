@@ -1,17 +1,17 @@
 package dev.rekindle.snapshot;
 
-/** What is remembered of one page position. */
+/** What a scan records about one page position. */
 sealed interface PageRecord {
-    /** No branch or leaf with this page's number: a continuation, a page never used, or the freelist. */
+    /** Not a branch or leaf with this page's number: an overflow page, an unused page, or the freelist. */
     record Unknown() implements PageRecord {}
 
-    /** A header with this page's number, and contents that cannot be right. */
+    /** A header with this page's number, but invalid content. */
     record Damaged() implements PageRecord {}
 
     /**
-     * A sound leaf.
+     * A valid leaf.
      *
-     * @param overflow further pages that it takes
+     * @param overflow number of overflow pages
      * @param first its first key; empty if it has no entries
      * @param last its last key
      * @param crc see {@link LeafFacts}

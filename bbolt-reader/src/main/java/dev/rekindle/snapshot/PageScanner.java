@@ -12,16 +12,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Looks at every page position in file order, proves whatever has the header of a branch or leaf with this page's number, and remembers a few bytes
- * of it. Which of them are alive and which are the remains of old ones is found out at the end, from the root; so damage is only noted here, unless
- * it is in a page that the meta page itself names. One thread at a time.
+ * Checks every page position in file order. Verifies each page that has a branch or leaf header with the right page
+ * number, and records a few bytes about it. Which pages are live and which are stale is determined at the end, from the
+ * root. So damage is only recorded here, unless the meta page refers to that page directly. Not thread-safe.
  */
 final class PageScanner implements SpanningPages.Outcome, AutoCloseable {
-    /** Larger pages are not put together in memory. etcd's default limit of a request is 1.5 MiB. */
+    /** Larger pages are not assembled in memory. etcd's default request limit is 1.5 MiB. */
     private static final long LARGEST_WHOLE_PAGE = 1 << 20;
 
     private static final int MOST_FINDINGS = 256;
-    /** An etcd snapshot needs 24 bytes a page, and 64 at the very worst; past this it is a forgery. */
+    /** An etcd snapshot needs 24 bytes per page, and 64 at worst. A file that exceeds this allowance is forged. */
     private static final long MEMORY_FLOOR = 32L << 20;
 
     private static final long MEMORY_A_PAGE = 64;
@@ -47,12 +47,12 @@ final class PageScanner implements SpanningPages.Outcome, AutoCloseable {
         this.freelist = new FreelistScan(meta);
     }
 
-    /** Whether all pages below the high-water mark have passed. */
+    /** Returns whether all pages below the high-water mark are consumed. */
     boolean isComplete() {
         return pages.pages() == meta.highWaterMark();
     }
 
-    /** Takes the next page: {@code pageSize} bytes from {@code from}. */
+    /** Consumes the next page: {@code pageSize} bytes from {@code from}. */
     void page(byte[] bytes, int from) throws SnapshotCorruptException {
         long id = pages.pages();
         var image = new PageImage(bytes, from, meta.pageSize(), id, id * meta.pageSize());
@@ -105,7 +105,7 @@ final class PageScanner implements SpanningPages.Outcome, AutoCloseable {
         return rows;
     }
 
-    /** The scan of leaves, for the pages inside inline buckets. */
+    /** Returns the leaf scan, for the pages inside inline buckets. */
     LeafScan leaves() {
         return leaves;
     }
@@ -114,12 +114,12 @@ final class PageScanner implements SpanningPages.Outcome, AutoCloseable {
         return freelist;
     }
 
-    /** What was found wrong with a page, unless there was too much wrong to remember. */
+    /** Returns the error for a page, unless there were too many errors to record it. */
     Optional<SnapshotCorruptException> finding(long page) {
         return Optional.ofNullable(findings.get(page));
     }
 
-    /** Bytes of memory that grow with the number of pages. */
+    /** Returns the part of the memory use that grows with the number of pages, in bytes. */
     long memory() {
         return pages.memory() + children.memory() + kept.memory();
     }
@@ -184,7 +184,7 @@ final class PageScanner implements SpanningPages.Outcome, AutoCloseable {
         return new LargeLeaf(image, size, rows.aside());
     }
 
-    /** Looks at a page whose overflow has passed. */
+    /** Checks a page after its last overflow page. */
     @Override
     public void ended(SpanningPage page, long ticket) throws SnapshotCorruptException {
         switch (page) {
@@ -207,7 +207,7 @@ final class PageScanner implements SpanningPages.Outcome, AutoCloseable {
         pages.lateDamaged(ticket);
     }
 
-    /** Notes damage in a page that may be alive; throws it if the meta page names the page. */
+    /** Records damage in a page that may be live. Throws if it is the root page. */
     private void note(long page, SnapshotCorruptException damage) throws SnapshotCorruptException {
         if (page == meta.root()) {
             throw damage;

@@ -8,15 +8,15 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 
 /**
- * Walks the fields of one protobuf message without copying it (protobuf.dev, "Encoding"). Fields it is not asked about are skipped, as a newer etcd
- * may add some; the deprecated groups are refused, because no etcd message has ever had one.
+ * Iterates over the fields of a protobuf message without copying (protobuf.dev, "Encoding"). Unknown fields are
+ * skipped, because a newer etcd may add some. The deprecated groups are rejected, because etcd has never used them.
  */
 final class ProtoReader {
     /** Wire type of a varint. */
     static final int VARINT = 0;
     /** Wire type of eight bytes. */
     static final int FIXED64 = 1;
-    /** Wire type of a length and so many bytes. */
+    /** Wire type of length-delimited bytes. */
     static final int BYTES = 2;
     /** Wire type of four bytes. */
     static final int FIXED32 = 5;
@@ -31,8 +31,10 @@ final class ProtoReader {
     private int wireType;
 
     /**
-     * @param kind the kind of damage that a malformed message is
-     * @param what the message's name, for people
+     * Creates a reader.
+     *
+     * @param kind the kind of damage to report for a malformed message
+     * @param what the message's name in errors
      */
     ProtoReader(MemorySegment message, Kind kind, String what) {
         this.message = message;
@@ -54,24 +56,24 @@ final class ProtoReader {
         return true;
     }
 
-    /** The number of the current field. */
+    /** Returns the current field number. */
     int field() {
         return field;
     }
 
-    /** The value of the current field, which must be a varint. */
+    /** Reads the current field, which must be a varint. */
     long varint() throws SnapshotCorruptException {
         require(VARINT);
         return rawVarint();
     }
 
-    /** The value of the current field, which must be bytes: a slice of the message. */
+    /** Reads the current field, which must be bytes, as a slice of the message. */
     MemorySegment bytes() throws SnapshotCorruptException {
         require(BYTES);
         return slice(rawVarint());
     }
 
-    /** Passes over the current field. */
+    /** Skips the current field. */
     void skip() throws SnapshotCorruptException {
         switch (wireType) {
             case VARINT -> rawVarint();

@@ -15,17 +15,17 @@ import java.util.NoSuchElementException;
 import java.util.Optional;
 
 /**
- * Tells the kernel which bytes of a file will be wanted next, further ahead than it would look by itself. A file that is read while another is
- * written needs this: each read waits behind the writes that the disk has queued, so several must be under way.
+ * Asks the kernel to read further ahead in a file than it does by default. This is needed while another file is being
+ * written: each read waits behind the disk's queued writes, so several must be in flight.
  *
- * <p>Nothing but advice, by {@code posix_fadvise(2)}: where the C library or the kernel has no such call, or the file cannot be opened, nothing is
- * advised and reading works all the same. Belongs to the thread that reads.
+ * <p>This is only a hint, via {@code posix_fadvise(2)}. If the C library or kernel lacks the call, or the file cannot
+ * be opened, reading still works. Only for the reading thread.
  */
 public final class ReadAhead implements AutoCloseable {
-    /** How far ahead, in bytes: the disk is busy for a tenth of a second, and a memory cgroup of 128 MiB still has room for it. */
+    /** The read-ahead in bytes. Keeps the disk busy for a tenth of a second, and fits in a 128 MiB memory cgroup. */
     private static final long WINDOW = 32L << 20;
 
-    /** Bytes of one piece of advice. The kernel cuts it to what the device takes in one request, which is seldom less. */
+    /** Bytes per call. The kernel caps this at the device's maximum request size, which is rarely smaller. */
     private static final long STEP = 256L << 10;
 
     private static final int O_RDONLY = 0;
@@ -46,14 +46,17 @@ public final class ReadAhead implements AutoCloseable {
         this.size = size;
     }
 
-    /** For a file of so many bytes that is going to be read from its start. A small one is left to the kernel, which saves the calls' set-up. */
+    /**
+     * Creates a read-ahead for a file that will be read from the start. Does nothing for a small file, to save the
+     * setup cost.
+     */
     public static ReadAhead of(Path path, long size) {
         Optional<Calls> calls = size > WINDOW ? Calls.link() : Optional.empty();
         int descriptor = calls.map(c -> c.open(path)).orElse(-1);
         return new ReadAhead(descriptor < 0 ? Optional.empty() : calls, descriptor, size);
     }
 
-    /** The reader is about to read at this offset in bytes. */
+    /** Announces that the next read is at this byte offset. */
     public void reading(long position) {
         if (calls.isEmpty()) {
             return;
@@ -69,10 +72,10 @@ public final class ReadAhead implements AutoCloseable {
         calls.ifPresent(c -> c.close(descriptor));
     }
 
-    /** The functions of the C library; the JDK has no other way to them. */
+    /** The C library functions, which the JDK does not expose. */
     private record Calls(MethodHandle open, MethodHandle advise, MethodHandle close) {
-        // Restricted, because a wrong signature could crash the JVM; these are open(2)'s, posix_fadvise(2)'s and
-        // close(2)'s on 64-bit Linux.
+        // The API is restricted because a wrong signature could crash the JVM. These match open(2), posix_fadvise(2)
+        // and close(2) on 64-bit Linux.
         @SuppressWarnings("restricted")
         static Optional<Calls> link() {
             if (!System.getProperty("os.name").equals("Linux")) {
@@ -96,7 +99,7 @@ public final class ReadAhead implements AutoCloseable {
             }
         }
 
-        /** A descriptor, or -1 when the file cannot be opened. */
+        /** Returns a descriptor, or -1 if the file cannot be opened. */
         int open(Path path) {
             try (Arena arena = Arena.ofConfined()) {
                 MemorySegment name = arena.allocateFrom(path.toString());

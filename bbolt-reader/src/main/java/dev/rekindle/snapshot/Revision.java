@@ -12,7 +12,7 @@ import java.util.Comparator;
 import java.util.HexFormat;
 
 /**
- * A moment in etcd's history: {@code main} counts the transactions that wrote, {@code sub} the writes inside one. The key of a row in bucket
+ * A point in etcd's history: {@code main} counts the transactions that wrote, {@code sub} the writes inside one. The key of a row in bucket
  * {@code key} is a revision in 17 bytes, u64 main, {@code '_'}, u64 sub, both big-endian; a deletion has {@code 't'} as its 18th byte (etcd
  * {@code server/storage/mvcc/revision.go}). Neither number is ever negative.
  */
@@ -30,14 +30,14 @@ public record Revision(long main, long sub) implements Comparable<Revision> {
     private static final int MARK_OFFSET = 17;
     private static final int SHOWN = 24;
 
-    /** Refuses negative numbers. */
+    /** Rejects negative numbers. */
     public Revision {
         if (main < 0 || sub < 0) {
             throw new IllegalArgumentException("revision must not be negative: " + main + ", " + sub);
         }
     }
 
-    /** Whether {@code key} has the form of a row key. */
+    /** Returns whether {@code key} has the form of a row key. */
     public static boolean isRowKey(MemorySegment key) {
         long length = key.byteSize();
         return (length == KEY_LENGTH || length == TOMBSTONE_LENGTH)
@@ -47,7 +47,7 @@ public record Revision(long main, long sub) implements Comparable<Revision> {
                 && (length == KEY_LENGTH || key.get(ValueLayout.JAVA_BYTE, MARK_OFFSET) == TOMBSTONE);
     }
 
-    /** Whether {@code rowKey}, which has the form of a row key, is that of a deletion. */
+    /** Returns whether a valid row key marks a deletion. */
     public static boolean isTombstone(MemorySegment rowKey) {
         return rowKey.byteSize() == TOMBSTONE_LENGTH;
     }
@@ -68,7 +68,7 @@ public record Revision(long main, long sub) implements Comparable<Revision> {
         return new Revision(rowKey.get(U64, 0), rowKey.get(U64, SUB_OFFSET));
     }
 
-    /** The row key of a write at this revision: 17 bytes. */
+    /** Returns the 17-byte row key of a write at this revision. */
     public byte[] encode() {
         return ByteBuffer.allocate(KEY_LENGTH)
                 .putLong(main)
@@ -85,7 +85,7 @@ public record Revision(long main, long sub) implements Comparable<Revision> {
     private static final Comparator<Revision> ORDER =
             Comparator.comparingLong(Revision::main).thenComparingLong(Revision::sub);
 
-    /** {@code main/sub}, or just {@code main} for the first write of a transaction. */
+    /** Returns {@code main/sub}, or just {@code main} for the first write of a transaction. */
     @Override
     public String toString() {
         return sub == 0 ? Long.toString(main) : main + "/" + sub;

@@ -3,8 +3,8 @@ package dev.rekindle.snapshot;
 import java.io.Serial;
 
 /**
- * Says that a snapshot cannot answer for the revision asked for; nothing is wrong with the snapshot. etcd's own answers would be {@code ErrCompacted}
- * and {@code ErrFutureRev} (etcd {@code server/storage/mvcc/kvstore.go}).
+ * Signals that a valid snapshot does not contain the requested revision. Corresponds to etcd's {@code ErrCompacted} and
+ * {@code ErrFutureRev} (etcd {@code server/storage/mvcc/kvstore.go}).
  */
 public final class RevisionUnavailableException extends Exception {
     @Serial
@@ -31,14 +31,14 @@ public final class RevisionUnavailableException extends Exception {
                         + "; ask for that one or an earlier one, or take a newer snapshot");
     }
 
-    /** Why the revision cannot be had. */
+    /** Returns why the revision is unavailable. */
     public Reason reason() {
         return reason;
     }
 
-    /** Why a revision cannot be had. */
+    /** Why a revision is unavailable. */
     public enum Reason {
-        /** A compaction has removed what came before. */
+        /** A compaction has removed it. */
         COMPACTED,
         /** The snapshot was taken earlier. */
         FUTURE

@@ -34,12 +34,12 @@ public record Row(
                 content.value().byteSize());
     }
 
-    /** A copy of the user's key. */
+    /** Returns a copy of the user's key. */
     public byte[] keyBytes() {
         return key.toArray(ValueLayout.JAVA_BYTE);
     }
 
-    /** Sizes only: a key may name anybody's Secret. */
+    /** Shows only the key's size, because a key may reveal the name of a Secret. */
     @Override
     public String toString() {
         return "Row[" + change + " at " + revision + ", key of " + key.byteSize() + " bytes]";

@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.util.Optional;
 
-/** Walks through the rows of bucket {@code key}, in either direction of time. A missing bucket has no rows. For one thread. */
+/** Iterates over the rows of bucket {@code key} in either direction. A missing bucket has no rows. Not thread-safe. */
 final class RowCursor {
     private final Optional<Cursor> cursor;
     private Revision revision = new Revision(0, 0);
@@ -19,12 +19,12 @@ final class RowCursor {
         this.cursor = keys.map(Bucket::cursor);
     }
 
-    /** Moves to the next later row; a fresh cursor to the first. */
+    /** Moves to the next row, or to the first if the cursor is new. */
     boolean later() throws IOException {
         return cursor.isPresent() && cursor.get().next() && read(cursor.get());
     }
 
-    /** Moves to the next earlier row; a fresh cursor to the last. */
+    /** Moves to the previous row, or to the last if the cursor is new. */
     boolean earlier() throws IOException {
         return cursor.isPresent() && cursor.get().previous() && read(cursor.get());
     }
@@ -37,32 +37,29 @@ final class RowCursor {
         return earlier();
     }
 
-    /** The current row's revision. */
     Revision revision() {
         return revision;
     }
 
-    /** What the current row does to its key. */
     Row.Change change() {
         return Revision.isTombstone(key) ? Row.Change.DELETE : Row.Change.PUT;
     }
 
-    /** The current row's key in the bucket: its revision, encoded. */
+    /** Returns the current row's key in the bucket, which is its encoded revision. */
     MemorySegment key() {
         return key;
     }
 
-    /** The current row's {@code mvccpb.KeyValue}, encoded. */
+    /** Returns the current row's encoded {@code mvccpb.KeyValue}. */
     MemorySegment message() throws IOException {
         return cursor.orElseThrow().value();
     }
 
-    /** The key of the current row's user. */
     MemorySegment userKey() throws IOException {
         return KeyValue.parse(message()).key();
     }
 
-    /** The current row, decoded but for its value. */
+    /** Decodes the current row, except for its value. */
     Row row() throws IOException {
         return Row.of(revision, change(), message());
     }

@@ -3,8 +3,8 @@ package dev.rekindle.snapshot;
 import java.nio.ByteBuffer;
 
 /**
- * A row key of bucket {@code key} in its parts. The parts give the bytes back exactly, so that a key of this form can be kept short wherever it is
- * found, be it a revision or the name of a user that happens to look like one.
+ * A decoded key of bucket {@code key}. Decoding is lossless, so any key of this form can be stored compactly, even a
+ * user name that only happens to look like a revision.
  *
  * @param main never negative
  * @param sub never negative
@@ -21,7 +21,7 @@ record RowKey(long main, long sub, Mark deletion) {
         DELETION
     }
 
-    /** Whether the bytes have the form of a row key. */
+    /** Returns whether the bytes have the form of a row key. */
     static boolean is(byte[] bytes, int from, int to) {
         int length = to - from;
         return (length == Revision.KEY_LENGTH
@@ -31,12 +31,12 @@ record RowKey(long main, long sub, Mark deletion) {
                 && Bytes.bigEndian(bytes, from + SUB_OFFSET) >= 0;
     }
 
-    /** The main revision of a row key that begins at {@code from}. */
+    /** Returns the main revision of the row key at {@code from}. */
     static long main(byte[] bytes, int from) {
         return Bytes.bigEndian(bytes, from);
     }
 
-    /** The sub revision of a row key that begins at {@code from}. */
+    /** Returns the sub revision of the row key at {@code from}. */
     static long sub(byte[] bytes, int from) {
         return Bytes.bigEndian(bytes, from + SUB_OFFSET);
     }
@@ -57,14 +57,14 @@ record RowKey(long main, long sub, Mark deletion) {
         return new RowKey(base + (head >>> 1), tail >>> 1, (tail & 1) == 0 ? Mark.WRITE : Mark.DELETION);
     }
 
-    /** Passes over what {@link #write} wrote. */
+    /** Skips what {@link #write} wrote. */
     static void skip(ByteLog.Reader log) {
         if ((log.getVarint() & 1) != 0) {
             log.getVarint();
         }
     }
 
-    /** The bytes again. */
+    /** Returns the original bytes. */
     byte[] encode() {
         var bytes = ByteBuffer.allocate(deletion == Mark.DELETION ? Revision.TOMBSTONE_LENGTH : Revision.KEY_LENGTH);
         bytes.putLong(main).put((byte) '_').putLong(sub);

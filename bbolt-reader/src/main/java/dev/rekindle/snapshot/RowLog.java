@@ -1,9 +1,9 @@
 package dev.rekindle.snapshot;
 
 /**
- * Rows of bucket {@code key}, remembered leaf by leaf, live and stale ones alike, for counting live keys and for HashKV. Fingerprint, CRC-32C and
- * length of every row, and its revision: 20 to 30 bytes; sixteen more are reserved for the set of keys at the end. Past the budget everything is
- * dropped. One thread at a time.
+ * Collects the rows of bucket {@code key} leaf by leaf, both live and stale, for counting live keys and for HashKV.
+ * Stores each row's fingerprint, CRC-32C, length and revision in 20 to 30 bytes, and reserves 16 more for the final key
+ * set. Drops everything if the budget is exceeded. Not thread-safe.
  *
  * <pre>
  *   row = fingerprint(12) crc(4) length key        key: row key, relative to the row before in the same leaf
@@ -18,7 +18,7 @@ final class RowLog {
     private long count;
     private boolean over;
 
-    /** @param budget bytes of memory that rows may take */
+    /** Creates a buffer with a memory budget in bytes. */
     RowLog(long budget) {
         this.budget = budget;
     }
@@ -27,23 +27,23 @@ final class RowLog {
         return budget;
     }
 
-    /** Where the next row goes. */
+    /** Returns the position of the next row. */
     long position() {
         return rows.size();
     }
 
-    /** Whether the budget was spent, and the rows are gone. */
+    /** Returns whether the budget was exceeded and the rows were dropped. */
     boolean isOver() {
         return over;
     }
 
-    /** Bytes of memory taken. */
+    /** Returns the memory used, in bytes. */
     long memory() {
         return rows.memory();
     }
 
     /**
-     * Remembers a row.
+     * Adds a row.
      *
      * @param crc CRC-32C over key and value
      * @param length bytes of key and value
@@ -62,7 +62,7 @@ final class RowLog {
         checkBudget();
     }
 
-    /** Takes over the rows of another log. */
+    /** Appends the rows of another buffer. */
     void addAll(RowLog other) {
         over |= other.over;
         if (!over) {
@@ -72,7 +72,7 @@ final class RowLog {
         checkBudget();
     }
 
-    /** Forgets the rows from {@code position} on, of which there are {@code forgotten}. */
+    /** Discards the given number of rows, which start at {@code position}. */
     void truncate(long position, long forgotten) {
         if (!over) {
             rows.truncate(position);
@@ -80,7 +80,7 @@ final class RowLog {
         }
     }
 
-    /** A reader that stands at {@code position}. */
+    /** Returns a reader at {@code position}. */
     ByteLog.Reader read(long position) {
         return rows.read(position);
     }

@@ -5,8 +5,8 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Goes through the rows of one leaf after another: proves that their values are key-values, and remembers the rows if a {@link RowLog} is there to
- * take them. A row's bytes may arrive in pieces. One thread at a time.
+ * Scans rows leaf by leaf. Verifies that each value is a KeyValue, and collects the rows if it has a {@link RowLog}. A
+ * row's bytes may arrive in pieces. Not thread-safe.
  */
 final class RowScan {
     private final KeyValueWalk values;
@@ -29,22 +29,24 @@ final class RowScan {
         this.log = log;
     }
 
-    /** A scan that only proves. */
+    /** Creates a scan that only verifies. */
     static RowScan proving() {
         return new RowScan(null, null);
     }
 
-    /** A scan that also remembers. */
+    /** Creates a scan that also collects rows. */
     static RowScan remembering(RowLog log) {
         return new RowScan(new KeyFingerprint(), log);
     }
 
-    /** A scan for a leaf that is read while others are: its rows go to a log of their own, for {@link #append}. */
+    /**
+     * Creates a scan for a leaf that is interleaved with others. It collects its rows separately, for {@link #append}.
+     */
     RowScan aside() {
         return userKey == null || log == null ? proving() : new RowScan(userKey.sibling(), new RowLog(log.budget()));
     }
 
-    /** Begins the next leaf. */
+    /** Starts the next leaf. */
     void beginLeaf() {
         sound = true;
         count = 0;
@@ -52,7 +54,7 @@ final class RowScan {
         start = log == null ? LeafFacts.NOWHERE : log.position();
     }
 
-    /** Begins the next row; its key must stay in {@code bytes} until {@link #end}. */
+    /** Starts the next row. Its key must stay in {@code bytes} until {@link #end}. */
     void begin(byte[] bytes, int from, int to, long lengthOfValue) {
         key = bytes;
         keyFrom = from;
@@ -65,7 +67,7 @@ final class RowScan {
         }
     }
 
-    /** Takes the next bytes of the row's value. */
+    /** Consumes the next bytes of the row's value. */
     void update(byte[] bytes, int from, int to) {
         values.update(bytes, from, to);
         if (log != null) {
@@ -83,17 +85,17 @@ final class RowScan {
         count++;
     }
 
-    /** Whether all values of this leaf so far were key-values. */
+    /** Returns whether all values of this leaf so far are valid KeyValues. */
     boolean sound() {
         return sound;
     }
 
-    /** Ends a leaf whose rows are wanted. Returns where they were put, or {@link LeafFacts#NOWHERE}. */
+    /** Ends a leaf and keeps its rows. Returns their position, or {@link LeafFacts#NOWHERE}. */
     long keep() {
         return log == null || log.isOver() ? LeafFacts.NOWHERE : start;
     }
 
-    /** Ends a leaf that turned out to hold something else. */
+    /** Ends a leaf and discards its rows. */
     void drop() {
         if (log != null) {
             log.truncate(start, count);
@@ -101,7 +103,7 @@ final class RowScan {
         count = 0;
     }
 
-    /** Takes over the rows of a leaf that was read {@link #aside}, and returns where they were put. */
+    /** Appends the rows of a scan from {@link #aside}, and returns their position. */
     long append(RowScan aside) {
         if (log == null || aside.log == null) {
             return LeafFacts.NOWHERE;
@@ -111,7 +113,7 @@ final class RowScan {
         return log.isOver() ? LeafFacts.NOWHERE : position;
     }
 
-    /** The fingerprint of the key without bytes among the rows that are remembered. */
+    /** Returns the fingerprint that the collected rows use for the empty key. */
     KeyFingerprint emptyKey() {
         if (userKey == null) {
             throw new IllegalStateException("rows are not collected");
@@ -119,7 +121,7 @@ final class RowScan {
         return userKey.ofEmptyKey();
     }
 
-    /** The rows, if they are remembered. */
+    /** Returns the rows, if they are collected. */
     Optional<RowLog> log() {
         return Optional.ofNullable(log);
     }

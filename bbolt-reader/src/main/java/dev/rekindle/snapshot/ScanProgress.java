@@ -1,10 +1,10 @@
 package dev.rekindle.snapshot;
 
-/** Hears how far a scan has come. Called by the scanning thread about once a mebibyte; must be quick. */
+/** Receives the progress of a scan. Called by the scanning thread once per buffer; must return quickly. */
 public interface ScanProgress {
-    /** Hears nothing. */
+    /** Ignores all progress. */
     ScanProgress SILENT = (done, total) -> {};
 
-    /** So many of so many bytes have been read. */
+    /** Reports that {@code done} of {@code total} bytes have been read. */
     void read(long done, long total);
 }

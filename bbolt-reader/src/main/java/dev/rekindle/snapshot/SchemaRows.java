@@ -19,8 +19,8 @@ import java.util.OptionalLong;
 import java.util.regex.Pattern;
 
 /**
- * Gathers what etcd's small buckets say, and proves the width and form of every value it knows. Keys that it does not know are left alone: a newer
- * etcd may have added them.
+ * Collects the content of etcd's small buckets, and verifies the size and format of every known value. Unknown keys are
+ * ignored, because a newer etcd may have added them.
  */
 final class SchemaRows {
     private static final ValueLayout.OfLong U64 = ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
@@ -38,7 +38,7 @@ final class SchemaRows {
     private Optional<String> clusterVersion = Optional.empty();
     private Authentication authentication = Authentication.DISABLED;
 
-    /** Takes an entry of bucket meta. */
+    /** Adds an entry of bucket meta. */
     void meta(String key, MemorySegment value) throws SnapshotCorruptException {
         switch (key) {
             case "consistent_index" -> consistentIndex = OptionalLong.of(number(META_VALUE, key, value));
@@ -51,7 +51,7 @@ final class SchemaRows {
         }
     }
 
-    /** Takes an entry of bucket cluster. */
+    /** Adds an entry of bucket cluster. */
     void cluster(String key, MemorySegment value) throws SnapshotCorruptException {
         switch (key) {
             case "clusterVersion" -> clusterVersion = Optional.of(version(SCHEMA_VALUE, key, value));
@@ -60,7 +60,7 @@ final class SchemaRows {
         }
     }
 
-    /** Takes an entry of bucket auth. */
+    /** Adds an entry of bucket auth. */
     void auth(String key, MemorySegment value) throws SnapshotCorruptException {
         switch (key) {
             case "authEnabled" -> authentication = authentication(value);
@@ -69,12 +69,12 @@ final class SchemaRows {
         }
     }
 
-    /** Takes an entry of bucket members. */
+    /** Adds an entry of bucket members. */
     void member(MemorySegment key, MemorySegment value) throws SnapshotCorruptException {
         members.add(Member.parse(key, value));
     }
 
-    /** Takes an entry of bucket alarm. */
+    /** Adds an entry of bucket alarm. */
     void alarm(MemorySegment key, MemorySegment value) throws SnapshotCorruptException {
         if (value.byteSize() != 0) {
             throw wrong(SCHEMA_VALUE, "alarm", "no value", value);

@@ -5,8 +5,8 @@ import java.util.Arrays;
 import java.util.Set;
 
 /**
- * Recognises the entries whose values are read: those of etcd's small buckets. Judges an entry by itself, because a scan in file order does not know
- * to which bucket a leaf belongs; a stranger that looks alike only costs memory.
+ * Recognizes entries of etcd's small buckets, whose values the scan needs. Decides from the entry alone, because a scan
+ * in file order does not know a leaf's bucket. A false positive only costs memory.
  */
 final class SmallBuckets {
     /** Keys of buckets meta, cluster and auth. */
@@ -31,9 +31,9 @@ final class SmallBuckets {
     private SmallBuckets() {}
 
     /**
-     * Whether an entry may be one whose value is read.
+     * Returns whether an entry may belong to a small bucket.
      *
-     * @param valueFrom where the value begins in {@code bytes}, if it is not empty
+     * @param valueFrom the value's offset in {@code bytes}, if it is not empty
      */
     static boolean mayHold(byte[] bytes, int keyFrom, int keyTo, int valueFrom, long valueSize) {
         return isNamed(bytes, keyFrom, keyTo)
@@ -41,7 +41,7 @@ final class SmallBuckets {
                 || (valueSize > 0 && bytes[valueFrom] == '{' && isMemberId(bytes, keyFrom, keyTo));
     }
 
-    /** Whether the key is one of buckets meta, cluster or auth. */
+    /** Returns whether this is a known key of bucket meta, cluster or auth. */
     static boolean isNamed(byte[] bytes, int from, int to) {
         for (byte[] name : NAMES) {
             if (Arrays.equals(bytes, from, to, name, 0, name.length)) {

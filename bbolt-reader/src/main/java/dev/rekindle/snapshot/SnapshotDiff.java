@@ -10,7 +10,7 @@ import java.util.List;
  * How the live keys of two snapshots differ, each at its own current revision. All lists are sorted by key.
  *
  * <p>A key is unchanged only if its revisions, version and lease are equal <em>and</em> its value is: two snapshots may come from different lines of
- * history, where equal revisions say nothing. So a diff reads every value of an otherwise equal key, in the order of revisions, which is roughly the
+ * history, where equal revisions do not imply equal values. So a diff reads every value of an otherwise equal key, in the order of revisions, which is roughly the
  * order in the file. Memory grows with the number of live keys.
  *
  * @param added keys that only the second snapshot has
@@ -29,7 +29,7 @@ public record SnapshotDiff(List<Row> added, List<Row> removed, List<Changed> cha
     /** One key in both snapshots. */
     public record Changed(Row before, Row after) {}
 
-    /** Compares the keys that begin with {@code prefix}. */
+    /** Compares the keys that start with {@code prefix}. */
     public static SnapshotDiff between(SnapshotFile before, SnapshotFile after, byte[] prefix) throws IOException {
         List<Row> added = new ArrayList<>();
         List<Row> removed = new ArrayList<>();

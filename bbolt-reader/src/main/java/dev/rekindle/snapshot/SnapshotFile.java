@@ -11,8 +11,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * A snapshot, or the {@code db} of a stopped etcd, on the local disk, opened for questions. Opening reads the metas and the revisions; each question
- * reads the pages it needs and checks those. {@link #scan} proves the whole file, {@link #checkStructure} its structure alone.
+ * Queries a local snapshot, or the {@code db} of a stopped etcd. Opening reads the metas and the revisions. Each query
+ * reads and checks only the pages that it needs. {@link #scan} verifies the whole file, and {@link #checkStructure}
+ * only its structure.
  *
  * <p>Bucket {@code key} is ordered by time, not by key. So {@link #list}, {@link #count}, {@link #get}, {@link #history} and {@link #hashKv} walk
  * through rows, at worst all of them, without keeping any values.
@@ -20,7 +21,7 @@ import java.util.OptionalLong;
  * <p>The file is never written. May be shared between threads.
  */
 public final class SnapshotFile implements AutoCloseable {
-    /** Asks for the current revision, as in etcd's own calls. */
+    /** Selects the current revision, as in etcd's API. */
     public static final long CURRENT = 0;
 
     private static final long NONE = -1;
@@ -47,7 +48,7 @@ public final class SnapshotFile implements AutoCloseable {
     /**
      * Opens a file.
      *
-     * @throws dev.rekindle.bbolt.SnapshotCorruptException if it is no snapshot, or is damaged where opening looks
+     * @throws dev.rekindle.bbolt.SnapshotCorruptException if it is not a snapshot, or a page read on opening is damaged
      * @throws IOException if it cannot be read
      */
     public static SnapshotFile open(Path path) throws IOException {
@@ -55,10 +56,11 @@ public final class SnapshotFile implements AutoCloseable {
     }
 
     /**
-     * Opens a snapshot that is not on the local disk, such as an object in a store. {@link #scan} needs a path, and does not work for it.
+     * Opens a snapshot that is not on the local disk, such as an object in a store. {@link #scan} needs a path and does
+     * not work for it.
      *
-     * @param source closed with the file, and when this fails
-     * @throws dev.rekindle.bbolt.SnapshotCorruptException if it is no snapshot, or is damaged where opening looks
+     * @param source closed with the file, or if opening fails
+     * @throws dev.rekindle.bbolt.SnapshotCorruptException if it is not a snapshot, or a page read on opening is damaged
      * @throws IOException if it cannot be read
      */
     public static SnapshotFile open(PositionalSource source) throws IOException {
@@ -78,13 +80,13 @@ public final class SnapshotFile implements AutoCloseable {
         }
     }
 
-    /** The bbolt file underneath. */
+    /** Returns the underlying bbolt file. */
     public BboltFile bbolt() {
         return file;
     }
 
     /**
-     * Proves the whole file in one sequential pass, independent of what has been asked before. Two threads.
+     * Verifies the whole file in one sequential pass, independently of earlier queries. Uses two threads.
      *
      * @throws IllegalStateException if the file was not opened by a path
      */
@@ -97,30 +99,36 @@ public final class SnapshotFile implements AutoCloseable {
         return StructureCheck.run(file);
     }
 
-    /** The revision that etcd has when it boots from this: the greatest of the last row's and both compactions', at least 1. */
+    /**
+     * Returns etcd's revision after booting from this file: the maximum of the last row and both compactions, and at
+     * least 1.
+     */
     public long revision() {
         return revision;
     }
 
-    /** The last compaction that finished. */
+    /** Returns the last finished compaction. */
     public OptionalLong compactRevision() {
         return finishedCompaction;
     }
 
-    /** The last compaction that began; etcd resumes it at boot if it is later than {@link #compactRevision}. */
+    /** Returns the last scheduled compaction. etcd resumes it at boot if it is later than {@link #compactRevision}. */
     public OptionalLong scheduledCompactRevision() {
         return scheduledCompaction;
     }
 
-    /** {@link #hashKv(long, long)} with the compaction that a server booted from this snapshot reports; −1 if there never was one. */
+    /**
+     * Calls {@link #hashKv(long, long)} with the compaction that a server booted from this snapshot reports, or −1 if
+     * there never was one.
+     */
     public HashKv hashKv(long atRevision) throws IOException, RevisionUnavailableException {
         return hashKv(atRevision, compacted());
     }
 
     /**
-     * The hash that a server reports at {@code atRevision} when its last compaction was {@code compactRevision}. Because a snapshot has all history
-     * since its own last compaction, later ones can be foretold: a running cluster can be compared with an older snapshot for as long as the
-     * snapshot's revision is not compacted.
+     * Computes the hash that a server reports at {@code atRevision} if its last compaction was {@code compactRevision}.
+     * A snapshot has all history since its own last compaction, so later compactions can be simulated. A running
+     * cluster can therefore be compared with an older snapshot until the snapshot's revision is compacted.
      *
      * @param atRevision from {@code compactRevision} to {@link #revision}, or {@link #CURRENT}
      * @param compactRevision not before the snapshot's own last compaction; −1 for none
@@ -137,42 +145,45 @@ public final class SnapshotFile implements AutoCloseable {
         return HashKvWalk.hash(cluster.bucket("key"), at, compactRevision, finishedCompaction.orElse(NONE));
     }
 
-    /** Number of live keys as etcd 3.6 and later count them, the key without bytes included that a revision bump writes. */
+    /** Counts live keys as etcd 3.6 and later do, including the empty key that a revision bump writes. */
     public long liveKeys() throws IOException {
         return keyCounts().status();
     }
 
-    /** Number of live keys at the current revision, as a client and as etcdutl count them. */
+    /** Counts the live keys at the current revision, both as a client and as etcdutl would. */
     public KeyCounts keyCounts() throws IOException {
         return keys.counts(revision);
     }
 
-    /** {@link #list(byte[], long)} at the current revision. */
+    /** Calls {@link #list(byte[], long)} for the current revision. */
     public List<Row> list(byte[] prefix) throws IOException {
         return keys.list(prefix, revision);
     }
 
-    /** The keys that begin with {@code prefix} and were live at that revision, in byte order. Memory grows with their number. */
+    /**
+     * Lists the keys that start with {@code prefix} and were live at that revision, in byte order. Memory grows with
+     * their number.
+     */
     public List<Row> list(byte[] prefix, long atRevision) throws IOException, RevisionUnavailableException {
         return keys.list(prefix, readable(atRevision));
     }
 
-    /** Number of keys that {@link #list} returns, in 24 to 48 bytes of memory a key. */
+    /** Counts the keys that {@link #list} returns, using 24 to 48 bytes of memory per key. */
     public long count(byte[] prefix, long atRevision) throws IOException, RevisionUnavailableException {
         return keys.count(prefix, readable(atRevision));
     }
 
-    /** The key and its value as they were at that revision; nothing if it did not exist then. */
+    /** Returns the key and its value at that revision, or empty if it did not exist then. */
     public Optional<KeyValue> get(byte[] key, long atRevision) throws IOException, RevisionUnavailableException {
         return keys.get(key, readable(atRevision));
     }
 
-    /** All that is known of a key, writes and deletions, oldest first; rows that a compaction removed are gone. */
+    /** Returns the writes and deletions of a key, oldest first, except those that a compaction removed. */
     public List<Row> history(byte[] key) throws IOException {
         return keys.history(key);
     }
 
-    /** The value that a row of this snapshot wrote, read-only; empty for a deletion. */
+    /** Returns the value that a row of this snapshot wrote, read-only; empty for a deletion. */
     public MemorySegment value(Row row) throws IOException {
         var rows = cluster.bucket("key");
         Optional<MemorySegment> message =
@@ -180,37 +191,37 @@ public final class SnapshotFile implements AutoCloseable {
         return message.isPresent() ? KeyValue.parse(message.get()).value() : NO_BYTES;
     }
 
-    /** The members stored. */
+    /** Returns the stored members. */
     public List<Member> members() throws IOException {
         return cluster.members();
     }
 
-    /** The leases stored. */
+    /** Returns the stored leases. */
     public List<Lease> leases() throws IOException {
         return cluster.leases();
     }
 
-    /** The alarms raised. */
+    /** Returns the active alarms. */
     public List<Alarm> alarms() throws IOException {
         return cluster.alarms();
     }
 
-    /** Whether clients must authenticate. */
+    /** Returns whether clients must authenticate. */
     public SnapshotReport.Authentication authentication() throws IOException {
         return cluster.authentication();
     }
 
-    /** Users and roles by name. */
+    /** Returns the names of users and roles. */
     public Auth auth() throws IOException {
         return cluster.auth();
     }
 
-    /** The version that the whole cluster had agreed on; absent before etcd 3.5. */
+    /** Returns the cluster version; absent before etcd 3.5. */
     public Optional<String> clusterVersion() throws IOException {
         return cluster.text("cluster", "clusterVersion");
     }
 
-    /** The version of the schema; absent before etcd 3.6. */
+    /** Returns the schema version; absent before etcd 3.6. */
     public Optional<String> storageVersion() throws IOException {
         return cluster.text("meta", "storageVersion");
     }
@@ -220,7 +231,7 @@ public final class SnapshotFile implements AutoCloseable {
         file.close();
     }
 
-    /** The compaction that a server booted from this snapshot is at, −1 for none. */
+    /** Returns the compact revision of a server booted from this snapshot, or −1 for none. */
     private long compacted() {
         return Math.max(finishedCompaction.orElse(NONE), scheduledCompaction.orElse(NONE));
     }

@@ -8,11 +8,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What a proved snapshot says. It exists only if every check passed.
+ * Describes a verified snapshot. A report exists only if every check passed.
  *
  * @param size bytes of the file, trailer included
  * @param sha256 SHA-256 of all those bytes, in lower-case hex
- * @param trailer what was found behind the pages
+ * @param trailer the state of the SHA-256 after the pages
  * @param pageSize bytes of a page
  * @param pages number of pages: the high-water mark
  * @param transaction bbolt's transaction number
@@ -20,10 +20,10 @@ import java.util.OptionalLong;
  * @param revision main revision of the last row, 0 if there is none: the {@code revision} of {@code etcdutl snapshot status}
  * @param bootRevision the revision that etcd has when it boots from this: the greatest of the last row's and both compactions', at least 1
  * @param compactRevision the last finished compaction
- * @param scheduledCompactRevision the last compaction begun; etcd finishes it at boot if it is later than {@code compactRevision}
+ * @param scheduledCompactRevision the last compaction scheduled; etcd finishes it at boot if it is later than {@code compactRevision}
  * @param totalKeys entries of all buckets: what etcd 3.4 and 3.5 count
  * @param liveKeys keys that a read at the current revision returns; absent if rows were not collected
- * @param statusKeys the number of keys that {@code etcdutl snapshot status} 3.6 and later prints: one more than a read returns where a restore has
+ * @param statusKeys the number of keys that {@code etcdutl snapshot status} 3.6 and later prints: one more than a read returns if a restore has
  *     raised the revision, since that leaves a row with an empty key; absent if rows were not collected
  * @param consistentIndex index of the last raft entry applied, unsigned 64 bit; absent if nothing was ever applied
  * @param term raft term of that entry; absent before etcd 3.5
@@ -65,7 +65,7 @@ public record SnapshotReport(
         alarms = List.copyOf(alarms);
     }
 
-    /** A report of an etcd whose revision no restore has raised: both counts of its keys are the same. */
+    /** Creates a report for a store without a revision bump, for which both key counts are equal. */
     public SnapshotReport(
             long size,
             String sha256,
@@ -120,15 +120,16 @@ public record SnapshotReport(
         return authentication == Authentication.ENABLED;
     }
 
-    /** Bytes of all pages: the {@code totalSize} of {@code etcdutl snapshot status}. */
+    /** Returns the bytes of all pages: the {@code totalSize} of {@code etcdutl snapshot status}. */
     public long pageBytes() {
         return pages * pageSize;
     }
 
     /**
-     * The id of a cluster that was bootstrapped from exactly the stored members: the first eight bytes of the SHA-1 over their ascending ids (etcd
-     * {@code membership/cluster.go}, {@code genID}). It is etcd's own cluster id for as long as membership never changed; after a member was
-     * replaced etcd keeps the old id, which no snapshot holds. Absent without members.
+     * Computes the id of a cluster bootstrapped from exactly the stored members: the first eight bytes of the SHA-1
+     * over their ascending ids (etcd {@code membership/cluster.go}, {@code genID}). This equals etcd's cluster id only
+     * if membership never changed. After a member is replaced, etcd keeps the old id, which snapshots do not contain.
+     * Empty if there are no members.
      */
     public Optional<String> clusterId() {
         if (members.isEmpty()) {
@@ -146,9 +147,9 @@ public record SnapshotReport(
 
     /** Whether clients must authenticate. */
     public enum Authentication {
-        /** Every client has user rights on all keys. */
+        /** Every client has access to all keys. */
         DISABLED,
-        /** Users and roles apply; they come back with a restore, old passwords included. */
+        /** Users and roles apply. A restore brings them back, including old passwords. */
         ENABLED
     }
 }

@@ -10,26 +10,35 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Proves a snapshot while its bytes stream by, in one pass and in file order, with memory that grows with the number of pages only.
+ * Verifies a streamed snapshot in one pass, in file order. Memory grows only with the number of pages.
  *
- * <p>Feed all bytes in any chunking, then {@link #finish}. Either one thread calls {@link #update}, or two threads call {@link #updateDigest} and
- * {@link #updatePages}, each with every byte in order; hashing is the slower half. A buffer, heap or direct, is consumed to its limit and not kept.
- * {@link #finish} must happen after both threads are done.
+ * <p>Feed all bytes in any chunking, then call {@link #finish}. Either one thread calls {@link #update}, or two threads
+ * call {@link #updateDigest} and {@link #updatePages}, each with every byte in order; hashing is the slower half. A
+ * buffer, heap or direct, is consumed to its limit and not retained. {@link #finish} must happen after both threads are
+ * done.
  *
- * <p>Every method throws {@link SnapshotCorruptException} as soon as the damage can be known, after which the scanner must not be used. Which of the
- * pages are alive is known only at the end, so most damage to structure is reported by {@link #finish}.
+ * <p>Methods throw {@link SnapshotCorruptException} as soon as damage is detectable, after which the scanner must not
+ * be used. Which pages are live is known only at the end, so {@link #finish} reports most structural damage.
  *
- * <p>What is proved: the length, both metas, the trailer; of every page that the root leads to its number, type, element bounds, key order, place
- * between its parent's keys, and that nothing else claims it or its overflow; the freelist, if one is stored; of every row in bucket {@code key} its
- * revision and that its value is a key-value; width and form of what etcd's other buckets hold. What cannot be proved from a snapshot alone: that
- * nobody changed a value and wrote a new trailer. For that, compare with a manifest.
+ * <p>The scanner verifies:
+ *
+ * <ul>
+ *   <li>the length, both metas and the trailer;
+ *   <li>for every reachable page: its number, type, element bounds, key order, the key range set by its parent, and
+ *       that nothing else uses it or its overflow;
+ *   <li>the freelist, if one is stored;
+ *   <li>for every row in bucket {@code key}: its revision, and that its value is a KeyValue;
+ *   <li>the size and format of the values in etcd's other buckets.
+ * </ul>
+ *
+ * <p>It cannot detect a changed value with a recomputed trailer. For that, compare with a manifest.
  */
 public final class SnapshotScanner {
     private final ScanOptions options;
     private final BodyDigest digest = new BodyDigest();
     private final PageFeed feed;
 
-    /** A scanner for one snapshot. */
+    /** Creates a scanner for one snapshot. */
     public SnapshotScanner(ScanOptions options) {
         this.options = options;
         RowScan rows = switch (options.rows()) {
@@ -39,34 +48,34 @@ public final class SnapshotScanner {
         this.feed = new PageFeed(options.trailer(), rows);
     }
 
-    /** Takes the next bytes of the file, for the digest and for the pages. */
+    /** Consumes the next bytes of the file, for both the digest and the pages. */
     public void update(ByteBuffer bytes) throws SnapshotCorruptException {
         updateDigest(bytes.duplicate());
         updatePages(bytes);
     }
 
-    /** Takes the next bytes of the file for the digest alone. */
+    /** Consumes the next bytes of the file, for the digest only. */
     public void updateDigest(ByteBuffer bytes) {
         digest.update(bytes);
     }
 
-    /** Takes the next bytes of the file for the pages alone. */
+    /** Consumes the next bytes of the file, for the pages only. */
     public void updatePages(ByteBuffer bytes) throws SnapshotCorruptException {
         feed.update(bytes);
     }
 
     /**
-     * The length in bytes that a whole snapshot has by its own first pages, trailer included; absent until 64 KiB have arrived, and for a bare
-     * database copy. Any thread may ask.
+     * Returns the snapshot's length according to its meta pages, including the trailer. Empty until 64 KiB have
+     * arrived, and for a bare database copy. Thread-safe.
      */
     public OptionalLong announcedLength() {
         return feed.announcedLength();
     }
 
     /**
-     * Proves what can only be proved at the end, and says what the snapshot says.
+     * Runs the checks that need the whole file, and returns the report.
      *
-     * @throws IllegalStateException if the digest and the pages were not fed equally many bytes
+     * @throws IllegalStateException if the digest and the pages were fed different numbers of bytes
      */
     public SnapshotReport finish() throws SnapshotCorruptException {
         if (digest.total() != feed.total()) {

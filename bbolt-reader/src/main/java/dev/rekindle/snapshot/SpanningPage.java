@@ -3,23 +3,23 @@ package dev.rekindle.snapshot;
 import dev.rekindle.bbolt.SnapshotCorruptException;
 
 /**
- * A page with overflow, of which more arrives with every page of the file. Whether it is alive or the remains of an old one is not known, so the
- * pages under it are looked at by themselves as well.
+ * A page with overflow, which arrives one file page at a time. It may be live or stale, so the pages that it covers are
+ * also checked individually.
  */
 sealed interface SpanningPage permits WholePage, LargeLeaf {
-    /** The page's number. */
+    /** Returns the page number. */
     long page();
 
-    /** Further pages that belong to it. */
+    /** Returns the number of overflow pages. */
     long overflow();
 
-    /** Bytes of memory that it takes at most. */
+    /** Returns the maximum memory that it needs, in bytes. */
     long memory();
 
     /**
-     * Takes the next {@code length} bytes of the page.
+     * Consumes the next {@code length} bytes of the page.
      *
-     * @throws SnapshotCorruptException if the page cannot be right
+     * @throws SnapshotCorruptException if the page is invalid
      */
     void take(byte[] bytes, int from, int length) throws SnapshotCorruptException;
 }

@@ -7,10 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The pages whose overflow is still passing, live ones and remains of old ones. Those may overlap, though hardly ever more than two at a time: bbolt
- * frees a page with all its overflow and takes new ones from the start of a free run, so only a snapshot of a database that was written to meanwhile
- * has any. Past a limit, which only a forgery reaches, the oldest are given up: what lies inside another was written after it, so the outermost is
- * the least likely to be alive. One thread at a time.
+ * Tracks the pages, live or stale, whose overflow is still arriving. They may overlap, but rarely more than two at a
+ * time: bbolt frees a page with all its overflow and allocates from the start of a free run, so overlaps occur only if
+ * the database was written during the snapshot. Beyond a limit that only a forged file reaches, the oldest are dropped.
+ * A page inside another was written later, so the outermost is the least likely to be live. Not thread-safe.
  */
 final class SpanningPages {
     private static final int MOST = 64;
@@ -19,15 +19,15 @@ final class SpanningPages {
     private final List<Open> open = new ArrayList<>();
     private long memory;
 
-    /** A page, and its ticket in the {@link PageLog}. */
+    /** A page and its handle in the {@link PageLog}. */
     private record Open(SpanningPage page, long ticket) {}
 
-    /** Takes what becomes of the pages. */
+    /** Receives the result for each page. */
     interface Outcome {
-        /** All of a page has passed. */
+        /** Reports that a page is complete. */
         void ended(SpanningPage page, long ticket) throws SnapshotCorruptException;
 
-        /** A page turned out to be damaged, or was given up. */
+        /** Reports that a page is damaged or was dropped. */
         void damaged(long page, long ticket, SnapshotCorruptException damage) throws SnapshotCorruptException;
     }
 
@@ -35,7 +35,7 @@ final class SpanningPages {
         return open.isEmpty();
     }
 
-    /** Begins a page, of which nothing has been taken yet. */
+    /** Starts tracking a page that has not consumed any bytes yet. */
     void add(SpanningPage page, long ticket, PageImage start, Outcome outcome) throws SnapshotCorruptException {
         open.add(new Open(page, ticket));
         memory += page.memory();
@@ -52,7 +52,7 @@ final class SpanningPages {
         }
     }
 
-    /** Hands the next page of the file to every page that it belongs to. */
+    /** Passes the next file page to every tracked page that covers it. */
     void take(PageImage next, Outcome outcome) throws SnapshotCorruptException {
         for (int i = 0; i < open.size(); ) {
             Open each = open.get(i);

@@ -18,11 +18,11 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The pages of a snapshot whose bytes come only in their order, such as a compressed one, for questions about everything but the keys. A page that
- * has not come yet is waited for. Of the pages that pass, those with rows of bucket {@code key} are dropped: they are nearly the whole file, and the
- * rest fits into memory.
+ * Provides random access to a snapshot that can only be read sequentially, such as a compressed one, for queries about
+ * everything except keys. A read blocks until its page arrives. Pages with rows of bucket {@code key} are dropped: they
+ * are almost the whole file, and the rest fits in memory.
  *
- * <p>For one thread.
+ * <p>Not thread-safe.
  */
 public final class StreamedPages implements PositionalSource {
     private final long size;
@@ -33,7 +33,7 @@ public final class StreamedPages implements PositionalSource {
     private final Map<Long, byte[]> kept = new HashMap<>();
     private long next;
 
-    /** Pages that still belong to the last one that was kept, as its overflow. */
+    /** Remaining overflow pages of the last page that was kept. */
     private long overflow;
 
     private StreamedPages(InputStream stream, long size, int mostKept, byte[] head) throws SnapshotCorruptException {
@@ -45,12 +45,12 @@ public final class StreamedPages implements PositionalSource {
     }
 
     /**
-     * Begins to read.
+     * Starts reading.
      *
-     * @param stream the snapshot from its first byte on; closed with what this returns, and when this fails
+     * @param stream the snapshot from its first byte; closed with the result, or if opening fails
      * @param size of the whole snapshot
-     * @param mostKept bytes of pages that are kept at most
-     * @throws SnapshotCorruptException if it is no bbolt file
+     * @param mostKept maximum bytes of pages to keep
+     * @throws SnapshotCorruptException if it is not a bbolt file
      */
     public static StreamedPages open(InputStream stream, long size, int mostKept) throws IOException {
         try {
@@ -113,7 +113,10 @@ public final class StreamedPages implements PositionalSource {
         return page;
     }
 
-    /** Judges a page by itself: to which bucket it belongs is known only once the whole tree has come. One that is free may be kept, too. */
+    /**
+     * Decides from the page alone, because its bucket is unknown until the whole tree has arrived. May keep free pages
+     * too.
+     */
     private boolean isNeeded(long id, MemorySegment page) {
         boolean continued = overflow > 0;
         overflow = Math.max(0, overflow - 1);
@@ -124,7 +127,7 @@ public final class StreamedPages implements PositionalSource {
         return continued;
     }
 
-    /** Whether it is a branch or a leaf whose first key is not one of bucket {@code key}. */
+    /** Returns whether this is a branch or leaf whose first key is not a row key. */
     private static boolean isTreeWithoutRows(MemorySegment page) {
         Page.Type type = Page.Type.of(PageLayout.flags(page, 0));
         if (type != Page.Type.BRANCH && type != Page.Type.LEAF) {

@@ -1,11 +1,11 @@
 package dev.rekindle.snapshot;
 
-/** What was found of the SHA-256 that etcd puts behind the pages of a snapshot. */
+/** The state of the SHA-256 that etcd appends to the pages of a snapshot. */
 public enum Trailer {
-    /** There, and it is the SHA-256 of the pages. */
+    /** Present and matches the pages. */
     VERIFIED,
-    /** There, and it is not the SHA-256 of the pages; {@link TrailerPolicy#IGNORED} let it pass. */
+    /** Present but does not match; accepted because of {@link TrailerPolicy#IGNORED}. */
     DIFFERS,
-    /** Not there: a bare copy of a database. */
+    /** Missing, as in a bare copy of a database. */
     ABSENT
 }

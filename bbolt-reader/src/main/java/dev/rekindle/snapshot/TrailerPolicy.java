@@ -1,14 +1,14 @@
 package dev.rekindle.snapshot;
 
-/** What a scan demands of the SHA-256 that etcd puts behind the pages of a snapshot. */
+/** What a scan requires of the SHA-256 that etcd appends to the pages of a snapshot. */
 public enum TrailerPolicy {
-    /** It must be there and right. The length is then known from the first pages. */
+    /** It must be present and match. The length is then known from the meta pages. */
     REQUIRED,
-    /** If it is there it must be right; a bare copy of a stopped member's {@code db} has none. */
+    /** It must match if present. A bare copy of a stopped member's {@code db} has none. */
     OPTIONAL,
     /**
-     * It is not compared, as with {@code etcdutl --skip-hash-check}, nor must the metas be as streamed: for a snapshot that a tool wrote to.
-     * Structure is proved all the same.
+     * It need not match, as with {@code etcdutl --skip-hash-check}, and the metas may differ from streamed ones. For a
+     * snapshot that a tool has written to. The structure is still verified.
      */
     IGNORED
 }

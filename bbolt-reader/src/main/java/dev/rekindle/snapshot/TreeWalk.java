@@ -20,11 +20,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Follows trees from their roots through what a {@link PageScanner} remembers: every page is a sound branch or leaf, is part of one tree once, and
- * has its keys where its parents say. Ends of itself, because no page is visited twice. One thread at a time.
+ * Walks trees from their roots through the records of a {@link PageScanner}. Checks that every page is a valid branch
+ * or leaf, is referenced once, and has its keys within its parents' range. Always terminates, because no page is
+ * visited twice. Not thread-safe.
  */
 final class TreeWalk {
-    /** As {@code StructureCheck}: a tree of this depth has more leaves than any disk. */
+    /** As in {@code StructureCheck}: a tree of this depth would not fit on any disk. */
     private static final int DEEPEST = 64;
 
     private final PageScanner scanned;
@@ -37,9 +38,8 @@ final class TreeWalk {
         used.set(0, 2);
     }
 
-    /** Takes the leaves of a tree in key order. */
+    /** Receives the leaves of a tree in key order. */
     interface LeafVisitor {
-        /** Takes a leaf and the depth at which it lies. */
         void leaf(long page, Leaf leaf, int depth) throws SnapshotCorruptException;
     }
 
@@ -58,7 +58,7 @@ final class TreeWalk {
         subtree(root, new Range(Optional.empty(), Optional.empty()), depth, visitor);
     }
 
-    /** Demands that a stored freelist names exactly the pages that no tree has. Called after all trees. */
+    /** Requires a stored freelist to list exactly the pages that are in no tree. Call after all trees are walked. */
     void requireFreelistAgrees() throws SnapshotCorruptException {
         if (!meta.hasFreelist()) {
             return;

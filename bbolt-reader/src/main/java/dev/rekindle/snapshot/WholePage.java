@@ -1,6 +1,6 @@
 package dev.rekindle.snapshot;
 
-/** A page with overflow that is put together in memory. */
+/** A page with overflow that is assembled in memory. */
 final class WholePage implements SpanningPage {
     private final long page;
     private final long overflow;
@@ -8,7 +8,7 @@ final class WholePage implements SpanningPage {
     private final byte[] bytes;
     private int filled;
 
-    /** @param pageSize bytes of one page; the whole of them must fit into an array */
+    /** Allocates the buffer. The page and its overflow must fit in one array. */
     WholePage(long page, long overflow, int pageSize) {
         this.page = page;
         this.overflow = overflow;
@@ -37,7 +37,7 @@ final class WholePage implements SpanningPage {
         filled += length;
     }
 
-    /** The page, once all of it is there. */
+    /** Returns the page, once it is complete. */
     PageImage image() {
         return new PageImage(bytes, 0, bytes.length, page, offset);
     }

@@ -1,5 +1,5 @@
 /**
- * etcd's schema on top of bbolt: what an etcd snapshot says, and the proof that it says it.
+ * Reads and verifies etcd's schema on top of bbolt.
  *
  * <p>A snapshot as etcd streams it ({@code server/etcdserver/api/v3rpc/maintenance.go}) is a grammar of two parts:
  *
@@ -21,11 +21,13 @@
  *   auth      { authEnabled → u8; authRevision → u64 big-endian }      authUsers, authRoles { name → authpb }
  * </pre>
  *
- * <p>How {@link dev.rekindle.snapshot.SnapshotScanner} proves all this in one pass, although pages lie in any order: {@code PageFeed} cuts the stream
- * into pages; {@code PageScanner} looks at each position by itself, and for whatever has the header of a branch or leaf with this page's number,
- * alive or not, {@code LeafScan} and {@code BranchScan} prove what can be proved inside one page, and some twenty bytes go into {@code PageLog} and
+ * <p>How {@link dev.rekindle.snapshot.SnapshotScanner} verifies all this in one pass, although pages are in any order: {@code PageFeed} cuts the stream
+ * into pages; {@code PageScanner} checks each position separately, and for any page with the header of a branch or leaf with this page's number,
+ * live or stale, {@code LeafScan} and {@code BranchScan} verify the page's content, and about twenty bytes are stored
+ * in {@code PageLog} and
  * {@code BranchLog}: first and last key, CRC-32C, length, count, children. At the end {@code TreeWalk} follows the trees from the root through those
- * records, and {@code ContentsWalk} holds every leaf against the bucket that it turned out to belong to and combines the CRCs in key order.
+ * records, and {@code ContentsWalk} checks every leaf against the schema of its bucket
+ * and combines the CRCs in key order.
  */
 @NullMarked
 package dev.rekindle.snapshot;

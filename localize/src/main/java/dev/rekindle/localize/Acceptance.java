@@ -5,12 +5,12 @@ import dev.rekindle.snapshot.TrailerPolicy;
 import java.util.Optional;
 
 /**
- * What must hold of a snapshot before it is published.
+ * Requirements that a snapshot must meet before it is published.
  *
- * @param expectations facts recorded when the backup was made
- * @param trailer what to think of a file without the 32 bytes of SHA-256 at its end
- * @param emptyKeyspace whether a store to which no key was ever written is good enough
- * @param targetVersion the etcd that will start from it, where it is known: a newer snapshot is then refused
+ * @param expectations values recorded when the backup was taken
+ * @param trailer how to treat a file that lacks the 32-byte SHA-256 trailer
+ * @param emptyKeyspace whether to accept a store to which no key was ever written
+ * @param targetVersion the etcd version that will start from it, if known; a snapshot that is too new is rejected
  */
 public record Acceptance(
         Expectations expectations,
@@ -18,15 +18,15 @@ public record Acceptance(
         EmptyKeyspace emptyKeyspace,
         Optional<EtcdMinor> targetVersion) {
 
-    /** The usual: a snapshot with its trailer and at least one key; nothing else is known about it. */
+    /** Requires the trailer and at least one key, and expects no particular values. */
     public static final Acceptance USUAL =
             new Acceptance(Expectations.NONE, TrailerPolicy.REQUIRED, EmptyKeyspace.REFUSED, Optional.empty());
 
-    /** What to think of a store to which no key was ever written. */
+    /** How to treat a store to which no key was ever written. */
     public enum EmptyKeyspace {
-        /** It is a mistake: a restored cluster without data looks healthy to everything but its users. */
+        /** Reject it: a cluster restored without data looks healthy to everything except its users. */
         REFUSED,
-        /** It is meant. */
+        /** Accept it. */
         ALLOWED
     }
 }

@@ -9,18 +9,20 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * A file that stands where the directory {@code member} belongs while a separate WAL directory and the data directory are changed one after
- * the other, and while old data comes back. An old WAL beside a new database, or the reverse, makes etcd start and silently drop writes; a file in the place of
- * {@code member} makes it refuse to start. It says what to do to complete the restore, to people and to the next run.
+ * A file that takes the place of the {@code member} directory to keep etcd from starting.
  *
- * @param token of the restore that put it there
- * @param walDir the separate WAL directory that has to be changed too, as it was called then; empty where there is none
- * @param then what follows
+ * <p>It is in place during a rollback, and while a separate WAL directory and the data directory are changed one after
+ * the other. With an old WAL and a new database, or the reverse, etcd would start and silently drop writes. The content
+ * tells users and the next run how to complete the operation.
+ *
+ * @param token identifies the restore that created the file
+ * @param walDir the separate WAL directory that must change too, if any, under its path at that time
+ * @param then what replaces the file
  */
 record Barrier(String token, Optional<Path> walDir, Then then) {
     static final int MAX_BYTES = 16 << 10;
 
-    /** What takes the barrier's place. */
+    /** What replaces the blocker. The names are stored in the file. */
     enum Then {
         /** The member that was staged. */
         MEMBER,
@@ -45,7 +47,7 @@ record Barrier(String token, Optional<Path> walDir, Then then) {
         };
     }
 
-    /** Throws where the bytes are no barrier. */
+    /** Parses a blocker file, and throws if the bytes are anything else. */
     static Barrier parse(byte[] bytes) throws JsonException {
         if (!(JsonReader.readUtf8(bytes) instanceof JsonObject json)) {
             throw new JsonException("expected a JSON object");

@@ -5,16 +5,15 @@ import dev.rekindle.localize.source.SnapshotSource;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** What a member shall hold after the restore. */
+/** What a member contains after the restore. */
 public sealed interface Content {
     /**
      * The keyspace of a snapshot, in a new cluster.
      *
-     * @param source the snapshot
-     * @param member who this member is in the new cluster
-     * @param acceptance what must hold of the snapshot before it is published
-     * @param bumpRevision add this to the revision and mark everything before as compacted, so that watchers notice; empty: leave it
-     * @param password a user of etcd who gets a new one; the same for every member of the cluster
+     * @param member this member's identity in the new cluster
+     * @param bumpRevision if present, is added to the revision, and all earlier revisions are marked as compacted so
+     *     that watchers notice
+     * @param password a new password for one etcd user; must be the same for every member of the cluster
      */
     record FromSnapshot(
             SnapshotSource source,
@@ -23,7 +22,7 @@ public sealed interface Content {
             OptionalLong bumpRevision,
             Optional<PasswordReset> password)
             implements Content {
-        /** Refuses a bump that is not positive. */
+        /** Rejects a bump that is not positive. */
         public FromSnapshot {
             if (bumpRevision.isPresent() && bumpRevision.getAsLong() <= 0) {
                 throw new IllegalArgumentException("bump-revision " + bumpRevision.getAsLong() + ": must be positive");
@@ -37,6 +36,6 @@ public sealed interface Content {
         }
     }
 
-    /** Nothing: old data is moved aside, and the member starts empty to be filled by the others of its cluster. */
+    /** No data: old data is archived, and the member starts empty and syncs from its peers. */
     record Nothing() implements Content {}
 }

@@ -1,11 +1,11 @@
 package dev.rekindle.localize;
 
-/** Called right before each step that changes the disk. For tests, which end the run there; does nothing in production. */
+/** Called right before each disk change. Tests use it to abort the run there; it does nothing in production. */
 @FunctionalInterface
 public interface CrashHook {
     /** Does nothing. */
     CrashHook NONE = _ -> {};
 
-    /** The step at {@code point} comes next. */
+    /** Signals that the step at {@code point} is next. */
     void hit(CrashPoint point);
 }

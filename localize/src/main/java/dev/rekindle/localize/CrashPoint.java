@@ -1,42 +1,42 @@
 package dev.rekindle.localize;
 
-/** Every kind of step of a restore that changes the disk, roughly in the order in which a run meets them. */
+/** The kinds of disk change in a restore, roughly in execution order. */
 public enum CrashPoint {
-    /** Make the data directory, where there is none. */
+    /** Create the data directory if it is missing. */
     CREATE_DATA_DIRECTORY,
-    /** Make {@code .rekindle}. */
+    /** Create {@code .rekindle}. */
     CREATE_WORK_DIRECTORY,
-    /** Make and take the lock file. */
+    /** Create and lock the lock file. */
     TAKE_LOCK,
     /** Delete what an earlier run left in its staging directory. */
     DELETE_LEFTOVER,
-    /** Make the staging directory and the member's directories in it. */
+    /** Create the staging directory and the member's directories in it. */
     CREATE_STAGING,
-    /** Make the database file. */
+    /** Create the database file. */
     CREATE_DATABASE,
     /** Write a chunk of the database. */
     WRITE_DATABASE,
-    /** Have the disk take what was written so far. */
+    /** Flush what was written so far. */
     FLUSH_DATABASE,
     /** Write the pages that give the database its new membership. */
     EDIT_DATABASE,
-    /** Cut off what lies behind the last page. */
+    /** Truncate the file after the last page. */
     TRUNCATE_DATABASE,
-    /** Write a small file: WAL, raft snapshot, receipt, or a mark. */
+    /** Write a small file: WAL, raft snapshot, receipt, marker or boot blocker. */
     WRITE_FILE,
-    /** Make a staged file durable, the database among them. */
+    /** Sync a staged file, including the database. */
     SYNC_FILE,
     /** Set owner, group or mode of a staged path. */
     SET_OWNER,
-    /** Make the names in a staging directory durable. */
+    /** Sync a staging directory. */
     SYNC_STAGING,
-    /** Make the archive directory. */
+    /** Create the archive directory. */
     CREATE_ARCHIVE,
-    /** Put what is to be swapped in beside the place where the old data will be. */
+    /** Move the new data to the path that the old data will have after the exchange. */
     PREPARE_EXCHANGE,
-    /** Swap old and new in one step. */
+    /** Swap old and new atomically. */
     EXCHANGE,
-    /** Take it back, where the file system cannot swap. */
+    /** Undo that move if the file system cannot swap. */
     UNDO_PREPARE,
     /** Move the old member to the archive. */
     ARCHIVE_MEMBER,
@@ -44,21 +44,21 @@ public enum CrashPoint {
     ARCHIVE_WAL,
     /** Move the new WAL file into a separate WAL directory. */
     PUBLISH_WAL,
-    /** Give the new member its name. */
+    /** Rename the new member into place. */
     PUBLISH_MEMBER,
-    /** Take away the mark that kept etcd from starting between two volumes. */
+    /** Remove the boot blocker. */
     REMOVE_BARRIER,
-    /** Make the published names durable. */
+    /** Sync the directories changed by publishing. */
     SYNC_PUBLISHED,
-    /** End the moving aside of a restore's WAL files: from here on the old ones come back. */
+    /** Record that the restored WAL files are all moved aside, so that the old ones can be moved back. */
     TURN_WAL,
     /** Move an old WAL file back to where it was. */
     RETURN_WAL,
     /** Move the marker of a restore aside. */
     MOVE_MARKER,
-    /** Note that this member starts empty. */
+    /** Publish the marker that records that this member starts empty. */
     PUBLISH_MARKER,
-    /** Delete the marker of an older order. */
+    /** Delete the marker of an earlier restore. */
     DELETE_OLD_MARKER,
     /** Delete the staging directory. */
     DELETE_STAGING,

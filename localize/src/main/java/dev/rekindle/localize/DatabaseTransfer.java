@@ -13,7 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.OptionalLong;
 
-/** One pass: the snapshot's bytes from their source to the database file, digested and checked on the way. */
+/** Copies a snapshot from its source to the database file in one pass, hashing and checking it on the way. */
 final class DatabaseTransfer {
     private final Steps steps;
     private final SnapshotScanner scanner;
@@ -26,8 +26,8 @@ final class DatabaseTransfer {
     }
 
     /**
-     * Moves all bytes, or a chunk more than {@code limit} of a longer stream; returns how many. The scanner has then seen every one, and the file
-     * holds them. Nothing is durable yet.
+     * Copies the stream and returns the byte count. Stops at most one chunk past {@code limit}. On return the scanner
+     * has seen every copied byte and the file contains them, but nothing is durable yet.
      */
     long run(SnapshotStream stream, DiskFile database, OptionalLong limit, PipelineShape shape)
             throws RestoreException, IOException, InterruptedException {
@@ -63,7 +63,7 @@ final class DatabaseTransfer {
         }
     }
 
-    /** The file is closed or removed next: nobody may still be flushing it. */
+    /** Waits for a running flush, because the file is closed or deleted next. */
     private static void settle(WriteBack writeBack, Throwable failure) {
         try {
             writeBack.await();

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
-/** Nothing, and a marker beside it that says that this is meant. */
+/** Replaces the member with nothing, and writes a marker to record that this is intended. */
 final class EmptyReplacement implements Replacement {
     private final Steps steps;
     private final Layout layout;

@@ -1,9 +1,9 @@
 package dev.rekindle.localize;
 
-/** What to do with a target that already holds data which this restore did not put there. */
+/** How to treat a target that contains data that this restore did not create. */
 public enum ExistingData {
-    /** Leave it alone and end with {@code TargetNotEmpty}. */
+    /** Leave it unchanged and fail with {@code TargetNotEmpty}. */
     REFUSE,
-    /** Move it to {@code <data-dir>/.rekindle/archive-<token>} once the new data is proved. */
+    /** Move it to {@code <data-dir>/.rekindle/archive-<token>} once the new data is verified. */
     ARCHIVE
 }

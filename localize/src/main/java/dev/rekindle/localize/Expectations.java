@@ -24,7 +24,7 @@ public record Expectations(
         OptionalLong clusterId) {
     private static final Pattern SHA256 = Pattern.compile("[0-9a-fA-F]{64}");
 
-    /** Nothing is known. */
+    /** Expects nothing. */
     public static final Expectations NONE = new Expectations(
             OptionalLong.empty(),
             Optional.empty(),
@@ -33,7 +33,7 @@ public record Expectations(
             OptionalLong.empty(),
             OptionalLong.empty());
 
-    /** Refuses values that no snapshot can have. */
+    /** Rejects values that no snapshot can have. */
     public Expectations {
         refuseUnless(size.isEmpty() || size.getAsLong() >= 0, "size: must not be negative");
         refuseUnless(

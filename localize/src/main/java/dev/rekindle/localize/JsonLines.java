@@ -5,7 +5,7 @@ import dev.rekindle.localize.json.JsonWriter;
 import java.io.PrintStream;
 import java.util.OptionalLong;
 
-/** Progress as one JSON object a line. Times are milliseconds since the start: no clock has to be right. */
+/** Prints progress as JSON lines. Times are milliseconds since the start, so they do not depend on the wall clock. */
 final class JsonLines implements Progress {
     private static final long EVERY_NANOS = 2_000_000_000L;
 
@@ -39,12 +39,11 @@ final class JsonLines implements Progress {
         print(event("notice").put("message", message));
     }
 
-    /** Milliseconds since the start. */
     long elapsedMillis() {
         return (System.nanoTime() - start) / 1_000_000;
     }
 
-    /** Prints a line that was made elsewhere. */
+    /** Prints a preformatted line. */
     void print(String line) {
         out.println(line);
         out.flush();

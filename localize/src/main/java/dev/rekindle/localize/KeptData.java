@@ -13,14 +13,17 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * A member that an earlier restore or rollback has moved aside on this volume. It stays until a person deletes it.
+ * A member that an earlier restore or rollback moved aside on this volume. It stays until the user deletes it.
  *
- * @param bytes length of its files
+ * @param bytes total size of its files
  * @param since when it was moved
  */
 public record KeptData(Path path, long bytes, Instant since) {
 
-    /** All of a data directory, the oldest first. None where it cannot be read: this helps a person, and decides nothing. */
+    /**
+     * Lists the kept data of a data directory, oldest first. The list is only informational, so a read error yields an
+     * empty list.
+     */
     static List<KeptData> in(WorkDirectory work, Disk disk) {
         try {
             var kept = new ArrayList<KeptData>();
@@ -52,7 +55,7 @@ public record KeptData(Path path, long bytes, Instant since) {
         return sum;
     }
 
-    /** For the end of a message that tells a person to free space; empty where there is none. */
+    /** Returns a suffix for a message that asks the user to free space; empty if nothing is kept. */
     static String advice(List<KeptData> kept) {
         return kept.isEmpty()
                 ? ""

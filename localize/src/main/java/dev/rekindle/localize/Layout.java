@@ -7,9 +7,7 @@ import java.util.Optional;
 /**
  * The paths of one restore.
  *
- * @param dataDir etcd's data directory
- * @param walDir etcd's WAL directory, where it lies outside {@code member}
- * @param token of the restore
+ * @param walDir etcd's WAL directory, if it is outside {@code member}
  */
 record Layout(Path dataDir, Optional<Path> walDir, String token) {
     static Layout of(RestoreRequest request) {
@@ -20,7 +18,7 @@ record Layout(Path dataDir, Optional<Path> walDir, String token) {
         return new WorkDirectory(dataDir);
     }
 
-    /** The member that etcd uses. */
+    /** Returns the member directory that etcd uses. */
     Path member() {
         return dataDir.resolve("member");
     }
@@ -29,12 +27,11 @@ record Layout(Path dataDir, Optional<Path> walDir, String token) {
         return work().staging(token);
     }
 
-    /** The member that is being made. */
     Path stagedMember() {
         return staging().resolve("member");
     }
 
-    /** The file that will stand where {@code member} belongs while the two volumes of a member do not fit together. */
+    /** Returns the staged file that replaces {@code member} while data and WAL directory are inconsistent. */
     Path stagedBarrier() {
         return staging().resolve("barrier");
     }
@@ -43,22 +40,20 @@ record Layout(Path dataDir, Optional<Path> walDir, String token) {
         return work().archive(token);
     }
 
-    /** The member that was there before. */
+    /** Returns where this restore archives the previous member. */
     Path archivedMember() {
         return archive().resolve("member");
     }
 
-    /** Where a rollback keeps what this restore had made. */
+    /** Returns the directory in which a rollback keeps the restored data. */
     Path rolledBack() {
         return work().rolledBack(token);
     }
 
-    /** The member that this restore had made, after its rollback. */
     Path rolledBackMember() {
         return rolledBack().resolve("member");
     }
 
-    /** The marker of this restore, after its rollback. */
     Path rolledBackMarker() {
         return rolledBack().resolve("joiner");
     }
@@ -67,7 +62,6 @@ record Layout(Path dataDir, Optional<Path> walDir, String token) {
         return work().marker(token);
     }
 
-    /** The same restore's paths for another token. */
     Layout withToken(String other) {
         return new Layout(dataDir, walDir, other);
     }
@@ -99,7 +93,7 @@ record Layout(Path dataDir, Optional<Path> walDir, String token) {
         }
     }
 
-    /** The paths in the separate WAL directory, where there is one. */
+    /** Returns the paths in the separate WAL directory, if there is one. */
     Optional<Wal> wal() {
         return walDir.map(dir -> new Wal(dir, token));
     }

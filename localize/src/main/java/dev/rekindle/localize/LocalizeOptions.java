@@ -10,16 +10,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * How {@code restore-localize} was called: its own options, each also as a variable ({@code --ticket-dir} is {@code REKINDLE_TICKET_DIR}; the
- * option wins), and behind {@code --} the whole command of the etcd container.
+ * The command line of {@code restore-localize}: its own options, then {@code --} and the full command of the etcd
+ * container. Each option can also be an environment variable ({@code --ticket-dir} is {@code REKINDLE_TICKET_DIR}); the
+ * option takes precedence.
  *
- * @param restore the restore's name, for people; may be empty
- * @param token of the order; empty for a trial, which has none
- * @param role of this pod
- * @param ticketDir the ticket
- * @param ownership whose the files shall be
- * @param etcd the member, as etcd's own command says; a trial needs none
- * @param triedVolume the data directory whose volume a trial looks at, in place of the snapshot
+ * @param restore the display name of the restore; may be empty
+ * @param token identifies the restore; empty for a trial
+ * @param etcd the member's settings from etcd's own command; not needed for a trial
+ * @param triedVolume the data directory whose volume a trial checks instead of the snapshot
  */
 record LocalizeOptions(
         String restore,
@@ -32,7 +30,7 @@ record LocalizeOptions(
     private static final List<String> KNOWN =
             List.of("restore", "token", "role", "ticket-dir", "termination-log", "owner");
 
-    /** Of a trial alone: every other role takes it from etcd's command. */
+    /** Only for a trial. The other roles read the data directory from etcd's command. */
     private static final String DATA_DIR = "data-dir";
 
     private static final String USAGE =
@@ -61,7 +59,7 @@ record LocalizeOptions(
         return own.get("role").filter(Role.TRIAL.toString()::equals).isPresent();
     }
 
-    /** Where the termination line goes, known even when the rest of the call makes no sense. */
+    /** Returns the path of the termination log, even if the other arguments are invalid. */
     static Optional<Path> terminationLog(List<String> arguments, Map<String, String> environment) {
         try {
             return Own.read(arguments, environment).get("termination-log").map(Path::of);
@@ -80,12 +78,12 @@ record LocalizeOptions(
                 return new Ownership.Given(Integer.parseInt(numbers[0]), Integer.parseInt(numbers[1]));
             }
         } catch (IllegalArgumentException _) {
-            // Said below.
+            // Reported below.
         }
         throw new UsageException("owner: expected numeric UID:GID, found \"" + text.get() + "\"");
     }
 
-    /** The words before {@code --}, over the variables; and the words behind it. */
+    /** The options before {@code --}, which override the environment, and the arguments after it. */
     private record Own(Map<String, String> values, List<String> etcd, Map<String, String> environment) {
         static Own read(List<String> arguments, Map<String, String> environment) {
             int end = arguments.indexOf("--");

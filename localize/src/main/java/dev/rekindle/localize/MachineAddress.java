@@ -8,14 +8,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** The address by which others reach this machine, as etcd finds it: the first of the interface that the default route goes through. */
+/** Finds this machine's address as etcd does: the first address of the default route's interface. */
 final class MachineAddress {
     private static final Path ROUTES = Path.of("/proc/net/route");
     private static final String ANYWHERE = "00000000";
 
     private MachineAddress() {}
 
-    /** The address; empty where there is no default route. */
+    /** Returns the address, or empty if there is no default route. */
     static Optional<String> find() {
         try {
             for (String line : Files.readAllLines(ROUTES)) {
@@ -25,7 +25,7 @@ final class MachineAddress {
                 }
             }
         } catch (IOException _) {
-            // Then etcd finds none either, and keeps its default.
+            // etcd finds none either in this case, and keeps its default.
         }
         return Optional.empty();
     }

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A member made from a snapshot. */
+/** Replaces the member with one created from a snapshot. */
 final class MemberReplacement implements Replacement {
     private final Steps steps;
     private final Layout layout;

@@ -31,14 +31,19 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Makes a member in the staging directory: the snapshot in, proved, edited, with WAL, raft snapshot and receipt, owned as etcd needs it,
- * durable. The receipt comes last, so a staged member with a receipt is whole. Touches nothing outside the staging directories.
+ * Builds a member in the staging directory: downloads, verifies and edits the snapshot, writes the WAL, raft snapshot
+ * and receipt, sets ownership and syncs. The receipt is written last, so a staged member with a receipt is complete.
+ * Changes nothing outside the staging directories.
  */
 final class MemberStaging {
-    /** etcd grows its database by 16 MiB at a time (bbolt's {@code AllocSize}): with less room left it would fail at once. */
+    /**
+     * etcd grows its database by 16 MiB at a time (bbolt's {@code AllocSize}) and fails at once with less free space.
+     */
     static final long ROOM = 16L << 20;
 
-    /** Rows remembered for HashKV while streaming; what does not fit is hashed in a second pass over the staged file. */
+    /**
+     * Memory for collecting rows for HashKV while streaming. If they do not fit, a second pass hashes the staged file.
+     */
     private static final long ROW_BUDGET = 16L << 20;
 
     private final Steps steps;
@@ -55,7 +60,7 @@ final class MemberStaging {
         this.progress = progress;
     }
 
-    /** Stages the whole member; says what it holds. */
+    /** Stages the complete member and describes its data. */
     RestoredData stage(ClusterIdentity cluster, PipelineShape shape, RestoredData.Use use)
             throws RestoreException, IOException, InterruptedException {
         StagingFiles files = new StagingFiles(steps, progress);
@@ -101,7 +106,7 @@ final class MemberStaging {
         Proof proof = new Proof(content.acceptance(), content.source().describe());
         SnapshotScanner scanner = new SnapshotScanner(new ScanOptions(
                 content.acceptance().trailer(),
-                // Also where nothing is expected: what is restored can then be compared with what was computed here.
+                // Collect even if no hash is expected, so that the restored member can be compared with this one.
                 new RowPolicy.Collect(ROW_BUDGET)));
         progress.entered(Progress.Step.STREAM);
         try (SnapshotStream stream = content.source().open()) {
@@ -122,7 +127,7 @@ final class MemberStaging {
         return report;
     }
 
-    /** From the stream, where all rows fitted into the budget and the compaction is the same; else from a second pass over the file. */
+    /** Returns the streamed hash if all rows fit the budget and the revisions match; otherwise reads the file again. */
     private HashKv hash(SnapshotReport report, HashKv expected, Path database)
             throws IOException, SnapshotRefusedException {
         Optional<HashKv> streamed = report.hashKv();

@@ -10,22 +10,22 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** What restores and rollbacks have moved aside on a volume, for a person who looks into it or deletes it. */
+/** Lists and deletes the data that restores and rollbacks moved aside on a volume. */
 public final class OldData {
-    /** No restore of the operator takes longer, so from then on none can bring old data back. */
+    /** No restore by the operator takes longer, so older data is no longer needed for a rollback. */
     public static final Duration LONGEST_RESTORE = Duration.ofHours(24);
 
-    /** Where claims are mounted, etcd's data directory lies in the volume itself or in a directory of it. */
+    /** In a mounted claim, etcd's data directory is the volume root or a directory below it. */
     private static final int DEEPEST = 4;
 
     private final Disk disk;
 
-    /** On this disk. */
+    /** Creates an instance that works on the given disk. */
     public OldData(Disk disk) {
         this.disk = disk;
     }
 
-    /** All below a volume, or in a data directory, the oldest first. Symbolic links are not followed. */
+    /** Lists the kept data below a volume or data directory, oldest first. Does not follow symbolic links. */
     public List<KeptData> below(Path directory) throws IOException {
         var found = new ArrayList<KeptData>();
         collect(directory, DEEPEST, found);
@@ -47,7 +47,7 @@ public final class OldData {
         }
     }
 
-    /** The one at a path; empty where none is there, or something else. */
+    /** Returns the kept data at a path, or empty if the path is missing or is something else. */
     public Optional<KeptData> at(Path path) {
         Path directory = path.toAbsolutePath().normalize();
         Path work = directory.getParent();
@@ -59,7 +59,7 @@ public final class OldData {
                         .findFirst();
     }
 
-    /** Deletes it, for good. One that was interrupted goes on with the next. */
+    /** Deletes the data permanently. Another call completes an interrupted deletion. */
     public void delete(KeptData kept) throws IOException {
         disk.deleteTree(kept.path());
     }

@@ -9,33 +9,30 @@ import java.util.Optional;
 /**
  * Owner, group and modes of a member's files.
  *
- * @param uid owner
- * @param gid group
- * @param directoryMode of every directory
- * @param fileMode of every file
- * @param strict whether a failure to set owner or group ends the restore
+ * @param strict whether the restore fails if owner or group cannot be set
  */
 record OwnerRules(int uid, int gid, int directoryMode, int fileMode, Strictness strict) {
     private static final int SET_GROUP_ID = 02000;
     private static final int GROUP_WRITE = 0020;
     private static final int ROOT = 0;
 
-    /** Whether owner and group were demanded or only inferred. */
+    /** Whether owner and group were specified or only inferred. */
     enum Strictness {
         /** Setting them must succeed. */
         MUST,
-        /** Where the process may not, its own are left. */
+        /** If the process is not permitted to set them, the files keep the process's owner. */
         MAY
     }
 
     /**
-     * The rules for a data directory.
+     * Returns the rules for a data directory.
      *
-     * <p>Inferred ones follow what was seen on real clusters: the old {@code member} tells best. Without one, a data directory that {@code
-     * fsGroup} made (set-group-ID and writable by the group) belongs to root whatever user etcd has, and only its group says who may use it;
-     * so the group gets the same rights as the owner. A process that is not root keeps its own user: it is etcd's.
+     * <p>Inferred rules follow observations on real clusters. The old {@code member} is the best model; the data
+     * directory is the fallback. A directory prepared by {@code fsGroup} (set-group-ID and group-writable) belongs to
+     * root regardless of etcd's user, and only its group grants access, so the group gets the owner's permissions. A
+     * non-root process keeps its own user, which is etcd's.
      *
-     * @param staged a directory that this process just made: shows the user it runs as
+     * @param staged a directory that this process just created; shows which user it runs as
      */
     static OwnerRules of(Ownership ownership, DiskEntry dataDir, Optional<DiskEntry> oldMember, DiskEntry staged) {
         return switch (ownership) {
@@ -51,7 +48,7 @@ record OwnerRules(int uid, int gid, int directoryMode, int fileMode, Strictness 
         };
     }
 
-    /** Gives one path its owner and mode. Says so where the owner had to stay. */
+    /** Sets the owner and mode of one path. Reports a notice if the owner cannot be changed. */
     void apply(Steps steps, Path path, Progress progress) throws IOException {
         Disk disk = steps.at(CrashPoint.SET_OWNER);
         DiskEntry entry =

@@ -1,16 +1,17 @@
 package dev.rekindle.localize;
 
-/** Whose the restored files shall be, and which modes they get. */
+/** The owner and modes of the restored files. */
 public sealed interface Ownership {
     /**
-     * As the surroundings say: owner and group of the old {@code member}, else of the data directory. Directories get 0700 and files 0600;
-     * where the group of the old {@code member}, or of the data directory, may write (Kubernetes' {@code fsGroup}), the group may here too.
+     * Uses owner and group of the old {@code member}, or else of the data directory. Directories get 0700 and files
+     * 0600. If that directory is set-group-ID and group-writable (Kubernetes' {@code fsGroup}), the group gets the
+     * owner's permissions.
      */
     record Inherited() implements Ownership {}
 
-    /** These numbers, directories 0700 and files 0600. Setting them must succeed. */
+    /** Uses these ids, with 0700 for directories and 0600 for files. Setting them must succeed. */
     record Given(int uid, int gid) implements Ownership {
-        /** Refuses negative numbers. */
+        /** Rejects negative ids. */
         public Given {
             if (uid < 0 || gid < 0) {
                 throw new IllegalArgumentException("uid " + uid + ", gid " + gid + ": must not be negative");

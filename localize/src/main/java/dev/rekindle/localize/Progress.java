@@ -2,9 +2,9 @@ package dev.rekindle.localize;
 
 import java.util.OptionalLong;
 
-/** Hears how far a restore is. Called from the thread that runs the restore; must return quickly and not throw. */
+/** Receives the progress of a restore. Called on the restore's thread; must return quickly and not throw. */
 public interface Progress {
-    /** Hears nothing. */
+    /** Ignores all progress. */
     Progress SILENT = new Progress() {
         @Override
         public void entered(Step step) {}
@@ -16,28 +16,28 @@ public interface Progress {
         public void notice(String message) {}
     };
 
-    /** A step began. */
+    /** Reports that a step has started. */
     void entered(Step step);
 
-    /** So many bytes of the snapshot have been read, of so many where that is known. Called about once a megabyte. */
+    /** Reports the snapshot bytes read so far, and the total if known. Called once per chunk. */
     void read(long bytes, OptionalLong total);
 
-    /** Something a person should know, that does not end the restore. */
+    /** Reports something that the user should know and that does not stop the restore. */
     void notice(String message);
 
-    /** The steps, in their order; one that has nothing to do is left out. */
+    /** The steps in order. A step with nothing to do is skipped. */
     enum Step {
-        /** Look at the target: what is there, is there room, is another restore at work. */
+        /** Check the target for existing data, free space and another running restore. */
         INSPECT,
-        /** Read the snapshot, prove it and write it to the staging directory. */
+        /** Read the snapshot, verify it and write it to the staging directory. */
         STREAM,
         /** Compare what was read with what was expected. */
         PROVE,
         /** Give the database its new membership; write the WAL, the raft snapshot and the receipt. */
         MATERIALIZE,
-        /** Wait until the disk has it. */
+        /** Sync the staged files to disk. */
         SYNC,
-        /** Make it visible, in one rename. */
+        /** Move the member into place with one rename. */
         PUBLISH
     }
 }

@@ -10,7 +10,7 @@ import dev.rekindle.snapshot.VersionRules;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Compares what a snapshot is with what it was said to be. Only called with a report, so the snapshot is sound in itself. */
+/** Compares a snapshot with its expected values. A report exists only for a snapshot that is itself valid. */
 final class Proof {
     private final Acceptance acceptance;
     private final String source;
@@ -20,7 +20,7 @@ final class Proof {
         this.source = source;
     }
 
-    /** Before the first byte: the length that the source announces. */
+    /** Checks the length that the source announces, before any byte is read. */
     void announced(OptionalLong size) throws SnapshotRefusedException {
         if (size.isPresent()) {
             compare(
@@ -31,14 +31,14 @@ final class Proof {
         }
     }
 
-    /** After the last byte: everything but HashKV. */
+    /** Checks everything except HashKV, after the last byte. */
     void report(SnapshotReport report) throws SnapshotRefusedException, TargetRefusedException {
         Expectations expected = acceptance.expectations();
         compare(Reason.SIZE_MISMATCH, "size in bytes", expected.size(), report.size());
         if (expected.sha256().isPresent() && !expected.sha256().get().equals(report.sha256())) {
             throw mismatch(Reason.DIGEST_MISMATCH, "SHA-256", expected.sha256().get(), report.sha256());
         }
-        // They differ only where the last writes were compacted away; a manifest may hold either.
+        // The two revisions differ only if the last writes were compacted away. A manifest may contain either.
         if (expected.revision().isEmpty() || expected.revision().getAsLong() != report.revision()) {
             compare(Reason.REVISION_MISMATCH, "revision", expected.revision(), report.bootRevision());
         }
@@ -55,7 +55,6 @@ final class Proof {
         version(report);
     }
 
-    /** The hash to compare, where one is expected. */
     Optional<HashKv> expectedHash() {
         Expectations expected = acceptance.expectations();
         return expected.hashKv().isPresent()
@@ -66,7 +65,7 @@ final class Proof {
                 : Optional.empty();
     }
 
-    /** HashKV at the expected revisions. */
+    /** Checks HashKV at the expected revisions. */
     void hash(HashKv expected, HashKv found) throws SnapshotRefusedException {
         if (!expected.equals(found)) {
             throw mismatch(Reason.HASH_KV_MISMATCH, "HashKV", text(expected), text(found));
@@ -97,7 +96,7 @@ final class Proof {
         }
     }
 
-    /** Something to know before etcd starts from it; empty where there is nothing. */
+    /** Returns a warning if the target's etcd is older than the snapshot but still starts from it. */
     Optional<String> warning(SnapshotReport report) {
         Optional<EtcdMinor> target = acceptance.targetVersion();
         var versions = VersionRules.of(report.storageVersion(), report.clusterVersion());

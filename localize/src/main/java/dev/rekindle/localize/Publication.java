@@ -11,11 +11,12 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Makes a staged and durable member visible, and moves old data to the archive. Every step leaves the old member, the new one, or a state that
- * {@link Settlement} recognises and completes.
+ * Moves a staged, durable member into place and old data to the archive. Every step leaves the old member, the new one,
+ * or a state that {@link Settlement} recognizes and completes.
  *
- * <p>In one directory this is one rename, or one exchange with old data in place. Across two (a separate WAL directory) no single step can
- * do it, so a {@link Barrier} keeps etcd from starting in between: barrier in, old WAL out, new WAL in, member in.
+ * <p>Within one directory this takes one rename, or one exchange if old data exists. With a separate WAL directory it
+ * cannot be atomic, so a {@link Barrier} keeps etcd from starting in between: blocker in, old WAL out, new WAL in,
+ * member in.
  */
 final class Publication {
     private final Steps steps;
@@ -36,7 +37,7 @@ final class Publication {
         }
     }
 
-    /** Moves all old data away, and notes that this member starts empty. The marker is staged. */
+    /** Archives all old data and publishes the staged marker, which records that this member starts empty. */
     void publishNothing(Path stagedMarker) throws IOException, EnvironmentException {
         if (layout.walDir().isPresent()) {
             swapIn(layout.stagedBarrier(), layout.archivedMember());
@@ -53,7 +54,7 @@ final class Publication {
         }
     }
 
-    /** Goes on from the moment when the barrier stands in the place of {@code member}. */
+    /** Runs the remaining steps once the boot blocker has replaced {@code member}. */
     void completeBehindBarrier(Barrier.Then then) throws IOException, EnvironmentException {
         switch (then) {
             case MEMBER -> {
@@ -73,7 +74,7 @@ final class Publication {
         }
     }
 
-    /** Puts a staged path where {@code member} belongs; what was there gets the name {@code aside}, which is free. */
+    /** Moves a staged path to {@code member}, and any existing member to {@code aside}, which must not exist. */
     void swapIn(Path staged, Path aside) throws IOException {
         if (!exists(layout.member())) {
             publish(staged);
@@ -81,8 +82,7 @@ final class Publication {
         }
         Path place = parent(aside);
         makeDirectory(place, layout.work());
-        // Beside its future place first, so that the exchange leaves the old data where it stays: never under a staging
-        // name.
+        // Rename first, so that the exchange leaves the old data at its final path and never under a staging name.
         steps.at(CrashPoint.PREPARE_EXCHANGE).rename(staged, aside);
         syncBoth(place, layout.staging());
         if (steps.at(CrashPoint.EXCHANGE).exchange(aside, layout.member()) == Disk.Exchange.DONE) {
@@ -96,13 +96,13 @@ final class Publication {
         publish(staged);
     }
 
-    /** Gives a path the free name {@code member}. */
+    /** Renames a path to {@code member}, which must not exist. */
     void publish(Path waiting) throws IOException {
         steps.at(CrashPoint.PUBLISH_MEMBER).rename(waiting, layout.member());
         syncBoth(layout.dataDir(), parent(waiting));
     }
 
-    /** Puts a member where the barrier stands; the barrier is left under the name that the member had, or as it was staged. */
+    /** Replaces the boot blocker with a member. The blocker ends up at {@code waiting} or at its own staging path. */
     void replaceBarrier(Path waiting) throws IOException {
         if (steps.at(CrashPoint.EXCHANGE).exchange(waiting, layout.member()) == Disk.Exchange.DONE) {
             syncBoth(layout.dataDir(), parent(waiting));
@@ -114,7 +114,7 @@ final class Publication {
     }
 
     private void replaceWal(Layout.Wal wal) throws IOException, EnvironmentException {
-        // Once the staged WAL has left, what lies in the directory under its name is the new one.
+        // Once the staged WAL is gone, the file of that name in the WAL directory is the new one.
         if (exists(wal.staged())) {
             archiveWal(wal);
             steps.at(CrashPoint.PUBLISH_WAL).rename(wal.staged(), wal.published());
@@ -145,7 +145,7 @@ final class Publication {
         steps.at(CrashPoint.SYNC_PUBLISHED).syncDirectory(wal.dir());
     }
 
-    /** Makes a directory of ours where it is missing, durable in {@code .rekindle}. */
+    /** Durably creates a directory in {@code .rekindle} if it is missing. */
     void makeDirectory(Path directory, WorkDirectory work) throws IOException {
         if (!exists(directory)) {
             steps.at(CrashPoint.CREATE_ARCHIVE).createDirectory(directory, 0700);
@@ -153,7 +153,7 @@ final class Publication {
         }
     }
 
-    /** The directory that gained a name first: should only one of the two survive, then the one with the data. */
+    /** Syncs the destination directory first, so that the data survives a crash between the two syncs. */
     void syncBoth(Path gained, Path lost) throws IOException {
         steps.at(CrashPoint.SYNC_PUBLISHED).syncDirectory(gained);
         steps.at(CrashPoint.SYNC_PUBLISHED).syncDirectory(lost);

@@ -9,14 +9,13 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
-/** What takes the place of a target's data: first made aside, then published. */
+/** The replacement for a target's data. It is staged first, then published. */
 sealed interface Replacement permits MemberReplacement, EmptyReplacement {
-    /** Makes it in the staging area, proved and durable. Touches nothing else. */
+    /** Builds, verifies and syncs it in the staging area. Changes nothing else. */
     void stage(Progress progress, PipelineShape shape) throws RestoreException, IOException, InterruptedException;
 
-    /** Makes it visible. */
+    /** Moves it into place. */
     void publish() throws IOException, EnvironmentException;
 
-    /** What to report. */
     RestoreResult result(Optional<Path> archive, Map<Progress.Step, Duration> timings);
 }

@@ -15,8 +15,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Restores one member: settles what an interrupted run left, decides about existing data, stages and proves the new member, and publishes it
- * by one rename. Killed at any instant it leaves the old state or the new one, and the next run completes or starts over.
+ * Restores one member: recovers from an interrupted run, checks existing data, stages and verifies the new member, and
+ * publishes it with one rename. If killed at any point, it leaves the old state or the new one, and the next run
+ * completes or starts over.
  */
 public final class Restore {
     private final Layout layout;
@@ -27,17 +28,17 @@ public final class Restore {
     private final Options options;
 
     /**
-     * What tests change.
+     * Settings that tests override.
      *
-     * @param hook called before each change of the disk
-     * @param shape memory of the pipeline
+     * @param hook called before each disk change
+     * @param shape buffer sizes of the pipeline
      * @param lockPatience how long to wait for another restore on the same data directory
      */
     record Options(CrashHook hook, PipelineShape shape, Duration lockPatience, RestoredData.Use use) {
         static final Options USUAL =
                 new Options(CrashHook.NONE, PipelineShape.USUAL, Duration.ofMinutes(2), RestoredData.Use.SERVED);
 
-        /** The same for a member that is compared with what was restored. */
+        /** Returns a copy that also computes the HashKV of the restored data. */
         Options compared() {
             return new Options(hook, shape, lockPatience, RestoredData.Use.COMPARED);
         }
@@ -53,23 +54,27 @@ public final class Restore {
     }
 
     /**
-     * Runs a restore to its end. When this throws, the old data is where it was, or the next run of the same request completes what had begun.
+     * Runs a restore to completion. If this throws, either the old data is unchanged or the next run of the same
+     * request completes the restore.
      *
-     * @throws RestoreException for a reason of the closed list; {@link dev.rekindle.localize.failure.Failure#of} tells them apart
-     * @throws IOException when the disk fails, or (SnapshotCorruptException) when the bytes are not a sound snapshot
+     * @throws RestoreException for a known reason; {@link dev.rekindle.localize.failure.Failure#of} classifies it
+     * @throws IOException if the disk fails, or (SnapshotCorruptException) if the snapshot is invalid
      */
     public static RestoreResult run(RestoreRequest request, Disk disk, Progress progress)
             throws RestoreException, IOException, InterruptedException {
         return new Restore(request, disk, progress, Options.USUAL).run();
     }
 
-    /** The same; the result also says what etcd will answer for HashKV. */
+    /** Runs a restore whose result includes the HashKV that etcd will return. */
     static RestoreResult runForComparison(RestoreRequest request, Disk disk, Progress progress)
             throws RestoreException, IOException, InterruptedException {
         return new Restore(request, disk, progress, Options.USUAL.compared()).run();
     }
 
-    /** What {@link #run} would end with where the target bears this restore's receipt or marker, with nothing left to settle; empty elsewhere. */
+    /**
+     * Returns the result of {@link #run} if the target has this restore's receipt or marker and needs no recovery;
+     * otherwise empty.
+     */
     public static Optional<RestoreResult> done(String token, Target target, Disk disk) throws IOException {
         return done(new TargetState(disk, new Layout(target.dataDir(), target.walDir(), token)));
     }
@@ -113,7 +118,7 @@ public final class Restore {
     }
 
     private RestoreResult alreadyDone(TargetState state) throws IOException {
-        // An interrupted run published it; nobody knows whether it came to making the name durable.
+        // An interrupted run published the member, but may not have synced the directory.
         steps.at(CrashPoint.SYNC_PUBLISHED).syncDirectory(layout.dataDir());
         return new RestoreResult.AlreadyDone(state.archive(), state.restoredHashKv());
     }
@@ -129,7 +134,7 @@ public final class Restore {
             throw e;
         }
         progress.entered(Progress.Step.PUBLISH);
-        // From here on a failure leaves everything as it is: the next run knows what to make of it.
+        // From here on a failure is not undone: the next run recovers from it.
         replacement.publish();
         return replacement.result(archive, progress.stop());
     }
@@ -144,7 +149,7 @@ public final class Restore {
         }
     }
 
-    /** The restore is done; what cannot be tidied up is left to the next run. */
+    /** Cleans up after a completed restore. The next run retries whatever fails here. */
     private void tidyUp(TargetLock lock) {
         try {
             new StagingArea(steps, layout).delete();

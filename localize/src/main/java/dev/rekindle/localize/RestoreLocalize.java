@@ -20,9 +20,10 @@ import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
 /**
- * The main of the init container: {@code restore-localize --token=… --role=… -- etcd …}. Reads the order from its options and environment, the
- * member's identity from etcd's own command, and the snapshot's whereabouts from the ticket. Prints progress as JSON lines; the last line,
- * also written to the termination log, says how it ended, and so does the exit status ({@link dev.rekindle.localize.failure.ExitCode}).
+ * Entry point of the init container: {@code restore-localize --token=… --role=… -- etcd …}. Reads the request from
+ * options and environment, the member's identity from etcd's own command, and the snapshot's location from the ticket.
+ * Prints progress as JSON lines. The exit status ({@link dev.rekindle.localize.failure.ExitCode}) and the last line,
+ * which is also written to the termination log, report the result.
  */
 public final class RestoreLocalize {
     private static final Path KUBERNETES_TERMINATION_LOG = Path.of("/dev/termination-log");
@@ -37,9 +38,9 @@ public final class RestoreLocalize {
         this.lines = new JsonLines(out);
     }
 
-    /** Runs one restore and ends the process. */
+    /** Runs one restore and exits. */
     public static void main(String[] arguments) {
-        // System.out of its own would translate to the locale's charset, which is ASCII in a bare container.
+        // Plain System.out would use the locale's charset, which is ASCII in a bare container.
         PrintStream out = new PrintStream(System.out, false, StandardCharsets.UTF_8);
         System.exit(new RestoreLocalize(List.of(arguments), System.getenv(), out).run());
     }
@@ -70,7 +71,7 @@ public final class RestoreLocalize {
         }
     }
 
-    /** Needs no ticket: everything that it moves is on the volume. */
+    /** Rolls back without a ticket, because all the data is on the volume. */
     private RollbackResult rollBack(LocalizeOptions options, Disk disk)
             throws RestoreException, IOException, InterruptedException {
         EtcdCommandLine etcd = options.etcd();
@@ -92,7 +93,7 @@ public final class RestoreLocalize {
             throws RestoreException, IOException, InterruptedException {
         EtcdCommandLine etcd = options.etcd();
         Target target = Target.of(etcd.dataDir(), etcd.walDir(), ExistingData.REFUSE, options.ownership());
-        // Before the ticket is read: it is gone once the restore has ended, and a pod may start again long after.
+        // Check before reading the ticket: it is deleted when the restore ends, and a pod may restart much later.
         Optional<RestoreResult> done = Restore.done(options.token(), target, disk);
         if (done.isPresent()) {
             return done.get();
@@ -107,15 +108,15 @@ public final class RestoreLocalize {
     }
 
     /**
-     * Reading the certificates that Java trusts takes as long as looking at the target, and every HTTP client needs them: so both are done at the
-     * same time. Whoever needs them waits for the rest; what is wrong with them is said there.
+     * Loads Java's trust store in the background. Every HTTP client needs it, and loading takes as long as inspecting
+     * the target. The client waits for the load to finish and reports any error.
      */
     private static void loadTrustAhead() {
         Thread.ofPlatform().name("trust").daemon().start(() -> {
             try {
                 SSLContext.getDefault();
             } catch (NoSuchAlgorithmException saidByTheClient) {
-                // The client asks for the same, and has the words for it.
+                // The HTTP client makes the same call and reports the error.
             }
         });
     }
@@ -161,7 +162,7 @@ public final class RestoreLocalize {
         if (given.isEmpty() && !Files.exists(log)) {
             return;
         }
-        // Kubernetes mounts a file there; one that was asked for may have to be made.
+        // Kubernetes mounts the default file; a file given as an option may have to be created.
         OpenOption[] options = given.isPresent()
                 ? new OpenOption[] {
                     StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.CREATE

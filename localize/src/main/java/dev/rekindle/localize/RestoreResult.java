@@ -9,26 +9,27 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** How a restore ended well. */
+/** The result of a successful restore. */
 public sealed interface RestoreResult {
     /**
-     * The target already bears this restore's token: nothing was read or changed.
+     * The target already has this restore's token, so nothing was read or changed.
      *
-     * @param archived where the run that did it moved the old data, where there was some
-     * @param restoredHashKv what etcd answers for HashKV of the data that it has restored, where it was computed
+     * @param archived where the earlier run moved the old data, if there was any
+     * @param restoredHashKv the HashKV that etcd returns for the restored data, if it was computed
      */
     record AlreadyDone(Optional<Path> archived, Optional<HashKv> restoredHashKv) implements RestoreResult {}
 
     /**
      * The member directory is published.
      *
-     * @param report what the snapshot says of itself, before any bump
-     * @param restoredHashKv what etcd answers for HashKV of the restored data, which a bump changes; empty unless it was asked for
+     * @param report describes the snapshot, before any bump
+     * @param restoredHashKv the HashKV that etcd returns for the restored data, which a bump changes; empty unless
+     *     requested
      * @param memberId unsigned
      * @param clusterId of the new cluster, unsigned
-     * @param archived where the old data went, where there was some
+     * @param archived where the old data was moved, if there was any
      * @param timings how long each step took
-     * @param notes what a person should know about the restored data, one sentence each; mostly none
+     * @param notes one-sentence notes for the user about the restored data; usually none
      */
     record Restored(
             SnapshotReport report,
@@ -45,7 +46,7 @@ public sealed interface RestoreResult {
             notes = List.copyOf(notes);
         }
 
-        /** The result in one line. */
+        /** Returns a one-line summary. */
         String message() {
             return "restored at revision " + report.bootRevision()
                     + notes.stream().map(note -> "; " + note).collect(Collectors.joining());
@@ -55,7 +56,7 @@ public sealed interface RestoreResult {
     /**
      * The member will start empty.
      *
-     * @param archived where the old data went, where there was some
+     * @param archived where the old data was moved, if there was any
      */
     record StartsEmpty(Optional<Path> archived) implements RestoreResult {}
 }

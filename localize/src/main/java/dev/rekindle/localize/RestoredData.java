@@ -6,18 +6,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a staged member holds.
+ * Describes the data of a staged member.
  *
- * @param report what the snapshot says of itself
- * @param hashKv what etcd will answer for HashKV once it runs, computed from the staged database; empty unless it is compared
- * @param notes what a person should know about the data, one sentence each; mostly none
+ * @param hashKv the HashKV that etcd will return, computed from the staged database; empty unless it is compared
+ * @param notes one-sentence notes for the user about the data; usually none
  */
 record RestoredData(SnapshotReport report, Optional<HashKv> hashKv, List<String> notes) {
-    /** What becomes of the member afterwards. */
+    /** How the member is used after the restore. */
     enum Use {
         /** etcd starts from it. */
         SERVED,
-        /** The same, and somebody then compares what etcd answers with what was restored. It takes one more read of the database. */
+        /**
+         * etcd starts from it, and its HashKV is compared with the restored data. Costs one more read of the database.
+         */
         COMPARED
     }
 }

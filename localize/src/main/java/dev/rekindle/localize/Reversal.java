@@ -8,8 +8,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Puts old data back where a restore has taken it from, and what the restore had made aside. A {@link Barrier} stands in the place of {@code member}
- * from the first change to the last, whatever lies where: so etcd starts from the one or the other, and {@link Settlement} knows how to go on.
+ * Moves the restored data aside and the archived data back into place. A {@link Barrier} replaces {@code member} from
+ * the first change to the last, in every directory layout. So etcd never starts from a mix of both, and {@link
+ * Settlement} can resume.
  */
 final class Reversal {
     private final Steps steps;
@@ -22,7 +23,7 @@ final class Reversal {
         this.publication = publication;
     }
 
-    /** Goes the whole way. Old data lies in the archive, and nothing under the names that are for what the restore had made. */
+    /** Runs all steps. Requires old data in the archive and nothing at the rolled-back paths. */
     void run() throws IOException, EnvironmentException {
         new StagingArea(steps, layout).create();
         byte[] barrier = new Barrier(layout.token(), layout.walDir(), Barrier.Then.OLD_MEMBER).toBytes();
@@ -32,7 +33,7 @@ final class Reversal {
         completeBehindBarrier();
     }
 
-    /** Goes on from the moment when the barrier stands in the place of {@code member}. */
+    /** Runs the remaining steps once the boot blocker has replaced {@code member}. */
     void completeBehindBarrier() throws IOException, EnvironmentException {
         if (!exists(layout.archivedMember())) {
             throw new EnvironmentException(
@@ -54,12 +55,15 @@ final class Reversal {
                 .stat(layout.archivedMember())
                 .filter(entry -> entry.kind() == DiskEntry.Kind.FILE)
                 .isPresent()) {
-            // The barrier, after an exchange.
+            // The exchange left the boot blocker here.
             steps.at(CrashPoint.REMOVE_BARRIER).deleteTree(layout.archivedMember());
         }
     }
 
-    /** Old and new files may have the same names, so that only the directory tells which of the two moves is under way. */
+    /**
+     * Moves the restored WAL files out and the old ones back. Both may have the same names, so only the {@code
+     * returning} directory shows which move is in progress.
+     */
     private void returnWal(Layout.Wal wal) throws IOException {
         if (!exists(wal.returning())) {
             publication.makeDirectory(wal.rolledBack(), wal.work());

@@ -2,17 +2,17 @@ package dev.rekindle.localize;
 
 import dev.rekindle.localize.failure.UsageException;
 
-/** What a pod gets, by how the owner of its cluster makes it grow. */
+/** What the init container does in a pod. Depends on how the cluster's owner adds members. */
 public enum Role {
-    /** Restores a cluster of one: the member that an operator starts first. */
+    /** Restores a single-member cluster. For the member that an operator starts first. */
     SEED("Seed"),
-    /** Restores with the whole initial cluster: every pod of a static set. */
+    /** Restores with the full initial cluster. For every pod of a static set. */
     MEMBER("Member"),
-    /** Moves old data aside and starts empty: the other members of an operator's cluster. */
+    /** Archives old data and starts empty. For the other members of an operator's cluster. */
     JOINER("Joiner"),
-    /** Puts back what the restore of the same token had moved aside. */
+    /** Moves back the data that the restore with the same token archived. */
     ROLLBACK("Rollback"),
-    /** Restores nothing: shows on the member's node that a restore could read the snapshot there. */
+    /** Restores nothing. Checks that the snapshot can be read from the member's node. */
     TRIAL("Trial");
 
     private final String text;
@@ -31,7 +31,7 @@ public enum Role {
         throw new UsageException("role: expected Seed, Member, Joiner, Rollback or Trial, found \"" + text + "\"");
     }
 
-    /** The name as it is written in an order. */
+    /** Returns the name as it is written in a RestoreInjection. */
     @Override
     public String toString() {
         return text;

@@ -12,8 +12,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Takes one restore of one member back: the data that it had moved aside has its place again, and what it had made lies aside. Deletes nothing.
- * Killed at any instant it leaves the one or the other in place, or a file from which no etcd starts, and the next run completes.
+ * Rolls back one restore of one member: moves the archived data back into place and the restored data aside. Deletes
+ * nothing. If killed at any point, it leaves one of the two in place, or a file that keeps etcd from starting, and the
+ * next run completes.
  */
 public final class Rollback {
     private final Layout layout;
@@ -31,13 +32,14 @@ public final class Rollback {
     }
 
     /**
-     * Runs a rollback to its end. Whether the restore may be taken back at all is the caller's to know: what etcd has written since is moved aside
-     * with the rest.
+     * Runs a rollback to completion. The caller decides whether a rollback is safe: anything that etcd has written
+     * since the restore is moved aside too.
      *
-     * @param token of the restore that is to be taken back
-     * @throws TargetRefusedException when there is no old data to go back to, or what is in place is neither the restore's nor the old data
-     * @throws RestoreException for another reason of the closed list
-     * @throws IOException when the disk fails
+     * @param token identifies the restore to roll back
+     * @throws TargetRefusedException if there is no old data, or the current member is neither the restored nor the old
+     *     one
+     * @throws RestoreException for any other known reason
+     * @throws IOException if the disk fails
      */
     public static RollbackResult run(String token, Target target, Disk disk, Progress progress)
             throws RestoreException, IOException, InterruptedException {
@@ -59,7 +61,7 @@ public final class Rollback {
         try (DiskLock _ = lock.take(options.lockPatience())) {
             new Settlement(steps, layout).settle();
             if (isToBeReversed(lock)) {
-                // From here on a failure leaves everything as it is: the next run knows what to make of it.
+                // From here on a failure is not undone: the next run recovers from it.
                 new Reversal(steps, layout, new Publication(steps, layout)).run();
             }
             Optional<Path> aside = rolledBack();
@@ -79,7 +81,7 @@ public final class Rollback {
         }
     }
 
-    /** Whether there is something to move; throws where it must not be. */
+    /** Returns whether there is data to move back, and throws if moving it is not allowed. */
     private boolean admit() throws RestoreException, IOException {
         boolean restored = state.bearsToken();
         Optional<Path> archived = archived();
@@ -131,7 +133,10 @@ public final class Rollback {
         return steps.disk().stat(layout.rolledBack()).map(_ -> layout.rolledBack());
     }
 
-    /** The old member, where this restore has moved it aside. New data that was never published may lie there too, until it is settled. */
+    /**
+     * Returns the old member if this restore archived it. Until recovery has run, the same path may contain new data
+     * that was never published.
+     */
     private Optional<Path> archived() throws IOException {
         Path archived = layout.archivedMember();
         boolean old = steps.disk().stat(archived).filter(DiskEntry::isDirectory).isPresent()
@@ -141,7 +146,7 @@ public final class Rollback {
         return old ? Optional.of(archived) : Optional.empty();
     }
 
-    /** Whether a file stands where the member belongs. */
+    /** Returns whether {@code member} is a file. */
     private boolean isBarred() throws IOException {
         return steps.disk()
                 .stat(layout.member())
@@ -149,7 +154,7 @@ public final class Rollback {
                 .isPresent();
     }
 
-    /** The data is back; what cannot be tidied up is left to the next run. */
+    /** Cleans up after a completed rollback. The next run retries whatever fails here. */
     private void tidyUp(TargetLock lock) {
         try {
             Optional<Layout.Wal> wal = layout.wal();

@@ -3,19 +3,19 @@ package dev.rekindle.localize;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** How a rollback ended well. */
+/** The result of a successful rollback. */
 public sealed interface RollbackResult {
     /**
-     * The old data is where it was before the restore.
+     * The old data is back in place.
      *
-     * @param aside where what the restore had made lies now
+     * @param aside where the restored data is kept now
      */
     record MovedBack(Path aside) implements RollbackResult {}
 
     /**
-     * There was nothing to move: the restore had not changed this member, or was rolled back before.
+     * There was nothing to move: the restore did not change this member, or was already rolled back.
      *
-     * @param aside where what the restore had made lies since an earlier rollback
+     * @param aside where an earlier rollback moved the restored data
      */
     record Unchanged(Optional<Path> aside) implements RollbackResult {}
 }

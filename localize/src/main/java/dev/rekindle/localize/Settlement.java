@@ -12,8 +12,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Brings a target whose last restore was interrupted back to one of two states: before that restore, or after it. What had begun to move is
- * completed, since it had been proved and was durable; what had not is deleted. Runs under the lock.
+ * Recovers a target from an interrupted restore, to the state either before or after that restore. If publishing had
+ * started, it is completed, because the data was verified and durable by then. Otherwise the staged data is deleted.
+ * Runs under the lock.
  */
 final class Settlement {
     private final Steps steps;
@@ -26,7 +27,7 @@ final class Settlement {
         this.layout = layout;
     }
 
-    /** Settles every earlier run, whatever its token. Afterwards no staging directory is left. */
+    /** Recovers from all earlier runs, regardless of token. No staging directory remains afterwards. */
     void settle() throws IOException, EnvironmentException, TargetRefusedException {
         Optional<DiskEntry> member = disk.stat(layout.member());
         if (member.isPresent() && member.get().kind() == DiskEntry.Kind.FILE) {
@@ -41,7 +42,7 @@ final class Settlement {
         }
     }
 
-    /** The volumes may be mounted elsewhere by now, so the paths are those of this run; what the barrier says is for people. */
+    /** Uses this run's paths, because the mount points may have changed. The blocker's path is only for messages. */
     private Layout layoutOf(Barrier barrier) throws TargetRefusedException {
         if (barrier.walDir().isEmpty()) {
             return new Layout(layout.dataDir(), Optional.empty(), barrier.token());
@@ -70,7 +71,7 @@ final class Settlement {
         }
     }
 
-    /** With no member in place, an earlier run may have moved it away without having put the new one there. */
+    /** Completes any earlier run that moved the member away but did not put the new one in place. */
     private void completeMoves() throws IOException, EnvironmentException, TargetRefusedException {
         for (String name : namesIn(layout.work())) {
             if (WorkDirectory.isStaging(name)) {
@@ -96,7 +97,7 @@ final class Settlement {
         }
     }
 
-    /** The barrier was taken away to make room for the member, and the member has not come: only where names cannot be exchanged. */
+    /** Detects a run that removed the blocker but did not publish the member. Possible only without atomic exchange. */
     private boolean walHasMoved(Layout across, Barrier barrier) throws IOException {
         return barrier.then() == Barrier.Then.MEMBER
                 && bearsOwnReceipt(across.stagedMember(), across.token())
@@ -111,7 +112,7 @@ final class Settlement {
         try {
             return Optional.of(Barrier.parse(disk.read(other.stagedBarrier(), Barrier.MAX_BYTES)));
         } catch (JsonException _) {
-            // Half written: nothing had begun to move.
+            // The file is partly written, so nothing was moved yet.
             return Optional.empty();
         }
     }
@@ -132,13 +133,16 @@ final class Settlement {
             } else if (WorkDirectory.isRolledBack(name)) {
                 deleteBarrierThatNeverStood(path);
             } else if (WorkDirectory.isReturning(name)) {
-                // Whatever is still in it is on its way back behind a barrier, which was completed before.
+                // Files are in here only while a boot blocker is in place, and that rollback was completed above.
                 steps.at(CrashPoint.DELETE_EMPTY).deleteIfEmpty(path);
             }
         }
     }
 
-    /** New data that was put beside its place and never exchanged: it bears the archive's own token, which old data cannot. */
+    /**
+     * Deletes new data that was moved to the archive path but never exchanged. Such data has the archive's own token,
+     * which old data cannot have.
+     */
     private void deleteWhatNeverServed(Path archive, String token) throws IOException {
         Path member = archive.resolve("member");
         Optional<DiskEntry> entry = disk.stat(member);
@@ -149,7 +153,10 @@ final class Settlement {
         steps.at(CrashPoint.DELETE_EMPTY).deleteIfEmpty(archive);
     }
 
-    /** A barrier that was put beside its place and never exchanged: the restored member still stands there. */
+    /**
+     * Deletes a blocker that was moved to the rolled-back path but never exchanged. The restored member is still in
+     * place.
+     */
     private void deleteBarrierThatNeverStood(Path rolledBack) throws IOException {
         Path member = rolledBack.resolve("member");
         if (disk.stat(member)

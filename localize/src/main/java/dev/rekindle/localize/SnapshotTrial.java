@@ -15,25 +15,26 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 
 /**
- * Reads as much of a snapshot as shows that it can be restored from here, and writes nothing: the source answers, the object has the expected length, and its
- * first bytes decode to the beginning of a snapshot. Where no revision is expected, nobody has looked into the snapshot yet, and all of it is proved.
+ * Checks that a snapshot can be restored from here, without writing anything: the source responds, the object has the
+ * expected length, and its first bytes decode to the start of a snapshot. If no revision is expected, the snapshot has
+ * never been inspected, so all of it is verified.
  *
- * @param bytes that were read of the snapshot
- * @param whole whether that is all of it
+ * @param bytes how many snapshot bytes were read
+ * @param whole whether the whole snapshot was read
  */
 record SnapshotTrial(long bytes, boolean whole) {
     private static final int BUFFER = 1 << 20;
 
-    /** Whoever waits for a trial waits less than a member's restore may: a minute without progress ends it. */
+    /** A trial fails after a minute without progress, because its caller waits less long than for a restore. */
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
-    /** Two ranges of this hold the first segment of an encrypted object. */
+    /** Two ranges of this size cover the first segment of an encrypted object. */
     private static final HttpLimits BEGINNING = new HttpLimits(BUFFER, 1, HttpLimits.USUAL.stall(), PATIENCE);
 
     private static final HttpLimits ALL = new HttpLimits(
             HttpLimits.USUAL.rangeBytes(), HttpLimits.USUAL.parallel(), HttpLimits.USUAL.stall(), PATIENCE);
 
-    /** Reads; any failure is the one that a restore would end with. */
+    /** Runs the trial. It fails with the same errors as a restore would. */
     static SnapshotTrial run(SnapshotSource source, Acceptance acceptance, Progress progress)
             throws RestoreException, IOException, InterruptedException {
         boolean known = acceptance.expectations().revision().isPresent();

@@ -19,7 +19,7 @@ final class StagingArea {
         this.layout = layout;
     }
 
-    /** Makes them, empty and durable. */
+    /** Creates and syncs the empty staging directories. */
     void create() throws IOException {
         for (WorkDirectory work : places()) {
             make(work.parent());
@@ -37,7 +37,10 @@ final class StagingArea {
         }
     }
 
-    /** A demanded owner also gets a data or WAL directory that holds nothing but what is ours: we may have made it ourselves. */
+    /**
+     * Gives an explicitly specified owner any data or WAL directory that contains only Rekindle's files, because
+     * Rekindle may have created it.
+     */
     void giveAwayWhatIsOurs(OwnerRules owner) throws IOException {
         if (owner.strict() == OwnerRules.Strictness.MAY) {
             return;
@@ -50,7 +53,7 @@ final class StagingArea {
         }
     }
 
-    /** Deletes them, and what is empty around them. */
+    /** Deletes the staging directories, and related directories that are empty. */
     void delete() throws IOException {
         for (WorkDirectory work : places()) {
             steps.at(CrashPoint.DELETE_STAGING).deleteTree(work.staging(layout.token()));
@@ -62,7 +65,7 @@ final class StagingArea {
         }
     }
 
-    /** Deletes the markers that an order left which this one replaced. */
+    /** Deletes the markers of earlier restores. */
     void deleteOldMarkers(Content content) throws IOException {
         if (disk.stat(layout.work().path()).isEmpty()) {
             return;

@@ -6,21 +6,21 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
-/** Makes small files and directories under a staging directory, and makes whole trees of them durable. */
+/** Creates small files and directories in a staging directory, and syncs whole trees. */
 record StagingFiles(Steps steps, Progress progress) {
-    /** Makes a directory that only we can enter, until {@link #settle} gives it away. */
+    /** Creates a directory that is private until {@link #settle} sets its owner. */
     void makeDirectory(Path directory) throws IOException {
         steps.at(CrashPoint.CREATE_STAGING).createDirectory(directory, 0700);
     }
 
-    /** Writes a small file whole. Not durable yet. */
+    /** Writes a small file without syncing it. */
     void write(Path file, byte[] content) throws IOException {
         try (DiskFile out = steps.at(CrashPoint.WRITE_FILE).create(file, 0600)) {
             out.write(ByteBuffer.wrap(content), 0);
         }
     }
 
-    /** Writes a small file whole and durably; its name is the caller's. */
+    /** Writes and syncs a small file. The caller syncs its directory. */
     void writeDurably(Path file, byte[] content) throws IOException {
         try (DiskFile out = steps.at(CrashPoint.WRITE_FILE).create(file, 0600)) {
             out.write(ByteBuffer.wrap(content), 0);
@@ -29,7 +29,7 @@ record StagingFiles(Steps steps, Progress progress) {
         }
     }
 
-    /** Gives a file or a tree its owner and modes, and makes it durable, from the leaves to the root. The root's own name is the caller's. */
+    /** Sets owner and modes of a file or tree and syncs it, bottom up. The caller syncs the parent of {@code path}. */
     void settle(Path path, OwnerRules owner) throws IOException {
         DiskEntry entry = steps.disk()
                 .stat(path)

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** Measures how long each step takes, on its way to another listener. For the thread that runs the restore. */
+/** Times each step and forwards progress to another listener. Only for the restore's thread. */
 final class StepClock implements Progress {
     private final Progress listener;
     private final Map<Step, Duration> durations = new EnumMap<>(Step.class);
@@ -35,7 +35,7 @@ final class StepClock implements Progress {
         listener.notice(message);
     }
 
-    /** Ends the current step; yields how long each one took. */
+    /** Ends the current step and returns the duration of each step. */
     Map<Step, Duration> stop() {
         if (current != null) {
             durations.merge(current, Duration.ofNanos(System.nanoTime() - since), Duration::plus);

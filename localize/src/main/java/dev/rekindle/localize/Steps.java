@@ -2,9 +2,9 @@ package dev.rekindle.localize;
 
 import dev.rekindle.localize.disk.Disk;
 
-/** The disk, behind the crash points: every change of the disk names its point first. */
+/** Pairs the disk with the crash hook, so that every disk change announces its crash point first. */
 record Steps(Disk disk, CrashHook hook) {
-    /** The disk, for the one change that {@code point} names. */
+    /** Calls the hook and returns the disk for the change at {@code point}. */
     Disk at(CrashPoint point) {
         hook.hit(point);
         return disk;

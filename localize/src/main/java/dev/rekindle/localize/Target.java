@@ -5,15 +5,15 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Where a member lives.
+ * The location of a member.
  *
- * @param dataDir etcd's {@code --data-dir}; created where it does not exist; may be a mount point, with {@code lost+found} in it
- * @param walDir etcd's {@code --wal-dir}, where it lies outside {@code member/}; may be on another volume
- * @param existingData what to do when the target holds data of something else
- * @param ownership whose the new files shall be
+ * @param dataDir etcd's {@code --data-dir}; created if missing; may be a mount point that contains {@code lost+found}
+ * @param walDir etcd's {@code --wal-dir}, if it is outside {@code member/}; may be on another volume
+ * @param existingData how to treat data that this restore did not create
+ * @param ownership the owner of the new files
  */
 public record Target(Path dataDir, Optional<Path> walDir, ExistingData existingData, Ownership ownership) {
-    /** Makes the paths absolute and normal. */
+    /** Makes the paths absolute and normalizes them. */
     public Target {
         Path data = dataDir.toAbsolutePath().normalize();
         dataDir = data;
@@ -21,7 +21,7 @@ public record Target(Path dataDir, Optional<Path> walDir, ExistingData existingD
                 .filter(path -> !path.equals(data.resolve("member/wal")));
     }
 
-    /** The same for paths that come from people: refuses a WAL directory that the data directory's own layout would collide with. */
+    /** Creates a target from user input. Rejects a WAL directory that collides with the data directory's layout. */
     public static Target of(Path dataDir, Optional<Path> walDir, ExistingData existingData, Ownership ownership)
             throws UsageException {
         Target target = new Target(dataDir, walDir, existingData, ownership);

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Lets one restore at a time work on a data directory: the others wait, or give up after a while. */
+/** Allows one restore at a time per data directory. Others wait until they time out. */
 final class TargetLock {
     private static final Duration POLL = Duration.ofMillis(50);
 
@@ -24,7 +24,7 @@ final class TargetLock {
     private final Layout layout;
     private final Progress progress;
 
-    /** The data directory and parents of it, those that were missing, the outermost first. */
+    /** The data directory and its parents, if this run created them, outermost first. */
     private final List<Path> made = new ArrayList<>();
 
     TargetLock(Steps steps, Layout layout, Progress progress) {
@@ -33,7 +33,9 @@ final class TargetLock {
         this.progress = progress;
     }
 
-    /** Takes the lock, making the data directory and {@code .rekindle} where they are missing. The caller closes it. */
+    /**
+     * Acquires the lock, creating the data directory and {@code .rekindle} if they are missing. The caller closes it.
+     */
     DiskLock take(Duration patience) throws RestoreException, IOException, InterruptedException {
         requireReachable();
         long deadline = System.nanoTime() + patience.toNanos();
@@ -58,7 +60,10 @@ final class TargetLock {
         }
     }
 
-    /** A link that leads nowhere would pass for a directory that somebody removes whenever it is looked at. */
+    /**
+     * Rejects unusable paths. A dangling link would otherwise look like a directory that is deleted before every
+     * attempt.
+     */
     private void requireReachable() throws IOException, EnvironmentException, UsageException {
         requireDirectory(layout.dataDir(), "data directory");
         if (layout.walDir().isPresent()) {
@@ -92,13 +97,12 @@ final class TargetLock {
             makeDirectories(work.path(), CrashPoint.CREATE_WORK_DIRECTORY);
             return steps.at(CrashPoint.TAKE_LOCK).tryLock(work.lock());
         } catch (NoSuchFileException | FileAlreadyExistsException e) {
-            // The former holder removed its empty directory, or another one made it, between two of our steps: next
-            // round.
+            // Race: the previous holder deleted the empty directory, or another process created it. Retry.
             return Optional.empty();
         }
     }
 
-    /** Makes a directory and its missing parents, each durable in its own parent. */
+    /** Creates a directory and its missing parents, and syncs the parent of each. */
     private void makeDirectories(Path directory, CrashPoint point) throws IOException {
         Disk disk = steps.disk();
         Optional<DiskEntry> entry = disk.stat(directory);
@@ -122,7 +126,7 @@ final class TargetLock {
         }
     }
 
-    /** After {@link #remove}: takes away the directories that were made by this run, as far as nothing is in them. */
+    /** Deletes the directories that this run created, if they are empty. Call after {@link #remove}. */
     void removeMade() throws IOException {
         for (Path directory : made.reversed()) {
             if (!steps.at(CrashPoint.DELETE_EMPTY).deleteIfEmpty(directory)) {

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What a target holds before a restore. Only reads. */
+/** Inspects a target before a restore. Read-only. */
 final class TargetState {
     private final Disk disk;
     private final Layout layout;
@@ -29,13 +29,13 @@ final class TargetState {
     private enum Kind {
         /** Neither a member nor a WAL. */
         NONE,
-        /** A member to which no key was ever written: proved from its database. */
+        /** A member whose database shows that no key was ever written. */
         NEVER_WRITTEN,
         /** Anything else. */
         DATA
     }
 
-    /** The receipt in a member directory, where there is one that can be read. */
+    /** Returns the receipt in a member directory, if it exists and is readable. */
     static Optional<Receipt> receipt(Disk disk, Path member) throws IOException {
         Path file = member.resolve(Receipt.FILE_NAME);
         Optional<DiskEntry> entry = disk.stat(member).filter(DiskEntry::isDirectory);
@@ -45,12 +45,12 @@ final class TargetState {
         try {
             return Optional.of(Receipt.parse(disk.read(file, Receipt.MAX_BYTES)));
         } catch (JsonException _) {
-            // Not written by us, or damaged since: not a proof of anything.
+            // A foreign or damaged file does not count as a receipt.
             return Optional.empty();
         }
     }
 
-    /** Whether the target bears this restore's own receipt, or its marker. */
+    /** Returns whether the target has this restore's receipt or marker. */
     boolean bearsToken() throws IOException {
         Optional<DiskEntry> member = disk.stat(layout.member());
         if (member.isPresent() && !member.get().isDirectory()) {
@@ -62,17 +62,17 @@ final class TargetState {
                         .isPresent();
     }
 
-    /** What etcd answers for HashKV of the data that a restore has put there, where the receipt tells. */
+    /** Returns the HashKV of the restored data, if the receipt records it. */
     Optional<HashKv> restoredHashKv() throws IOException {
         return receipt(disk, layout.member()).flatMap(Receipt::restoredHashKv);
     }
 
-    /** Where this restore has moved old data, where it has. */
+    /** Returns this restore's archive, if it exists. */
     Optional<Path> archive() throws IOException {
         return disk.stat(layout.archive()).map(_ -> layout.archive());
     }
 
-    /** Whether an interrupted run left something to complete or to tidy up. */
+    /** Returns whether an interrupted run left anything to complete or clean up. */
     boolean isUnsettled() throws IOException {
         List<WorkDirectory> places = new ArrayList<>(List.of(layout.work()));
         layout.wal().ifPresent(wal -> places.add(wal.work()));
@@ -88,7 +88,7 @@ final class TargetState {
         return false;
     }
 
-    /** What has to be refused or archived. */
+    /** Classifies the existing data. */
     private Kind kind() throws IOException {
         Optional<DiskEntry> member = disk.stat(layout.member());
         List<Path> wal = walFiles();
@@ -99,10 +99,10 @@ final class TargetState {
     }
 
     /**
-     * Decides what happens to the data that is there.
+     * Decides what happens to existing data.
      *
-     * @return where it will be moved; empty where there is none
-     * @throws TargetRefusedException when it must stay, is in use, or could not be moved without overwriting an earlier archive
+     * @return the archive path, or empty if there is no data
+     * @throws TargetRefusedException if the data must stay, is in use, or would overwrite an earlier archive
      */
     Optional<Path> admit(ExistingData policy) throws IOException, TargetRefusedException {
         refuseIfRolledBack();
@@ -127,7 +127,7 @@ final class TargetState {
         return Optional.of(layout.archive());
     }
 
-    /** A restore that was taken back is over: a pod that comes late must not begin it again. */
+    /** Keeps a pod that starts late from repeating a restore that was rolled back. */
     private void refuseIfRolledBack() throws IOException, TargetRefusedException {
         if (disk.stat(layout.rolledBack()).isPresent()) {
             throw new TargetRefusedException(
@@ -154,7 +154,7 @@ final class TargetState {
         }
     }
 
-    /** What is there, in words. */
+    /** Describes the existing data for messages. */
     String describe() throws IOException {
         Optional<DiskEntry> member = disk.stat(layout.member());
         if (member.isEmpty()) {
@@ -168,7 +168,7 @@ final class TargetState {
                 .orElse("a member that no restore created");
     }
 
-    /** Refuses a target that a running etcd holds: it locks its WAL files. */
+    /** Rejects a target that a running etcd uses, detected by its locks on the WAL files. */
     void refuseIfInUse() throws IOException, TargetRefusedException {
         for (Path file : walFiles()) {
             if (disk.isLockedByAnother(file)) {
@@ -182,7 +182,7 @@ final class TargetState {
         }
     }
 
-    /** Whether a file name in a WAL directory is etcd's: segments, and files that were to become segments. */
+    /** Returns whether a file in a WAL directory belongs to etcd: a segment, or a temporary or broken one. */
     static boolean isWal(String name) {
         return name.endsWith(".wal") || name.endsWith(".tmp") || name.endsWith(".broken");
     }
@@ -201,9 +201,9 @@ final class TargetState {
     }
 
     /**
-     * True only where it is certain: a database that opens, has no row in bucket {@code key}, and was never compacted; or no database and no
-     * WAL at all. Keys that are in the WAL but not yet in the database (etcd commits every 100 ms) would be missed, so such a member is
-     * moved aside like any other, never deleted.
+     * Returns true only if the database opens, has no row in bucket {@code key} and was never compacted, or if there is
+     * neither a database nor a WAL. This misses keys that are in the WAL but not yet in the database (etcd commits
+     * every 100 ms), so such a member is archived like any other and never deleted.
      */
     private boolean neverWritten(List<Path> wal) throws IOException {
         Path database = layout.member().resolve("snap/db");
@@ -219,7 +219,7 @@ final class TargetState {
                     && hasNone(file.root(), "meta", Optional.of("finishedCompactRev"))
                     && hasNone(file.root(), "meta", Optional.of("scheduledCompactRev"));
         } catch (IOException _) {
-            // Whatever stands in the way of reading it stands in the way of the proof.
+            // An unreadable database may contain data.
             return false;
         }
     }

@@ -15,16 +15,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The last line of a run: one JSON object for the termination log, from which the controller reads how it ended. Kubernetes cuts a termination
- * message at 4096 bytes, so texts are kept short.
- *
- * @param exitCode how the process ends
- * @param json the line
+ * The last line of a run: one JSON object for the termination log, from which the controller reads the result.
+ * Kubernetes truncates a termination message at 4096 bytes, so texts are kept short.
  */
 record TerminationLine(ExitCode exitCode, String json) {
     private static final int LONGEST_TEXT = 1000;
 
-    /** Each takes up to 110 bytes. */
+    /** Each entry takes up to 110 bytes. */
     private static final int MOST_KEPT = 16;
 
     static TerminationLine of(RestoreResult result, LocalizeOptions options, long elapsedMillis) {
@@ -117,7 +114,7 @@ record TerminationLine(ExitCode exitCode, String json) {
         line.put("timingsMs", timings.build());
     }
 
-    /** What the restored members can be compared with where no manifest says it. */
+    /** Adds values to verify the restored members against if there is no manifest. */
     private static void contents(JsonObject.Builder line, SnapshotReport report) {
         line.put("totalKeys", report.totalKeys());
         report.liveKeys().ifPresent(keys -> line.put("liveKeys", keys));
@@ -126,7 +123,7 @@ record TerminationLine(ExitCode exitCode, String json) {
                         .put("compactRevision", hash.compactRevision()));
     }
 
-    /** What the restored members have to answer, whatever was done to the revision. */
+    /** Adds the HashKV that the restored members must return, with any revision bump applied. */
     private static void restoredHashKv(JsonObject.Builder line, HashKv hash) {
         line.put(
                 "restoredHashKv",

@@ -21,38 +21,39 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What a restore is to restore, as a directory of small files, one value each (a mounted Secret):
+ * Describes what to restore, as a directory of small files with one value each (a mounted Secret):
  *
  * <pre>
  *  url               http(s), usually presigned, or file:///absolute/path
  *  header.NAME       a header to send with every request
- *  ca                certificates in PEM that the server's must lead to, in place of the usual ones
+ *  ca                CA certificates in PEM, trusted instead of the JDK's
  *  size              bytes                        sha256            64 hexadecimal digits
  *  revision          of the store                 cluster-id        hexadecimal
  *  hash-kv           etcd's HashKV at revision    compact-revision  -1: never compacted
- *  existing-data     Refuse (usual) or Archive    bump-revision     0: none
+ *  existing-data     Refuse (default) or Archive  bump-revision     0: none
  *  cluster-token     fresh for every restore      target-version    of the etcd that will start, such as 3.6
- *  empty-keyspace    Refuse (usual) or Allow
- *  trailer           Require (usual), or Ignore where the SHA-256 at the snapshot's end is missing, as in a copied db
+ *  empty-keyspace    Refuse (default) or Allow
+ *  trailer           Require (default), or Ignore if the SHA-256 at the snapshot's end is missing, as in a copied db
  *
- *  login-user        of etcd, who gets a new password in the restored data
+ *  login-user        the etcd user who gets a new password in the restored data
  *  login-hash        that password as a bcrypt hash, such as $2a$10$… (60 characters)
  *
- *  encoding          of the object behind url, in the order applied: gzip, aes256-gcm-hkdf-1mb, or both with a comma between
- *                    or packed: by another tool, as its first bytes tell
+ *  encoding          of the object at url, in the order applied: gzip, aes256-gcm-hkdf-1mb, or both, comma-separated
+ *                    or packed: compressed by another tool, detected from the first bytes
  *  stored-size       bytes of the object          stored-sha256     of the object; size and sha256 are the snapshot's
  *  data-key          64 hexadecimal digits        associated-data   that the object is bound to
  * </pre>
  *
- * All but {@code url} may be missing, and a {@link Role#JOINER} needs not even that. A file with another name is refused: a misspelt
- * expectation would not be checked. No message repeats the content of {@code url},
+ * Only {@code url} is required, and a {@link Role#JOINER} does not need that either. Unknown files are rejected, because
+ * a misspelled expectation would go unchecked. No message quotes the content
+ * of {@code url},
  * of a header, of {@code data-key} or of {@code login-hash}.
  *
- * <p>If the store refuses {@code url} in the middle of a download, it and the headers are read again until they are new.
+ * <p>If the store refuses {@code url} in the middle of a download, it and the headers are read again until they change.
  *
- * <p>{@code login-user} and {@code login-hash} belong together. The user must be in the snapshot, and keeps its roles; all other users keep their
- * passwords, and authentication stays on or off as it was. Every member of the cluster has to get the same two values: etcd copies no user from
- * one member to another, and each checks passwords by itself.
+ * <p>{@code login-user} and {@code login-hash} must be set together. The user must be in the snapshot, and keeps its roles; all other users keep their
+ * passwords, and authentication stays on or off as it was. Every member of the cluster has to get the same two values: etcd does not copy users
+ * between members, and each checks passwords by itself.
  *
  * @param source the snapshot
  * @param expectations what is known about it
@@ -62,7 +63,7 @@ import java.util.OptionalLong;
  * @param targetVersion the etcd that will start
  * @param trailer whether the snapshot needs its SHA-256
  * @param emptyKeyspace whether a store without keys may be restored
- * @param password a user of etcd who gets a new one
+ * @param password a new password for one etcd user
  */
 public record Ticket(
         Optional<SnapshotSource> source,
@@ -74,7 +75,7 @@ public record Ticket(
         TrailerPolicy trailer,
         Acceptance.EmptyKeyspace emptyKeyspace,
         Optional<PasswordReset> password) {
-    /** A kubelet takes up to a minute and a half to show a changed Secret. */
+    /** The kubelet takes up to 90 seconds to update a mounted Secret. */
     private static final Duration RENEWAL = Duration.ofMinutes(3);
 
     private static final String GZIP = "gzip";
@@ -85,7 +86,8 @@ public record Ticket(
     /**
      * Reads a ticket directory.
      *
-     * @throws UsageException when the directory or a file cannot be read, or a value makes no sense; names the file
+     * @throws UsageException if the directory or a file cannot be read, or a value is invalid; the message names the
+     *     file
      */
     public static Ticket read(Path directory) throws UsageException {
         TicketFiles files = TicketFiles.read(directory);
@@ -119,7 +121,7 @@ public record Ticket(
         return ticket;
     }
 
-    /** Only the URL and the headers are read again: what is expected of the snapshot never changes during a download. */
+    /** Rereads only the URL and headers, because the expected values never change during a download. */
     private static Optional<HttpSource> newest(Path directory) {
         try {
             return source(TicketFiles.read(directory), Renewal.NONE)
@@ -185,7 +187,7 @@ public record Ticket(
         }
     }
 
-    /** The exceptions of the JDK quote the URL, which may hold a signature: they go no further. */
+    /** Parses the URL. Drops the JDK's exception, because it quotes the URL, which may contain a signature. */
     private static URI uri(TicketFiles files, String url) throws UsageException {
         try {
             return new URI(url);

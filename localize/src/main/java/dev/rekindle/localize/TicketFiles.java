@@ -15,7 +15,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The values in a ticket directory, by file name. Remembers which were asked for. */
+/** The values in a ticket directory, by file name. Tracks which ones were read. */
 final class TicketFiles {
     private static final int MAX_BYTES = 16 << 10;
     private static final String HEADER = "header.";
@@ -35,7 +35,7 @@ final class TicketFiles {
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
             for (Path entry : entries) {
                 String name = String.valueOf(entry.getFileName());
-                // A mounted Secret keeps its versions in directories whose names begin with two dots.
+                // A mounted Secret keeps its versions in directories whose names start with two dots.
                 if (!name.startsWith("..")) {
                     values.put(name, value(entry));
                 }
@@ -47,7 +47,7 @@ final class TicketFiles {
         return new TicketFiles(directory, values);
     }
 
-    /** The content without the line ends behind it. */
+    /** Reads a file and strips trailing line breaks. */
     private static String value(Path file) throws UsageException {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] content = in.readNBytes(MAX_BYTES + 1);
@@ -71,7 +71,7 @@ final class TicketFiles {
         }
     }
 
-    /** A value that, where it is there, is not empty. */
+    /** Returns an optional value, and rejects a blank one. */
     Optional<String> text(String name) throws UsageException {
         unread.remove(name);
         String value = values.get(name);
@@ -85,7 +85,7 @@ final class TicketFiles {
         return text(name).orElseThrow(() -> missing(name));
     }
 
-    /** Refuses values that mean nothing where {@code condition} does not hold. */
+    /** Rejects the named values because they require {@code condition}, which is not met. */
     void refuseWithout(String condition, String... names) throws UsageException {
         for (String name : names) {
             if (text(name).isPresent()) {
@@ -129,7 +129,7 @@ final class TicketFiles {
         return headers;
     }
 
-    /** Refuses files that nobody asked for. */
+    /** Rejects unknown files. */
     void refuseUnread() throws UsageException {
         if (!unread.isEmpty()) {
             throw new UsageException("ticket " + directory.resolve(unread.first())
@@ -141,7 +141,7 @@ final class TicketFiles {
         return new UsageException("ticket " + directory.resolve(name) + ": is missing");
     }
 
-    /** A value that makes no sense; does not repeat it. */
+    /** Creates the error for an invalid value, without quoting the value. */
     UsageException wrong(String name, String expected) {
         return new UsageException("ticket " + directory.resolve(name) + ": expected " + expected);
     }

@@ -6,13 +6,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * Runs several restores in one process, good and bad, so that Java can record what {@link RestoreLocalize} loads and links (JEP 483, 514) and an
- * init container starts faster for it. How they end does not matter here. {@code hack/images} calls it inside the image that it makes.
+ * Runs several successful and failing restores in one process, so that the JVM can record what {@link RestoreLocalize}
+ * loads and links (JEP 483, 514) and the init container starts faster. The results are ignored. {@code hack/images}
+ * runs it inside the image that it builds.
  */
 public final class Training {
     private Training() {}
 
-    /** Each argument is a command line of {@link RestoreLocalize} with its words separated by spaces. */
+    /** Runs each argument as a space-separated command line of {@link RestoreLocalize}. */
     public static void main(String[] commands) {
         try (PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8)) {
             for (String command : commands) {

@@ -6,17 +6,20 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * What a restore would find on the volume of a member that still runs. Reads names and lengths, and writes nothing.
+ * The space available for a restore on the volume of a running member. Reads only names and sizes, and writes nothing.
  *
- * @param free bytes that may still be written there
- * @param reserve bytes of them that etcd needs beside the snapshot
- * @param kept what earlier restores have moved aside, the oldest first
+ * @param free usable bytes
+ * @param reserve bytes that etcd needs in addition to the snapshot
+ * @param kept data that earlier restores moved aside, oldest first
  */
 record VolumeTrial(long free, long reserve, List<KeptData> kept) {
-    /** etcd reserves the next segment of its write-ahead log as soon as it starts, and ends when it comes to need it and there was no room (file_pipeline.go). */
+    /**
+     * etcd preallocates the next WAL segment at startup. If there was no space, it exits once it needs that segment
+     * (file_pipeline.go).
+     */
     private static final long NEXT_SEGMENT = 64_000_000;
 
-    /** Looks at the volume that holds a data directory, or will hold it. */
+    /** Inspects the volume that contains, or will contain, a data directory. */
     static VolumeTrial of(Path dataDir, Disk disk) throws IOException {
         Path there = dataDir.toAbsolutePath();
         Path above = there.getParent();

@@ -2,7 +2,7 @@ package dev.rekindle.localize;
 
 import java.nio.file.Path;
 
-/** What is ours inside a directory of etcd's: everything lies under {@code .rekindle}, on the same volume. */
+/** The {@code .rekindle} directory inside an etcd directory, and so on the same volume. Contains all working files. */
 record WorkDirectory(Path parent) {
     private static final String STAGING = "staging-";
     private static final String ARCHIVE = "archive-";
@@ -30,12 +30,15 @@ record WorkDirectory(Path parent) {
         return path().resolve(JOINER + token);
     }
 
-    /** Where a rollback keeps what the restore had made. */
+    /** Returns the directory in which a rollback keeps the restored data. */
     Path rolledBack(String token) {
         return path().resolve(ROLLED_BACK + token);
     }
 
-    /** Old WAL files on their way back; stands, empty at last, until the member has its place again. */
+    /**
+     * Returns the directory of old WAL files that are being moved back. It remains, even when empty, until the member
+     * is back in place.
+     */
     Path returning(String token) {
         return path().resolve(RETURNING + token);
     }
@@ -60,7 +63,7 @@ record WorkDirectory(Path parent) {
         return name.startsWith(RETURNING);
     }
 
-    /** The token in the name of a staging directory, an archive or a marker. */
+    /** Extracts the token from the name of a staging directory, archive or marker. */
     static String token(String name) {
         return name.substring(name.indexOf('-') + 1);
     }

@@ -7,9 +7,9 @@ import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the disk take what is written while more is being written: at each boundary of so many bytes a flush starts on a thread of its own, after the
- * one before has ended. So the disk is never idle, dirty pages never pile up beyond two boundaries (a small memory cgroup would stall on them),
- * and the last sync finds little left. Belongs to the writing thread.
+ * Flushes a file in the background while it is being written. Every {@code boundary} bytes a flush starts on its own
+ * thread, after the previous one has finished. This keeps the disk busy, limits dirty pages to two intervals (more
+ * would stall a small memory cgroup), and leaves little for the final sync. Only for the writing thread.
  */
 final class WriteBack {
     private final DiskFile file;
@@ -21,12 +21,12 @@ final class WriteBack {
         this.boundary = boundary;
     }
 
-    /** Whether a write from {@code start} to {@code end} reaches the next boundary. */
+    /** Returns whether a write from {@code start} to {@code end} reaches the next boundary. */
     boolean isDue(long start, long end) {
         return start / boundary != end / boundary;
     }
 
-    /** Waits for the flush under way, if there is one, and starts the next. Its failure, which is final, comes from the next call. */
+    /** Waits for any running flush and starts the next. A flush failure is fatal and is thrown by the next call. */
     void start() throws IOException {
         await();
         var flush = new FutureTask<Void>(() -> {
@@ -37,7 +37,7 @@ final class WriteBack {
         Thread.ofPlatform().name("restore-flush").daemon().start(flush);
     }
 
-    /** Waits for the flush under way, if there is one: after this nobody but the caller touches the file. */
+    /** Waits for any running flush. Afterwards only the caller accesses the file. */
     void await() throws IOException {
         FutureTask<Void> flush = running;
         if (flush == null) {

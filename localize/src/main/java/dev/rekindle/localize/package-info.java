@@ -1,18 +1,19 @@
 /**
- * The restore engine: a request in, a member directory that etcd can start from out, or a reason why not and an untouched directory.
+ * The restore engine. It turns a request into a member directory that etcd can start from, or fails with a reason and
+ * leaves the directory unchanged.
  *
- * <p>{@link dev.rekindle.localize.Restore} is the whole flow; {@link dev.rekindle.localize.RestoreLocalize} is its main for an init
- * container. Everything of ours in a data directory lies under {@code <data-dir>/.rekindle/}:
+ * <p>{@link dev.rekindle.localize.Restore} is the whole flow; {@link dev.rekindle.localize.RestoreLocalize} is its entry point in an init
+ * container. Rekindle's working files are stored under {@code <data-dir>/.rekindle/}:
  *
  * <pre>
  *  data-dir/
  *    member/                      published by one rename; holds rekindle-receipt.json with the token of its restore
  *    .rekindle/
- *      lock                       held by the run at work
- *      staging-TOKEN/member/      being written and proved; at most one
- *      archive-TOKEN/member/      what was there before the restore TOKEN; never deleted by us
- *      rolled-back-TOKEN/member/  what the restore TOKEN had made, once it was rolled back; never deleted by us
- *      joiner                     this member starts empty, by the order TOKEN
+ *      lock                       held by the running restore
+ *      staging-TOKEN/member/      being written and verified; at most one
+ *      archive-TOKEN/member/      the member before restore TOKEN; never deleted automatically
+ *      rolled-back-TOKEN/member/  the restored member after a rollback; never deleted automatically
+ *      joiner-TOKEN               restore TOKEN lets this member start empty
  * </pre>
  */
 @NullMarked

@@ -151,7 +151,7 @@ class RestoreTest {
 
         assertThatExceptionOfType(TargetRefusedException.class)
                 .isThrownBy(() -> run(request("t2")))
-                .withMessageContaining("the member that restore t1 put there");
+                .withMessageContaining("the member that restore t1 created");
     }
 
     @Test

@@ -5,7 +5,10 @@ import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What people have where a snapshot belongs, told by its first bytes. A snapshot itself is none of these: it begins with eight bytes of zero. */
+/**
+ * File types that users may supply instead of a plain snapshot, detected from their first bytes. A snapshot is none of
+ * these: it starts with eight zero bytes.
+ */
 public enum FileKind {
     /** As KKP and etcd-druid store snapshots. */
     GZIP("packed with gzip", "unpack it first, with gunzip -k", true),
@@ -26,7 +29,7 @@ public enum FileKind {
     JSON("a JSON file, such as a manifest", "specify the snapshot itself", false),
     TEXT("a text file, perhaps the error page of a failed download", "fetch the snapshot again", false);
 
-    /** So many first bytes are enough to tell. */
+    /** The number of leading bytes needed for detection. */
     public static final int BYTES = 512;
 
     private static final String TAR_MAGIC = "ustar";
@@ -42,7 +45,7 @@ public enum FileKind {
         this.unpacked = unpacked;
     }
 
-    /** The kind of a file that begins like this; empty where it may be a snapshot. */
+    /** Detects the kind from a file's first bytes. Returns empty if the file may be a snapshot. */
     public static Optional<FileKind> of(byte[] start) {
         String hex = HexFormat.of().formatHex(start, 0, Math.min(start.length, 8));
         if (hex.startsWith("1f8b")) {
@@ -94,22 +97,22 @@ public enum FileKind {
         return start.length >= 2 && start[0] == 0x78 && ((start[0] << 8) | (start[1] & 0xff)) % 31 == 0;
     }
 
-    /** Whether a restore unpacks it on the way. */
+    /** Returns whether a restore unpacks this kind automatically. */
     public boolean isUnpacked() {
         return unpacked;
     }
 
-    /** What it is, as an end of a sentence: {@code packed with zstd}. */
+    /** Returns a description that completes "the file is", such as {@code packed with zstd}. */
     public String what() {
         return what;
     }
 
-    /** What to do where it is not unpacked, as a clause. */
+    /** Returns a clause that tells the user what to do if the file is not unpacked automatically. */
     public String advice() {
         return advice;
     }
 
-    /** The name of the format in messages for programs: {@code zstd}. */
+    /** Returns the machine-readable format name, such as {@code zstd}. */
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT);

@@ -3,7 +3,10 @@ package dev.rekindle.snapshot.packed;
 import java.io.IOException;
 import java.io.Serial;
 
-/** What was packed is no snapshot, or is damaged. The message is a clause about the file, with what to do behind a semicolon. */
+/**
+ * Signals that a packed file is damaged or does not contain a snapshot. The message is a clause about the file,
+ * followed by a semicolon and the next step.
+ */
 public final class PackedFileException extends IOException {
     @Serial
     private static final long serialVersionUID = 1L;
@@ -23,12 +26,12 @@ public final class PackedFileException extends IOException {
         this.found = "";
     }
 
-    /** What should have been there; empty where there is nothing to compare. */
+    /** Returns the expected value; empty if there is nothing to compare. */
     public String expected() {
         return expected;
     }
 
-    /** What was there instead. */
+    /** Returns the actual value. */
     public String found() {
         return found;
     }

@@ -19,13 +19,13 @@ import java.util.zip.ZipException;
 import java.util.zip.ZipInputStream;
 
 /**
- * The one file in a packed stream. Bytes are let through only as far as the pages reach that the file itself announces, since a few bytes may unpack to more
- * than any volume holds. Its end is reached only when the packed stream was read to its own end.
+ * The single file in a packed stream. Output is limited by the length that the file's meta pages declare, because a few
+ * bytes can unpack to more than any volume holds. The stream ends only after the packed input has been read completely.
  */
 public final class UnpackedStream extends InputStream {
     private static final int BUFFER_BYTES = 256 << 10;
 
-    /** By so much a member's db may be longer than its pages: etcd lets the file grow ahead of them. */
+    /** How much longer than its pages a member's db may be, because etcd grows the file in advance. */
     private static final long SPARE = 64L << 20;
 
     private final FileKind kind;
@@ -44,11 +44,11 @@ public final class UnpackedStream extends InputStream {
     }
 
     /**
-     * Reads as far as shows that a snapshot may be inside.
+     * Opens the stream and reads enough to check that it may contain a snapshot.
      *
-     * @param packed from its first byte on; closed with what this returns
-     * @param kind of those that are unpacked
-     * @throws PackedFileException where the stream is damaged, or holds something else
+     * @param packed positioned at its first byte; closed with the result
+     * @param kind one that can be unpacked
+     * @throws PackedFileException if the stream is damaged or contains something else
      */
     public static UnpackedStream open(InputStream packed, FileKind kind) throws IOException {
         if (!kind.isUnpacked()) {
@@ -87,7 +87,7 @@ public final class UnpackedStream extends InputStream {
         head = new ByteArrayInputStream(first);
     }
 
-    /** What is no snapshot is refused by whoever reads its pages, right after these. */
+    /** Returns the declared length. If the metas are invalid, the consumer rejects the file right after these bytes. */
     private static long pages(byte[] head) {
         try {
             return MetaPages.read(MemorySegment.ofArray(head)).chosen().length();
@@ -136,7 +136,7 @@ public final class UnpackedStream extends InputStream {
         }
     }
 
-    /** Reads what is stored behind the file, so that whoever digests the packed stream has seen all of it. */
+    /** Drains the rest of the packed stream, so that a digest over it covers all bytes. */
     private void end() throws IOException {
         ended = true;
         if (unpacked instanceof ZipInputStream zip) {
@@ -162,7 +162,7 @@ public final class UnpackedStream extends InputStream {
         unpacked.close();
     }
 
-    /** Says that more may come until the end was seen. */
+    /** Reports available data until the end of the stream is reached. */
     private static final class Hopeful extends FilterInputStream {
         private boolean ended;
 

@@ -1,4 +1,4 @@
-/** Snapshots as other tools store them: packed, in a way that their first bytes tell. */
+/** Detects and unpacks snapshots that other tools have compressed. */
 @NullMarked
 package dev.rekindle.snapshot.packed;
 

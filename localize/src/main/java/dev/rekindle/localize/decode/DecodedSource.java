@@ -10,11 +10,8 @@ import java.nio.ByteBuffer;
 import java.util.OptionalLong;
 
 /**
- * The snapshot in an encoded object. Its end is reached only when the object was whole, authentic, and as long as it was said to be, stored and
- * decoded; anything else is an exception.
- *
- * @param stored the object
- * @param encoding how it becomes the snapshot again
+ * The snapshot in an encoded object. The stream ends normally only if the object is complete, authentic, and has the
+ * declared stored and decoded sizes; otherwise it throws.
  */
 public record DecodedSource(SnapshotSource stored, Encoding encoding) implements SnapshotSource {
     @Override
@@ -52,7 +49,7 @@ public record DecodedSource(SnapshotSource stored, Encoding encoding) implements
         return stored.describe();
     }
 
-    /** Lets pass exactly as many bytes as were declared: a small object may decode to more than any volume holds. */
+    /** Passes exactly the declared number of bytes, because a small object can decode to more than any volume holds. */
     private static final class PlainBytes implements SnapshotStream {
         private final String name;
         private final long declared;

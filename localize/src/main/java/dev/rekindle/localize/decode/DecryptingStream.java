@@ -16,7 +16,7 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.HKDFParameterSpec;
 import org.jspecify.annotations.Nullable;
 
-/** Opens the segments of an object that Tink encrypted, one at a time; the format stands in {@code package-info}. */
+/** Decrypts an object that Tink encrypted, one segment at a time. See {@code package-info} for the format. */
 final class DecryptingStream implements SnapshotStream {
     private static final int SEGMENT_BYTES = 1 << 20;
     private static final int SALT_BYTES = 32;
@@ -36,12 +36,13 @@ final class DecryptingStream implements SnapshotStream {
     private final Cipher cipher;
     private final byte[] prefix = new byte[PREFIX_BYTES];
 
-    /** A segment, and the byte behind it: only that one tells that the segment is not the last. */
+    /** One segment plus the next byte, which is the only way to know that the segment is not the last. */
     private final ByteBuffer cipherText = ByteBuffer.allocate(SEGMENT_BYTES + 1);
 
     /**
-     * Outside the heap for a reason: between two arrays the JDK decrypts a segment in one call, which stays interpreted for gigabytes; to such
-     * a buffer it goes in small steps, which are soon compiled to the processor's AES. Measured: 58 MB/s and 1,000 to 1,900.
+     * Direct on purpose. Between two arrays the JDK decrypts a segment in one call, which stays interpreted for
+     * gigabytes. Into a direct buffer it decrypts in small steps, which are soon compiled to the CPU's AES
+     * instructions. Measured: 58 MB/s versus 1,000 to 1,900 MB/s.
      */
     private final ByteBuffer plain =
             ByteBuffer.allocateDirect(SEGMENT_BYTES - TAG_BYTES).limit(0);
@@ -129,7 +130,7 @@ final class DecryptingStream implements SnapshotStream {
 
     private void fill() throws RestoreException, IOException, InterruptedException {
         while (cipherText.hasRemaining() && stored.read(cipherText) >= 0) {
-            // read() waits; the buffer is full or the object has ended
+            // read() blocks; loop until the buffer is full or the object ends.
         }
     }
 
@@ -142,7 +143,10 @@ final class DecryptingStream implements SnapshotStream {
         throw refused(meaning(place, elsewhere), "segment " + index + " authentic", "not authentic");
     }
 
-    /** Key and associated data are right once a segment was opened; before that, an authenticated cipher cannot tell them from damage. */
+    /**
+     * Explains a failure. One decrypted segment confirms the key and associated data; before that, an authenticated
+     * cipher cannot distinguish wrong ones from damage.
+     */
     private String meaning(Place place, boolean elsewhere) {
         if (elsewhere) {
             return place == Place.LAST

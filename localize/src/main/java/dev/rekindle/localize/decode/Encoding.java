@@ -10,13 +10,13 @@ import javax.crypto.SecretKey;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * How a stored object differs from the snapshot in it.
+ * How a snapshot is encoded in a stored object.
  *
- * @param compression of the snapshot, before any encryption
- * @param encryption the outermost layer, where there is one
- * @param storedSize of the object in bytes, where it is known
- * @param storedSha256 of the object: 64 hexadecimal digits, where it is known
- * @param plainSize of the snapshot in bytes; not one more is ever read
+ * @param compression applied before any encryption
+ * @param encryption the outermost layer, if any
+ * @param storedSize the object's size in bytes, if known
+ * @param storedSha256 the object's digest as 64 hexadecimal digits, if known
+ * @param plainSize the snapshot's size in bytes; no more is ever returned
  */
 public record Encoding(
         Compression compression,
@@ -26,7 +26,7 @@ public record Encoding(
         long plainSize) {
     private static final Pattern SHA256 = Pattern.compile("[0-9a-fA-F]{64}");
 
-    /** Refuses sizes and digests that no object can have. */
+    /** Rejects invalid sizes and digests. */
     public Encoding {
         if (plainSize < 0) {
             throw new IllegalArgumentException("size: must not be negative");
@@ -40,24 +40,24 @@ public record Encoding(
         storedSha256 = storedSha256.map(digits -> digits.toLowerCase(Locale.ROOT));
     }
 
-    /** How the snapshot was made smaller. */
+    /** The compression format. */
     public enum Compression {
-        /** It was not. */
+        /** Uncompressed. */
         NONE,
-        /** As gzip members, one behind the other. */
+        /** Concatenated gzip members. */
         GZIP
     }
 
     /**
-     * What decrypts the object. Prints as nothing but its kind.
+     * The parameters that decrypt the object. {@code toString} shows only the algorithm.
      *
-     * @param dataKey of this object alone
-     * @param associatedData that the object was bound to when it was written; not a secret
+     * @param dataKey unique to this object
+     * @param associatedData bound to the object when it was written; not a secret
      */
     public record Encryption(SecretKey dataKey, String associatedData) {
         private static final Pattern KEY = Pattern.compile("[0-9a-fA-F]{64}");
 
-        /** From a key in hexadecimal digits, which no message repeats. */
+        /** Parses a hexadecimal key, which never appears in a message. */
         public static Encryption of(String dataKeyHex, String associatedData) {
             if (!KEY.matcher(dataKeyHex).matches()) {
                 throw new IllegalArgumentException("data-key: expected 64 hexadecimal digits");

@@ -13,14 +13,14 @@ import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
 
 /**
- * The content of gzip members, one behind the other. Stricter than {@link java.util.zip.GZIPInputStream}, which takes whatever it does not
- * understand behind a member for the end.
+ * Decompresses concatenated gzip members. Stricter than {@link java.util.zip.GZIPInputStream}, which treats
+ * unrecognized bytes after a member as the end.
  */
 final class InflatingStream implements SnapshotStream {
     private static final int INPUT_BYTES = 256 << 10;
     private static final int HEADER_BYTES = 10;
     private static final int TRAILER_BYTES = 8;
-    /** Magic number, deflate, and no flag: no name, no comment, nothing else that would have to be skipped. */
+    /** Magic number, deflate, and no flags, so there is no name, comment or other field to skip. */
     private static final int BEGINNING = 0x00_08_8b_1f;
 
     private enum State {
@@ -78,7 +78,7 @@ final class InflatingStream implements SnapshotStream {
         }
     }
 
-    /** False at the end of the object, which lies between two members. */
+    /** Reads the next member header. Returns false if the object ends after the previous member. */
     private boolean beginMember() throws RestoreException, IOException, InterruptedException {
         if (!input.hasRemaining() && !more()) {
             if (state == State.BEFORE_FIRST) {
@@ -117,7 +117,7 @@ final class InflatingStream implements SnapshotStream {
         }
     }
 
-    /** False at the end of the object. */
+    /** Reads more input. Returns false at the end of the object. */
     private boolean more() throws RestoreException, IOException, InterruptedException {
         input.compact();
         int count = stored.read(input);

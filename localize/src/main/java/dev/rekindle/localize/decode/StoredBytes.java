@@ -12,7 +12,7 @@ import java.util.HexFormat;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Counts and digests what lies in the store, and compares at its end. */
+/** Counts and hashes the stored bytes, and verifies size and digest at the end. */
 final class StoredBytes implements SnapshotStream {
     private final String name;
     private final OptionalLong expectedSize;

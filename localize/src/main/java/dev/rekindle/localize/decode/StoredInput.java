@@ -6,12 +6,12 @@ import java.io.InputStream;
 import java.io.Serial;
 import java.nio.ByteBuffer;
 
-/** A stored object as the JDK's own decoders read it. What fails in the store passes through them as a {@link FailedException}. */
+/** Adapts a stored object for the JDK's decoders. Source errors pass through them as a {@link FailedException}. */
 final class StoredInput extends InputStream {
     private final SnapshotStream stored;
     private final byte[] one = new byte[1];
 
-    /** Not a fault of the packed file: its cause is what the source has thrown. */
+    /** Wraps an error of the source, as opposed to damage in the packed file. */
     static final class FailedException extends IOException {
         @Serial
         private static final long serialVersionUID = 1L;

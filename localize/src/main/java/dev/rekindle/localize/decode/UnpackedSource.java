@@ -12,15 +12,15 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * A snapshot that another tool may have packed, of which no manifest tells how: its first bytes do. gzip, zlib and zip are unpacked on the way; what is
- * packed otherwise is refused with the command that unpacks it. A plain snapshot passes as it is.
+ * A snapshot that another tool may have compressed. There is no manifest, so the format is detected from the first
+ * bytes. gzip, zlib and zip are unpacked while streaming. Other formats are rejected with the command that unpacks
+ * them. A plain snapshot passes through.
  *
- * @param stored the object or file
- * @param storedSha256 of all its bytes, as they are stored: 64 hexadecimal digits, where somebody knows them
+ * @param storedSha256 the digest of the stored bytes as 64 hexadecimal digits, if known
  */
 public record UnpackedSource(SnapshotSource stored, Optional<String> storedSha256) implements SnapshotSource {
 
-    /** A source of which nothing is known. */
+    /** Creates a source without an expected digest. */
     public static UnpackedSource of(SnapshotSource stored) {
         return new UnpackedSource(stored, Optional.empty());
     }
@@ -71,7 +71,7 @@ public record UnpackedSource(SnapshotSource stored, Optional<String> storedSha25
         return stored.describe();
     }
 
-    /** A stream whose first bytes were read already. */
+    /** A stream that replays the first bytes, which were already read. */
     private record ResumedStream(ByteBuffer start, SnapshotStream rest) implements SnapshotStream {
         @Override
         public OptionalLong size() {

@@ -12,7 +12,7 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.OptionalLong;
 
-/** An {@link UnpackedStream} as a restore reads it. */
+/** Adapts an {@link UnpackedStream} for a restore. */
 final class UnpackingStream implements SnapshotStream {
     private static final int BUFFER_BYTES = 256 << 10;
 
@@ -34,7 +34,7 @@ final class UnpackingStream implements SnapshotStream {
         }
     }
 
-    /** Known only at the end. */
+    /** Returns empty, because the size is known only at the end. */
     @Override
     public OptionalLong size() {
         return OptionalLong.empty();
@@ -53,7 +53,7 @@ final class UnpackingStream implements SnapshotStream {
         }
     }
 
-    /** What the source has thrown, as it was; else what is wrong with the packed file. */
+    /** Unwraps an error of the source, or reports a damaged packed file as a corrupt snapshot. */
     private static IOException told(String name, IOException e)
             throws RestoreException, IOException, InterruptedException {
         return switch (e) {

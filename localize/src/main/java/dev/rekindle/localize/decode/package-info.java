@@ -1,7 +1,7 @@
 /**
- * Objects that are not the snapshot itself but its encoding: compressed, encrypted, or first the one and then the other. Read in one pass with
- * the JDK alone, in constant memory, so that everything behind it sees plain bytes. What was encrypted is handed on only once it is proved to
- * be authentic, a segment at a time; that it was whole is known at its end, and nothing is published before.
+ * Decodes snapshots that are compressed, encrypted, or compressed and then encrypted. Decoding takes one pass, constant
+ * memory and only the JDK, and later stages see plain bytes. Each encrypted segment is passed on only after it is
+ * authenticated. Completeness is known only at the end, and nothing is published before that.
  *
  * <pre>
  *  aes256-gcm-hkdf-1mb   Tink's AES-GCM-HKDF streaming AEAD, parameters AES256_GCM_HKDF_1MB

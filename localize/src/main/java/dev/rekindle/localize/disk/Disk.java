@@ -6,27 +6,29 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The engine's only way to change a file system, small enough to be recorded and replayed by a test. Paths belong to the default
- * file system. No method follows a symbolic link in the last element of a path. Implementations are safe for use by several
- * threads on different files.
+ * The engine's only interface for changing a file system, small enough for a test to record and replay. Paths belong to
+ * the default file system. No method follows a symbolic link in the last element of a path. Implementations are
+ * thread-safe for different files.
  *
- * <p>What survives a power cut is what was asked for: a file's bytes after {@link DiskFile#sync()}, a name in a directory after
- * {@link #syncDirectory(Path)} of that directory.
+ * <p>Only synced changes are guaranteed to survive a power cut: file content after {@link DiskFile#sync()}, a directory
+ * entry after {@link #syncDirectory(Path)} of that directory.
  */
 public interface Disk {
-    /** What a path is, without following a link. */
+    /** Returns a path's attributes, without following a link. */
     Optional<DiskEntry> stat(Path path) throws IOException;
 
-    /** The names in a directory, sorted. Throws {@link java.nio.file.NoSuchFileException} where there is none. */
+    /** Lists the names in a directory, sorted. Throws {@link java.nio.file.NoSuchFileException} if it is missing. */
     List<String> list(Path directory) throws IOException;
 
-    /** The whole content of a regular file, refused with an {@link IOException} when it is longer than {@code limit} bytes. */
+    /** Reads a whole regular file. Throws an {@link IOException} if it is longer than {@code limit} bytes. */
     byte[] read(Path file, int limit) throws IOException;
 
-    /** Creates one directory with exactly this mode, whatever the umask. Fails where the path exists. */
+    /** Creates one directory with exactly this mode, regardless of the umask. Fails if the path exists. */
     void createDirectory(Path directory, int mode) throws IOException;
 
-    /** Creates an empty regular file with exactly this mode and opens it. Fails where the path exists. The caller closes it. */
+    /**
+     * Creates and opens an empty regular file with exactly this mode. Fails if the path exists. The caller closes it.
+     */
     DiskFile create(Path file, int mode) throws IOException;
 
     /** Opens an existing regular file for reading and writing. The caller closes it. */
@@ -35,28 +37,32 @@ public interface Disk {
     /** Makes the names in a directory durable (fsync of the directory). */
     void syncDirectory(Path directory) throws IOException;
 
-    /** Renames within one file system. Never replaces: fails with {@link java.nio.file.FileAlreadyExistsException} where {@code to} exists. */
+    /**
+     * Renames within one file system. Never replaces: throws {@link java.nio.file.FileAlreadyExistsException} if {@code
+     * to} exists.
+     */
     void rename(Path from, Path to) throws IOException;
 
-    /** Swaps two existing paths in one step, where the file system can; otherwise changes nothing and says so. */
+    /** Swaps two existing paths atomically. If the file system cannot, changes nothing and reports that. */
     Exchange exchange(Path one, Path other) throws IOException;
 
-    /** Deletes a file, or a directory with all that is in it. A path that does not exist is no error. Links are deleted, not followed. */
+    /** Deletes a file or directory recursively. Ignores a missing path. Links are deleted, not followed. */
     void deleteTree(Path path) throws IOException;
 
-    /** Deletes a directory that has nothing in it; says whether it is gone. A directory that does not exist is gone. */
+    /** Deletes a directory if it is empty. Returns true if it was deleted or did not exist. */
     boolean deleteIfEmpty(Path directory) throws IOException;
 
-    /** Bytes that this process may still write to the file system that holds {@code path}. */
+    /** Returns the bytes that this process can still write to the file system of {@code path}. */
     long usableSpace(Path path) throws IOException;
 
     /**
-     * Takes the exclusive lock on a file, created with mode 0600 where it does not exist, held until it is closed. Empty when another
-     * process, or another part of this one, holds it. Throws {@link java.nio.file.NoSuchFileException} where its directory is gone.
+     * Locks a file exclusively until the lock is closed, creating the file with mode 0600 if needed. Returns empty if
+     * another process, or another part of this one, holds the lock. Throws {@link java.nio.file.NoSuchFileException} if
+     * the directory is missing.
      */
     Optional<DiskLock> tryLock(Path file) throws IOException;
 
-    /** Whether another process holds a {@code fcntl} lock on this existing file, as a running etcd does on its WAL. */
+    /** Returns whether another process holds a {@code fcntl} lock on this existing file, as etcd does on its WAL. */
     boolean isLockedByAnother(Path file) throws IOException;
 
     /** Sets owner and group by number. */
@@ -65,11 +71,11 @@ public interface Disk {
     /** Sets permission bits, set-id bits included (octal 07777). */
     void setMode(Path path, int mode) throws IOException;
 
-    /** How an exchange ended. */
+    /** The result of an exchange. */
     enum Exchange {
-        /** Both names now point to the other's former content. */
+        /** The two paths are swapped. */
         DONE,
-        /** The file system or the kernel cannot; nothing changed. */
+        /** The file system or kernel does not support it; nothing changed. */
         UNSUPPORTED
     }
 }

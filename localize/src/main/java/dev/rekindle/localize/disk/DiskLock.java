@@ -2,7 +2,7 @@ package dev.rekindle.localize.disk;
 
 import java.io.IOException;
 
-/** An exclusive lock on a file. It ends with {@link #close()} or with the process, whichever comes first. */
+/** An exclusive file lock, released by {@link #close()} or when the process exits. */
 public interface DiskLock extends AutoCloseable {
     @Override
     void close() throws IOException;

@@ -27,13 +27,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The real file system, on a POSIX system. One for a process: it remembers which locks it holds, because a {@code fcntl} lock belongs to the
- * process, and is lost when any descriptor of the same file is closed.
+ * The real POSIX file system. Use one instance per process. It tracks its locks, because a {@code fcntl} lock belongs
+ * to the process and is lost when any descriptor of the same file is closed.
  */
 public final class PosixDisk implements Disk {
     private final Set<Path> held = ConcurrentHashMap.newKeySet();
 
-    /** The disk of this machine. */
+    /** Creates an instance that holds no locks. */
     public PosixDisk() {}
 
     @Override
@@ -173,9 +173,10 @@ public final class PosixDisk implements Disk {
     }
 
     /**
-     * A {@code fcntl} lock by {@link FileChannel#tryLock()}. The file may have been removed by the former holder between our open and our
-     * lock; then the lock protects nothing, and the next attempt starts over with the new file. So the file has to be the same before our open
-     * and after our lock: between the two, another one may have put a new file there, and hold that.
+     * Takes a {@code fcntl} lock with {@link FileChannel#tryLock()}. Between our open and our lock, the previous holder
+     * may delete the file, and another process may create and lock a new one. Our lock would then protect nothing. So
+     * the file must be the same before the open and after the lock; otherwise the next attempt starts over with the new
+     * file.
      */
     @Override
     public Optional<DiskLock> tryLock(Path file) throws IOException {
@@ -221,7 +222,7 @@ public final class PosixDisk implements Disk {
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
     }
 
-    /** Null when another process, or another thread of this one, holds the lock. */
+    /** Returns null if another process, or another thread of this one, holds the lock. */
     private static @Nullable FileLock tryLock(FileChannel channel) throws IOException {
         try {
             return channel.tryLock();
@@ -230,7 +231,7 @@ public final class PosixDisk implements Disk {
         }
     }
 
-    /** The inode, and when it was made: a number is given again as soon as its file is gone. */
+    /** The inode and its creation time, because an inode number is reused as soon as its file is deleted. */
     private record FileIdentity(Object key, FileTime made) {}
 
     private static Optional<FileIdentity> identity(Path file) throws IOException {

@@ -23,9 +23,9 @@ import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 
 /**
- * The flags of Linux's {@code renameat2(2)} that Java's {@code rename} lacks. Called through the foreign function interface: the JDK has no
- * other way to them. Where the C library, the kernel or the file system lacks them, {@link #noReplace} checks and then renames, and
- * {@link #exchange} says that it cannot.
+ * Provides the flags of Linux's {@code renameat2(2)}, which the JDK can reach only through the foreign function
+ * interface. If the C library, kernel or file system lacks them, {@link #noReplace} checks and then renames, and {@link
+ * #exchange} reports that it is unsupported.
  */
 final class Renameat2 {
     /** {@code AT_FDCWD}: paths are relative to the working directory, or absolute. */
@@ -51,12 +51,12 @@ final class Renameat2 {
     private static final StructLayout STATE = Linker.Option.captureStateLayout();
     private static final VarHandle ERRNO = STATE.varHandle(MemoryLayout.PathElement.groupElement("errno"));
 
-    /** Empty where the C library has no such function, or it must not be called. */
+    /** Empty if the C library lacks the function or native access is denied. */
     private static final Optional<MethodHandle> FUNCTION = link();
 
     private Renameat2() {}
 
-    /** Renames, and fails with {@link FileAlreadyExistsException} where the new name exists. */
+    /** Renames, and throws {@link FileAlreadyExistsException} if the new name exists. */
     static void noReplace(Path from, Path to) throws IOException {
         int errno = call(from, to, RENAME_NOREPLACE);
         if (errno == 0) {
@@ -98,7 +98,7 @@ final class Renameat2 {
         };
     }
 
-    /** In the words of {@code strerror}, as the JDK's own calls give them: what a failure means is read from them. */
+    /** Returns the {@code strerror} text, as the JDK's own calls do, because failures are classified by this text. */
     private static String text(int errno) {
         return switch (errno) {
             case EPERM -> "Operation not permitted";
@@ -111,7 +111,7 @@ final class Renameat2 {
         };
     }
 
-    /** The errno of the call, 0 when it succeeded, {@code ENOSYS} where it cannot be made at all. */
+    /** Returns 0 on success, otherwise the errno; {@code ENOSYS} if the function is unavailable. */
     private static int call(Path from, Path to, int flags) throws IOException {
         if (FUNCTION.isEmpty()) {
             return ENOSYS;
@@ -134,7 +134,7 @@ final class Renameat2 {
         }
     }
 
-    // Restricted, because a wrong signature could crash the JVM; this one is renameat2(2)'s.
+    // The API is restricted because a wrong signature could crash the JVM. This one matches renameat2(2).
     @SuppressWarnings("restricted")
     private static Optional<MethodHandle> link() {
         try {

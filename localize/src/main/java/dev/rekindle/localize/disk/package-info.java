@@ -1,4 +1,4 @@
-/** The engine's only way to a file system: a small interface, the POSIX disk behind it, and the lock. */
+/** File system access for the engine: a small interface, its POSIX implementation, and locking. */
 @NullMarked
 package dev.rekindle.localize.disk;
 

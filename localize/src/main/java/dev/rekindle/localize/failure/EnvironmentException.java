@@ -1,15 +1,15 @@
 package dev.rekindle.localize.failure;
 
-/** The surroundings failed: network, disk or permissions. A later try may succeed. */
+/** A failure of the network, disk or permissions. A retry may succeed. */
 public final class EnvironmentException extends RestoreException {
     private static final long serialVersionUID = 1L;
 
-    /** A failure with a comparison behind it; both sides as text. */
+    /** Creates a failure with an expected and an actual value. */
     public EnvironmentException(Reason reason, String message, String expected, String found) {
         super(reason, ExitCode.ENVIRONMENT, message, expected, found);
     }
 
-    /** A failure without a comparison. */
+    /** Creates a failure without values to compare. */
     public EnvironmentException(Reason reason, String message) {
         this(reason, message, "", "");
     }

@@ -1,16 +1,16 @@
 package dev.rekindle.localize.failure;
 
-/** How every program of this project ends: the process's exit status, and whether trying again can help. */
+/** The exit codes of all Rekindle programs. They indicate whether a retry can help. */
 public enum ExitCode {
     /** Done, or there was nothing to do. */
     DONE(0),
-    /** The surroundings failed (network, disk, permissions): a later try may succeed without anyone's decision. */
+    /** The network, disk or permissions failed. A retry may succeed without a decision by the user. */
     ENVIRONMENT(10),
-    /** The bytes are not a sound snapshot, or not the one that was promised: trying again never helps. */
+    /** The snapshot is invalid or not the expected one. A retry never helps. */
     SNAPSHOT(20),
-    /** The target must not be touched as it is: a person decides. */
+    /** The target must not be changed in its current state. The user has to decide. */
     TARGET(30),
-    /** The request itself is wrong. */
+    /** The request is invalid. */
     USAGE(40);
 
     private final int status;
@@ -19,7 +19,7 @@ public enum ExitCode {
         this.status = status;
     }
 
-    /** The process exit status, 0 to 40. */
+    /** Returns the process exit status, 0 to 40. */
     public int status() {
         return status;
     }

@@ -7,13 +7,13 @@ import java.nio.file.FileSystemException;
 import java.util.Locale;
 
 /**
- * How a failure looks to whoever started the program: one line for people, a stable reason for machines, an exit code for both.
+ * A failure as reported to the caller: a one-line message, a stable reason and an exit code.
  *
- * @param expected what should have been there; empty where there is nothing to compare
- * @param found what was there instead; empty where there is nothing to compare
+ * @param expected the expected value; empty if there is nothing to compare
+ * @param found the actual value; empty if there is nothing to compare
  */
 public record Failure(Reason reason, String message, String expected, String found) {
-    /** Tells what an exception means. Anything that no one foresaw is {@link Reason#INTERNAL}, with its class named. */
+    /** Classifies an exception. An unexpected one is {@link Reason#INTERNAL}, with its class name in the message. */
     public static Failure of(Throwable thrown) {
         return switch (thrown) {
             case RestoreException e -> new Failure(e.reason(), text(e), e.expected(), e.found());
@@ -30,12 +30,15 @@ public record Failure(Reason reason, String message, String expected, String fou
         };
     }
 
-    /** The exit code that belongs to the reason. */
+    /** Returns the reason's exit code. */
     public ExitCode exitCode() {
         return reason.exitCode();
     }
 
-    /** The JDK keeps an errno only as the text of {@code strerror}; these three decide what a person can do. */
+    /**
+     * Detects the three errors that the user can fix. Matches text, because the JDK exposes an errno only as {@code
+     * strerror} text.
+     */
     private static Failure ofDisk(IOException thrown) {
         String text = text(thrown);
         String lower = text.toLowerCase(Locale.ROOT);

@@ -1,8 +1,8 @@
 package dev.rekindle.localize.failure;
 
 /**
- * A restore that ended for a {@link Reason}. The message is for people: what, where, and what to do next; it never holds a secret.
- * Nothing was published when this is thrown, unless the message says so.
+ * A restore failure with a {@link Reason}. The message tells the user what failed, where, and what to do next, and
+ * never contains a secret. Nothing was published unless the message says so.
  */
 public abstract sealed class RestoreException extends Exception
         permits EnvironmentException, SnapshotRefusedException, TargetRefusedException, UsageException {
@@ -22,17 +22,17 @@ public abstract sealed class RestoreException extends Exception
         this.found = found;
     }
 
-    /** Why the restore ended. */
+    /** Returns why the restore failed. */
     public Reason reason() {
         return reason;
     }
 
-    /** What should have been there, as text; empty where there is nothing to compare. */
+    /** Returns the expected value; empty if there is nothing to compare. */
     public String expected() {
         return expected;
     }
 
-    /** What was there instead, as text; empty where there is nothing to compare. */
+    /** Returns the actual value; empty if there is nothing to compare. */
     public String found() {
         return found;
     }

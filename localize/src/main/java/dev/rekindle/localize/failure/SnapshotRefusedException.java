@@ -1,15 +1,15 @@
 package dev.rekindle.localize.failure;
 
-/** The snapshot is readable but is not the promised one, or must not be restored. Trying again never helps. */
+/** The snapshot is readable, but is not the expected one or must not be restored. A retry never helps. */
 public final class SnapshotRefusedException extends RestoreException {
     private static final long serialVersionUID = 1L;
 
-    /** A failure with a comparison behind it; both sides as text. */
+    /** Creates a failure with an expected and an actual value. */
     public SnapshotRefusedException(Reason reason, String message, String expected, String found) {
         super(reason, ExitCode.SNAPSHOT, message, expected, found);
     }
 
-    /** A failure without a comparison. */
+    /** Creates a failure without values to compare. */
     public SnapshotRefusedException(Reason reason, String message) {
         this(reason, message, "", "");
     }

@@ -1,15 +1,15 @@
 package dev.rekindle.localize.failure;
 
-/** The target must not be touched as it is. A person decides. */
+/** The target must not be changed in its current state. The user has to decide. */
 public final class TargetRefusedException extends RestoreException {
     private static final long serialVersionUID = 1L;
 
-    /** A failure with a comparison behind it; both sides as text. */
+    /** Creates a failure with an expected and an actual value. */
     public TargetRefusedException(Reason reason, String message, String expected, String found) {
         super(reason, ExitCode.TARGET, message, expected, found);
     }
 
-    /** A failure without a comparison. */
+    /** Creates a failure without values to compare. */
     public TargetRefusedException(Reason reason, String message) {
         this(reason, message, "", "");
     }

@@ -1,4 +1,4 @@
-/** Why a restore ended: exit codes, a closed list of reasons, and the exceptions that carry them. */
+/** Restore failures: exit codes, reasons, and the exceptions that carry them. */
 @NullMarked
 package dev.rekindle.localize.failure;
 

@@ -7,7 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * A cluster that starts, seen from one member.
+ * The identity of a new cluster, from the view of one member.
  *
  * @param id unsigned: the first eight bytes, big-endian, of SHA-1 over the members' ids (each as eight bytes, big-endian)
  * @param members in ascending order of their unsigned ids
@@ -23,9 +23,10 @@ public record ClusterIdentity(long id, List<MemberIdentity> members, MemberIdent
     }
 
     /**
-     * Orders the members and computes the cluster's id, as etcd {@code membership.RaftCluster.genID} does.
+     * Sorts the members and computes the cluster id, as etcd {@code membership.RaftCluster.genID} does.
      *
-     * @throws UsageException when no member has the local name, two have the same id, or an id is zero (raft's "nobody")
+     * @throws UsageException if no member has the local name, two have the same id, or an id is zero (raft's {@code
+     *     None})
      */
     public static ClusterIdentity of(List<MemberIdentity> members, String localName) throws UsageException {
         List<MemberIdentity> sorted = new ArrayList<>(members);
@@ -48,12 +49,12 @@ public record ClusterIdentity(long id, List<MemberIdentity> members, MemberIdent
         throw new UsageException("initial cluster: no member is named \"" + localName + "\"");
     }
 
-    /** The id as etcd prints it: lower-case hexadecimal without leading zeros. */
+    /** Returns the id as etcd prints it: lower-case hexadecimal without leading zeros. */
     public String hexId() {
         return Long.toHexString(id);
     }
 
-    /** The same cluster seen from another member. */
+    /** Returns the same cluster with another local member. */
     public ClusterIdentity seenFrom(String name) throws UsageException {
         return of(members, name);
     }

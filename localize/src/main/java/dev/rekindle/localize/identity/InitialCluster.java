@@ -54,11 +54,11 @@ public record InitialCluster(Map<String, List<PeerUrl>> members) {
     }
 
     /**
-     * The identity of the cluster that starts from these members with this token, seen from one of them.
+     * Computes the identity of the cluster that starts with these members and this token.
      *
-     * @param advertised the URLs that the local member advertises ({@code --initial-advertise-peer-urls}). They must equal those listed here
-     *     letter by letter: etcd would also try to resolve names, but an init container often runs before its own name can be resolved.
-     * @throws UsageException when the local member is not listed, its URLs differ, or two members get one id
+     * @param advertised the local member's {@code --initial-advertise-peer-urls}. They must match the listed URLs
+     *     exactly. etcd would also try to resolve names, but an init container often runs before its own name resolves.
+     * @throws UsageException if the local member is not listed, its URLs differ, or two members get the same id
      */
     public ClusterIdentity identify(String localName, List<PeerUrl> advertised, String token) throws UsageException {
         List<PeerUrl> listed = members.get(localName);

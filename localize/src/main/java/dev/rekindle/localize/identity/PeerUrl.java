@@ -8,12 +8,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * One peer URL as etcd keeps it: the text of Go's {@code url.URL.String()}, so the scheme in lower case and the host as it was given, without
- * any normalisation of case, port or address.
+ * A peer URL as etcd stores it, which is Go's {@code url.URL.String()}: the scheme in lower case and the host as given,
+ * with no normalization of case, port or address.
  *
- * <p>{@code http} and {@code https} need {@code host:port} and nothing behind it, not even a slash; {@code unix} and {@code unixs} may name a
- * path. Stricter than etcd in what no peer URL needs: user names, queries, fragments, percent signs other than an IPv6 zone, and ports
- * outside 1 to 65535 are refused.
+ * <p>{@code http} and {@code https} need {@code host:port} and nothing after it, not even a slash; {@code unix} and
+ * {@code unixs} may have a path. Unlike etcd, this rejects parts that no peer URL needs: user names, queries,
+ * fragments, percent signs other than an IPv6 zone, and ports outside 1 to 65535.
  */
 public record PeerUrl(String text) implements Comparable<PeerUrl> {
     private static final Pattern SCHEME = Pattern.compile("([A-Za-z][A-Za-z0-9+.-]*)://(.*)");
@@ -31,13 +31,13 @@ public record PeerUrl(String text) implements Comparable<PeerUrl> {
     }
 
     /**
-     * Reads one URL; white space around it is dropped, as etcd does.
+     * Parses one URL, ignoring surrounding white space as etcd does.
      *
-     * @throws UsageException when etcd would refuse it, or when it holds more than a peer URL needs
+     * @throws UsageException if etcd would reject it, or it has parts that no peer URL needs
      */
     public static PeerUrl parse(String text) throws UsageException {
         String trimmed = text.strip();
-        // A user name may come with a password, so such a text is never quoted back.
+        // A user name may come with a password, so the message does not quote the URL.
         if (trimmed.indexOf('@') >= 0) {
             throw new UsageException("a peer URL must not contain an @ or a user name; use scheme://host:port");
         }

@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
-/** etcd's way to an id: the first eight bytes of a SHA-1 digest, big-endian. It names things; nothing is protected by it. */
+/** Derives an id as etcd does: the first eight bytes of a SHA-1 digest, big-endian. Not used for security. */
 final class Sha1Id {
     private Sha1Id() {}
 

@@ -9,7 +9,7 @@ public record JsonArray(List<JsonValue> items) implements JsonValue {
         items = List.copyOf(items);
     }
 
-    /** An array of strings. */
+    /** Creates an array of strings. */
     public static JsonArray ofStrings(List<String> values) {
         return new JsonArray(values.stream().<JsonValue>map(JsonString::new).toList());
     }

@@ -1,6 +1,6 @@
 package dev.rekindle.localize.json;
 
-/** A text that is not the JSON it should be; the message says where, what was expected and what was found. */
+/** Malformed or unexpected JSON. The message gives the position, and what was expected and found. */
 public final class JsonException extends Exception {
     private static final long serialVersionUID = 1;
 

@@ -1,6 +1,6 @@
 package dev.rekindle.localize.json;
 
-/** The three words of JSON. */
+/** The three JSON literals. */
 public enum JsonLiteral implements JsonValue {
     TRUE("true"),
     FALSE("false"),
@@ -12,12 +12,12 @@ public enum JsonLiteral implements JsonValue {
         this.text = text;
     }
 
-    /** The word as it is written. */
+    /** Returns the literal's text. */
     public String text() {
         return text;
     }
 
-    /** The word for a truth value. */
+    /** Returns the literal for a boolean. */
     public static JsonLiteral of(boolean value) {
         return value ? TRUE : FALSE;
     }

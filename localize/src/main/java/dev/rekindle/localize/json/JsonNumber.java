@@ -14,18 +14,18 @@ public record JsonNumber(String literal) implements JsonValue {
         }
     }
 
-    /** A signed number. */
+    /** Creates a signed number. */
     public static JsonNumber of(long value) {
         return new JsonNumber(Long.toString(value));
     }
 
-    /** A number whose 64 bits mean an unsigned value. */
+    /** Creates a number from an unsigned 64-bit value. */
     public static JsonNumber ofUnsigned(long value) {
         return new JsonNumber(Long.toUnsignedString(value));
     }
 
     /**
-     * The value as a signed 64-bit integer.
+     * Returns the value as a signed 64-bit integer.
      *
      * @throws JsonException when the number has a fraction or an exponent, or does not fit
      */

@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** A JSON object; its fields keep the order in which they were put. */
+/** A JSON object whose fields keep their insertion order. */
 public record JsonObject(Map<String, JsonValue> fields) implements JsonValue {
 
     public JsonObject {
@@ -17,16 +17,16 @@ public record JsonObject(Map<String, JsonValue> fields) implements JsonValue {
         return new Builder();
     }
 
-    /** The field, when the object has it and it is not {@code null}. */
+    /** Returns the field, unless it is missing or {@code null}. */
     public Optional<JsonValue> get(String name) {
         JsonValue value = fields.get(name);
         return value == null || value == JsonLiteral.NULL ? Optional.empty() : Optional.of(value);
     }
 
     /**
-     * A field that must be there and be a string.
+     * Returns a required string field.
      *
-     * @throws JsonException when it is absent or something else
+     * @throws JsonException if it is missing or has another type
      */
     public String text(String name) throws JsonException {
         if (required(name) instanceof JsonString string) {
@@ -36,9 +36,9 @@ public record JsonObject(Map<String, JsonValue> fields) implements JsonValue {
     }
 
     /**
-     * A field that must be there and be a whole number of 64 bits.
+     * Returns a required 64-bit integer field.
      *
-     * @throws JsonException when it is absent or something else
+     * @throws JsonException if it is missing or has another type
      */
     public long integer(String name) throws JsonException {
         if (required(name) instanceof JsonNumber number) {
@@ -48,9 +48,9 @@ public record JsonObject(Map<String, JsonValue> fields) implements JsonValue {
     }
 
     /**
-     * A field that, when it is there, must be an object.
+     * Returns an optional object field.
      *
-     * @throws JsonException when it is something else
+     * @throws JsonException if it has another type
      */
     public Optional<JsonObject> object(String name) throws JsonException {
         Optional<JsonValue> value = get(name);
@@ -72,7 +72,7 @@ public record JsonObject(Map<String, JsonValue> fields) implements JsonValue {
                 + required(name).kind());
     }
 
-    /** Collects the fields of an object in the order of the calls. Not for several threads. */
+    /** Collects the fields of an object in call order. Not thread-safe. */
     public static final class Builder {
         private final Map<String, JsonValue> fields = new LinkedHashMap<>();
 
@@ -100,7 +100,7 @@ public record JsonObject(Map<String, JsonValue> fields) implements JsonValue {
             return put(name, JsonNumber.of(value));
         }
 
-        /** Ends the object. */
+        /** Builds the object. */
         public JsonObject build() {
             return new JsonObject(fields);
         }

@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reads one JSON value, strictly (RFC 8259): nothing before or after it but white space, no name twice in an object, no nesting deeper than
- * {@value #MAX_DEPTH}. Memory is bounded by the text, whose length is the caller's business.
+ * Parses one JSON value strictly (RFC 8259): only white space around it, no duplicate names in an object, and no
+ * nesting deeper than {@value #MAX_DEPTH}. Memory is bounded by the input length, which the caller must limit.
  */
 public final class JsonReader {
-    /** How many objects and arrays may stand inside each other. */
+    /** The maximum nesting of objects and arrays. */
     public static final int MAX_DEPTH = 64;
 
     private final String text;

@@ -3,7 +3,7 @@ package dev.rekindle.localize.json;
 /** Any JSON value. */
 public sealed interface JsonValue permits JsonObject, JsonArray, JsonString, JsonNumber, JsonLiteral {
 
-    /** What a person calls this kind of value, for messages. */
+    /** Returns the name of this value's type, for messages. */
     default String kind() {
         return switch (this) {
             case JsonObject _ -> "an object";

@@ -5,8 +5,9 @@ import java.util.HexFormat;
 import java.util.Map;
 
 /**
- * Writes JSON without spaces, with the escapes of Go's {@code encoding/json} (its {@code Marshal}, which is what etcd calls): besides what JSON
- * itself demands, {@code < > &} and U+2028, U+2029 become <code>\\u....</code>, so the text can also stand inside HTML.
+ * Writes compact JSON with the escapes of Go's {@code encoding/json} ({@code Marshal}, which etcd calls). In addition
+ * to what JSON requires, {@code < > &}, U+2028 and U+2029 become <code>\\u....</code>, so that the text is safe inside
+ * HTML.
  */
 public final class JsonWriter {
     private static final HexFormat HEX = HexFormat.of();
@@ -15,14 +16,14 @@ public final class JsonWriter {
 
     private JsonWriter() {}
 
-    /** The value as one line of text. */
+    /** Returns the value as one line of text. */
     public static String write(JsonValue value) {
         JsonWriter writer = new JsonWriter();
         writer.append(value);
         return writer.out.toString();
     }
 
-    /** The value as one line of UTF-8. */
+    /** Returns the value as one line of UTF-8. */
     public static byte[] writeUtf8(JsonValue value) {
         return write(value).getBytes(StandardCharsets.UTF_8);
     }
@@ -80,7 +81,7 @@ public final class JsonWriter {
                 if (codePoint < 0x20) {
                     appendEscape((char) codePoint);
                 } else if (Character.getType(codePoint) == Character.SURROGATE) {
-                    // Half a character: what Go writes for bytes that are not UTF-8.
+                    // An unpaired surrogate. Go writes the same for invalid UTF-8.
                     appendEscape('\ufffd');
                 } else {
                     out.appendCodePoint(codePoint);

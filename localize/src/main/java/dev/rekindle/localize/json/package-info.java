@@ -1,5 +1,5 @@
 /**
- * JSON as far as a restore needs it: the receipt, the termination line, and the two small documents that etcd keeps as JSON.
+ * Minimal JSON support for the receipt, the termination line, and the two small documents that etcd stores as JSON.
  *
  * <p>Values are immutable and keep the order in which they were put. {@link dev.rekindle.localize.json.JsonWriter} escapes as Go's
  * {@code encoding/json} does, because etcd's own rows are compared byte by byte; {@link dev.rekindle.localize.json.JsonReader} is strict

@@ -3,13 +3,13 @@ package dev.rekindle.localize.materialize;
 import java.util.List;
 
 /**
- * Everything that has to happen to the file of a snapshot: write these bytes in this order, then cut the file to this length.
+ * The changes to a snapshot file: apply these writes in order, then truncate the file to this length.
  *
- * <p>The appended pages come first and the two meta pages last, so a file that is synced between them is at every moment either the
- * snapshot or the new member.
+ * <p>The appended pages come first and the two meta pages last. If the file is synced in between, it is always either
+ * the snapshot or the new member.
  *
- * @param length bytes of the finished file: its pages, without the snapshot's trailer
- * @param notes what a person should know about the edit, one sentence each; mostly none
+ * @param length final size in bytes: the pages without the snapshot's trailer
+ * @param notes one-sentence notes for the user about the edit; usually none
  */
 public record DatabaseEdit(List<DatabaseWrite> writes, long length, List<String> notes) {
 

@@ -3,10 +3,9 @@ package dev.rekindle.localize.materialize;
 import java.nio.ByteBuffer;
 
 /**
- * Bytes that belong at one place of the database file.
+ * Bytes to write at one offset of the database file.
  *
- * @param offset from the start of the file
- * @param bytes read-only; every call yields a buffer of its own, positioned at its start
+ * @param bytes read-only; each call returns a separate buffer, positioned at its start
  */
 public record DatabaseWrite(long offset, ByteBuffer bytes) {
 

@@ -36,7 +36,7 @@ record Downgrade(String from, String to) {
                         : Optional.empty();
             }
         } catch (JsonException _) {
-            // Said below.
+            // Reported below.
         }
         throw unreadable(value);
     }
@@ -48,7 +48,7 @@ record Downgrade(String from, String to) {
         }
         String major = version.group(1);
         int minor = Integer.parseInt(version.group(2));
-        // etcd goes back by one minor release at a time (version/downgrade.go, allowedDowngradeVersion).
+        // etcd downgrades by one minor release at a time (version/downgrade.go, allowedDowngradeVersion).
         return new Downgrade(major + "." + (minor + 1), major + "." + minor);
     }
 

@@ -12,11 +12,11 @@ import java.util.Collections;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The entries of a small bucket, in key order, on their way to a new page. Not for several threads. */
+/** The entries of a small bucket in key order, collected for a new page. Not thread-safe. */
 final class Entries {
     /**
-     * How much of a bucket is held in memory, in bytes of keys and values. etcd's root bucket and its bucket of metadata have a dozen
-     * entries; even a thousand members would not come near.
+     * The maximum bytes of keys and values held in memory. etcd's root and meta buckets have about a dozen entries, and
+     * even a thousand members would be far below this.
      */
     static final long LIMIT = 8L << 20;
 
@@ -24,7 +24,7 @@ final class Entries {
     private final String name;
     private long size;
 
-    /** No entries yet; the name is for messages. */
+    /** Creates an empty set. The name is used in messages. */
     Entries(String name) {
         this.name = name;
     }
@@ -32,7 +32,8 @@ final class Entries {
     /**
      * Reads a whole bucket.
      *
-     * @throws SnapshotCorruptException when it holds more than {@link #LIMIT}, or entries of another kind than etcd keeps there
+     * @throws SnapshotCorruptException if it exceeds {@link #LIMIT}, or has a kind of entry that etcd does not store
+     *     there
      */
     static Entries read(Bucket bucket, String name, Entry.Kind kind) throws IOException {
         Entries entries = new Entries(name);
@@ -50,7 +51,7 @@ final class Entries {
         return entries;
     }
 
-    /** Adds an entry, or puts it in the place of the one with the same key. */
+    /** Adds an entry, or replaces the one with the same key. */
     Entries put(Entry entry) throws SnapshotCorruptException {
         Entry old = byKey.put(entry.key(), entry);
         size += PageLayout.LEAF_ELEMENT + entry.size();
@@ -69,12 +70,12 @@ final class Entries {
         return Optional.ofNullable(byKey.get(key));
     }
 
-    /** In key order. */
+    /** Returns the entries in key order. */
     Collection<Entry> all() {
         return Collections.unmodifiableCollection(byKey.values());
     }
 
-    /** Bytes of the page image that holds exactly these entries. */
+    /** Returns the size in bytes of a page image with exactly these entries. */
     long imageSize() {
         return PageLayout.PAGE_HEADER + size;
     }

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 /** One element of a leaf: a key with its value, or with a whole bucket. The segments are read-only and on the heap. */
 record Entry(MemorySegment key, MemorySegment value, Kind kind) {
 
-    /** What the value is. */
+    /** The type of the value. */
     enum Kind {
         VALUE("a plain value"),
         BUCKET("a bucket");
@@ -31,7 +31,7 @@ record Entry(MemorySegment key, MemorySegment value, Kind kind) {
         return new Entry(name(name), value, Kind.BUCKET);
     }
 
-    /** A bucket's or row's name as a key. */
+    /** Converts a bucket or row name to a key. */
     static MemorySegment name(String name) {
         return MemorySegment.ofArray(name.getBytes(StandardCharsets.US_ASCII)).asReadOnly();
     }

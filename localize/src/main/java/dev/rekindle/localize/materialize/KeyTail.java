@@ -12,14 +12,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Appends one row, greater than all others, to a bucket of any size. No user's row is copied: the new row gets a leaf of its own, and only the
- * branches on the right-most path are written anew.
+ * Appends one row, greater than all others, to a bucket of any size. No user row is copied: the new row gets its own
+ * leaf, and only the branches on the right-most path are rewritten.
  *
- * <p>No branch is split, since a full one may overflow into a second page until bbolt next writes it; so none ends up with a single child, which
- * bbolt could not rebalance (node.go: "parent must have at least 2 children").
+ * <p>Branches are never split, because a full one may overflow into a second page until bbolt next writes it. So no
+ * branch ends up with a single child, which bbolt could not rebalance (node.go: "parent must have at least 2
+ * children").
  */
 final class KeyTail {
-    /** With two children each, a deeper tree has more pages than any disk. */
+    /** Even with two children per branch, a deeper tree would not fit on any disk. */
     static final int DEEPEST = 64;
 
     private static final String BUCKET = "key";
@@ -32,7 +33,7 @@ final class KeyTail {
         this.pages = pages;
     }
 
-    /** The new value of the bucket. */
+    /** Appends the row and returns the bucket's new value. */
     MemorySegment append(Bucket bucket, Entry row) throws IOException {
         if (bucket.isInline()) {
             Entries entries =
@@ -46,7 +47,7 @@ final class KeyTail {
         long leaf = pages.addLeaf(List.of(row));
         List<Page> branches = rightmostBranches(root);
         if (branches.isEmpty()) {
-            // The root is a leaf: it becomes the first of two under a new root, unless there is nothing in it.
+            // The root is a leaf. Unless it is empty, it becomes the first of two children of a new root.
             return root.count() == 0
                     ? leaf
                     : pages.addBranch(
@@ -63,7 +64,7 @@ final class KeyTail {
         return child;
     }
 
-    /** From the root down to the parent of the right-most leaf. */
+    /** Returns the path from the root to the parent of the right-most leaf. */
     private List<Page> rightmostBranches(Page root) throws IOException {
         List<Page> branches = new ArrayList<>();
         Page page = root;
@@ -86,7 +87,7 @@ final class KeyTail {
         return branches;
     }
 
-    /** The elements of a branch, which may be changed and written as another page. */
+    /** Returns a mutable copy of a branch's elements. */
     static List<PageImage.Child> children(Page branch, String bucket) throws IOException {
         if (branch.size() > Entries.LIMIT || branch.count() >= PageImage.MAX_ELEMENTS - 1) {
             throw corrupt(Kind.PAGE_RANGE, "branch page of bucket " + bucket)

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/** The pages that are appended to a database, in the order of their numbers. Not for several threads. */
+/** The pages appended to a database, in page number order. Not thread-safe. */
 final class NewPages {
     private final int pageSize;
     private final List<DatabaseWrite> writes = new ArrayList<>();
@@ -27,14 +27,17 @@ final class NewPages {
         return add(PageImage.branch(next, pageSize, children));
     }
 
-    /** The value of a bucket with these entries: inline where bbolt would have it inline (bucket.go, {@code inlineable}), else on a page. */
+    /**
+     * Returns the value of a bucket with these entries: inline if bbolt would inline it (bucket.go, {@code
+     * inlineable}), otherwise on a new page.
+     */
     MemorySegment bucket(long sequence, Entries entries) {
         return entries.imageSize() <= pageSize / 4
                 ? PageImage.inlineBucket(sequence, entries)
                 : PageImage.treeBucket(addLeaf(entries.all()), sequence);
     }
 
-    /** One page number behind the last one. */
+    /** Returns the last page number plus one. */
     long highWaterMark() {
         return next;
     }

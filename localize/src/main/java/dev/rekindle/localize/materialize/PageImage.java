@@ -31,7 +31,7 @@ final class PageImage {
 
     private PageImage() {}
 
-    /** A leaf page; its bytes are a multiple of the page size. */
+    /** Builds a leaf page, padded to a multiple of the page size. */
     static MemorySegment leaf(long id, int pageSize, Collection<Entry> entries) {
         long size = PageLayout.PAGE_HEADER;
         for (Entry entry : entries) {
@@ -42,7 +42,7 @@ final class PageImage {
         return page;
     }
 
-    /** The value of an inline bucket: its header, and a leaf that has no number and no padding. */
+    /** Builds the value of an inline bucket: its header, and a leaf without page number or padding. */
     static MemorySegment inlineBucket(long sequence, Entries entries) {
         MemorySegment value = zeros(Math.addExact(PageLayout.BUCKET_HEADER, entries.imageSize()));
         value.set(U64, PageLayout.BUCKET_SEQUENCE, sequence);
@@ -53,7 +53,7 @@ final class PageImage {
         return value.asReadOnly();
     }
 
-    /** The value of a bucket whose tree begins at a page. */
+    /** Builds the value of a bucket with the given root page. */
     static MemorySegment treeBucket(long root, long sequence) {
         MemorySegment value = zeros(PageLayout.BUCKET_HEADER);
         value.set(U64, PageLayout.BUCKET_ROOT, root);
@@ -61,7 +61,7 @@ final class PageImage {
         return value.asReadOnly();
     }
 
-    /** A branch page; its bytes are a multiple of the page size. */
+    /** Builds a branch page, padded to a multiple of the page size. */
     static MemorySegment branch(long id, int pageSize, List<Child> children) {
         long size = PageLayout.PAGE_HEADER;
         for (Child child : children) {
@@ -80,7 +80,7 @@ final class PageImage {
         return page;
     }
 
-    /** A meta page: the page number follows from the transaction, as bbolt's {@code Meta.Write} has it. */
+    /** Builds a meta page. The transaction determines the page number, as in bbolt's {@code Meta.Write}. */
     static MemorySegment meta(Meta meta) {
         MemorySegment page = allocate(
                 Math.floorMod(meta.transaction(), 2L), PageLayout.FLAG_META, 0, meta.pageSize(), meta.pageSize());

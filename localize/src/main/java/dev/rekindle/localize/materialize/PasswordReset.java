@@ -12,9 +12,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * A new password for a user that the snapshot has. Prints as the user's name alone.
+ * A new password for an etcd user in the snapshot. {@code toString} shows only the user name.
  *
- * @param user of etcd
  * @param hash the password as etcd stores it: a bcrypt hash such as {@code $2a$10$…}, 60 characters
  */
 public record PasswordReset(String user, String hash) {
@@ -25,7 +24,7 @@ public record PasswordReset(String user, String hash) {
     private static final int OPTIONS = 4;
     private static final int NO_PASSWORD = 1;
 
-    /** Refuses what etcd could not compare a password with; the message does not repeat it. */
+    /** Rejects anything but a bcrypt hash, without quoting it. */
     public PasswordReset {
         if (user.isBlank()) {
             throw new IllegalArgumentException("login-user: expected the name of a user");
@@ -35,7 +34,7 @@ public record PasswordReset(String user, String hash) {
         }
     }
 
-    /** The user's record with this password; a user that had none, and came in by certificate alone, has one then. */
+    /** Returns the user's record with this password. A certificate-only user gains password login. */
     byte[] applyTo(MemorySegment record) throws SnapshotCorruptException {
         try {
             List<EncodedField> fields = EncodedField.split(record);

@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** Computes the edit that makes a snapshot's database the database of a new member. */
+/** Computes the edit that turns a snapshot's database into the database of a new member. */
 public final class RestoredDatabase {
     private static final String MEMBERS = "members";
     private static final String MEMBERS_REMOVED = "members_removed";
@@ -55,15 +55,15 @@ public final class RestoredDatabase {
     }
 
     /**
-     * The edit for every member of this cluster: they all get the same.
+     * Computes the edit, which is the same for every member of the cluster.
      *
-     * <p>Reads the root bucket, buckets {@code meta}, {@code cluster} and {@code alarm}, with a bump the right-most path of bucket {@code key}, and
-     * with a password the path to its user: a few pages whatever the size of the database. It proves nothing about the rest; that has been done
-     * when the snapshot was scanned.
+     * <p>Reads only a few pages, regardless of database size: the root bucket, buckets {@code meta}, {@code cluster}
+     * and {@code alarm}, for a bump the right-most path of bucket {@code key}, and for a password the path to its user.
+     * The rest was verified when the snapshot was scanned and is not checked here.
      *
-     * @param database the snapshot's file, with or without its trailer; not changed
-     * @throws SnapshotCorruptException when what is read here is not sound, or leaves no room for the bump
-     * @throws UsageException when the user who shall get a password is not there
+     * @param database the snapshot file, with or without its trailer; not changed
+     * @throws SnapshotCorruptException if a page read here is invalid, or the bump would overflow the revision
+     * @throws UsageException if the user for the password reset does not exist
      */
     public static DatabaseEdit edit(
             BboltFile database, ClusterIdentity cluster, Optional<RevisionBump> bump, Optional<PasswordReset> password)
@@ -108,8 +108,8 @@ public final class RestoredDatabase {
     }
 
     /**
-     * The revision after the jump. It counts from where etcd would boot, which is the last row or a later compaction; etcdutl counts from the
-     * last row alone, and so would jump too short when the last rows were compacted away.
+     * Returns the bumped revision. It counts from etcd's boot revision, which is the last row or a later compaction.
+     * etcdutl counts from the last row only, and so bumps too little if the last rows were compacted away.
      */
     private long bumped(Entries meta, RevisionBump bump) throws IOException {
         Optional<Bucket> key = bucket(KEY);
@@ -138,8 +138,9 @@ public final class RestoredDatabase {
     }
 
     /**
-     * Alarms are those of the old members. With them the new ones would refuse writes from their first moment on, whatever their quota, and nobody
-     * but an administrator ends that. An alarm whose cause came along, such as too many bytes, is raised again by etcd itself.
+     * Clears the old members' alarms. Otherwise the new members would reject writes from the start, regardless of
+     * quota, until an administrator disarms them. If the cause persists, such as too much data, etcd raises the alarm
+     * again.
      */
     private void clearAlarms() throws IOException {
         Optional<Bucket> alarms = bucket(ALARM);
@@ -157,7 +158,10 @@ public final class RestoredDatabase {
         }
     }
 
-    /** etcd 3.6 would go on with it, and 3.5 refuses to start unless it is the target itself (membership/downgrade.go). */
+    /**
+     * Cancels a running downgrade. etcd 3.6 would continue it, and 3.5 refuses to start unless it is the downgrade's
+     * target (membership/downgrade.go).
+     */
     private void cancelDowngrade() throws IOException {
         Optional<Bucket> cluster = bucket(CLUSTER);
         if (cluster.isEmpty()) {
@@ -186,7 +190,8 @@ public final class RestoredDatabase {
         }
         Entry row = Entry.value(MemorySegment.ofArray(name), password.applyTo(user.get()));
         root.put(Entry.bucket(AUTH_USERS, new RowReplacement(database, pages).replace(users.get(), AUTH_USERS, row)));
-        // As with every change of a user: tokens that etcd signed (JWT) outlive a restore, and die with the revision.
+        // Raise the auth revision, as for every user change. This invalidates JWTs, which would otherwise survive a
+        // restore.
         Entries rows = Entries.read(auth.get(), "bucket " + AUTH, Entry.Kind.VALUE);
         Optional<Entry> revision = rows.get(AUTH_REVISION);
         long old = revision.isPresent() ? revision.get().value().asByteBuffer().getLong() : 0;
@@ -204,9 +209,8 @@ public final class RestoredDatabase {
         }
         long newRoot = pages.addLeaf(root.all());
         List<DatabaseWrite> writes = new ArrayList<>(pages.writes());
-        // Both metas name the new root. When etcd finds one torn or damaged it falls back to the other, and that must
-        // never be
-        // the old membership with the old consistent index, on which a new log is silently ignored.
+        // Both metas point to the new root. If one is torn or damaged, etcd falls back to the other. That must never
+        // yield the old membership and consistent index, with which the new log is silently ignored.
         writes.add(meta(old, 1, newRoot));
         writes.add(meta(old, 2, newRoot));
         return new DatabaseEdit(writes, Math.multiplyExact(pages.highWaterMark(), (long) old.pageSize()), notes);

@@ -7,7 +7,7 @@ package dev.rekindle.localize.materialize;
  * @param by 1 to {@value #LARGEST}
  */
 public record RevisionBump(long by) {
-    /** Leaves room for as many further revisions. */
+    /** Leaves room for the same number of further revisions. */
     public static final long LARGEST = Long.MAX_VALUE / 2;
 
     public RevisionBump {

@@ -13,14 +13,17 @@ import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
-/** The revisions that a bump reads and writes: {@code u64be main, '_', u64be sub}, and {@code 't'} behind the key of a tombstone. */
+/**
+ * The revisions that a bump reads and writes: {@code u64be main, '_', u64be sub}, followed by {@code 't'} in the key of
+ * a tombstone.
+ */
 final class RevisionRow {
     private static final ValueLayout.OfLong MAIN = ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
     private static final int BYTES = 17;
 
     private RevisionRow() {}
 
-    /** The bytes of revision {@code (main, 0)}. */
+    /** Encodes revision {@code (main, 0)}. */
     static byte[] bytes(long main) {
         return ByteBuffer.allocate(BYTES)
                 .putLong(main)
@@ -29,7 +32,7 @@ final class RevisionRow {
                 .array();
     }
 
-    /** The main revision in a row's key, or in a value of bucket {@code meta}. */
+    /** Decodes the main revision from a row key, or from a value of bucket {@code meta}. */
     static long main(MemorySegment revision, Kind kind) throws SnapshotCorruptException {
         if (revision.byteSize() < BYTES || revision.byteSize() > BYTES + 1 || revision.get(MAIN, 0) < 0) {
             throw corrupt(kind, "a revision")
@@ -39,7 +42,7 @@ final class RevisionRow {
         return revision.get(MAIN, 0);
     }
 
-    /** The main revision of the greatest row, 0 when there is none. */
+    /** Returns the main revision of the last row, or 0 if there is none. */
     static long last(Bucket key) throws IOException {
         Cursor cursor = key.cursor();
         return cursor.last() ? main(cursor.key(), Kind.REVISION_KEY) : 0;

@@ -12,8 +12,8 @@ import java.lang.foreign.MemorySegment;
 import java.util.List;
 
 /**
- * Gives one row of a bucket of any size another value. As bbolt does, it writes the leaf that holds the row anew, and the branches above it; all
- * other pages stay.
+ * Replaces the value of one row in a bucket of any size. Like bbolt, it rewrites only the row's leaf and the branches
+ * above it.
  */
 final class RowReplacement {
     private final BboltFile database;
@@ -24,7 +24,7 @@ final class RowReplacement {
         this.pages = pages;
     }
 
-    /** The new value of the bucket, which must hold a row with this key. */
+    /** Replaces the row, which must exist, and returns the bucket's new value. */
     MemorySegment replace(Bucket bucket, String name, Entry row) throws IOException {
         if (bucket.isInline()) {
             return pages.bucket(
@@ -35,7 +35,7 @@ final class RowReplacement {
         return PageImage.treeBucket(replace(bucket.first(), name, row, 0), bucket.sequence());
     }
 
-    /** Returns the number of the page that takes the place of this one. */
+    /** Returns the number of the page that replaces this one. */
     private long replace(Page page, String name, Entry row, int depth) throws IOException {
         if (page.type() == Page.Type.LEAF) {
             return pages.addLeaf(leaf(page, name).put(row).all());

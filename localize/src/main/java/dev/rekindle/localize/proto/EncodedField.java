@@ -7,18 +7,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One field of a protobuf message as it was written: a message can be changed in one field, and the others keep their bytes, also those that only
- * a newer version knows.
+ * One protobuf field in its original encoding. Allows changing one field of a message while the others, including
+ * unknown ones, keep their bytes.
  *
- * @param number of the field
- * @param bytes all of it, with tag and length
+ * @param bytes the whole field, with tag and length
  * @param value without tag and length
  */
 public record EncodedField(int number, MemorySegment bytes, MemorySegment value) {
     private static final int LONGEST_VARINT = 10;
 
     /**
-     * The fields of a message in their order.
+     * Splits a message into its fields, in order.
      *
      * @throws IllegalArgumentException when this is not a protobuf message
      */

@@ -3,21 +3,23 @@ package dev.rekindle.localize.proto;
 import java.io.ByteArrayOutputStream;
 import java.lang.foreign.ValueLayout;
 
-/** A protobuf message that is being written: fields in the order of the calls, zeros included. Not for several threads. */
+/** Builds a protobuf message: fields in call order, zeros included. Not thread-safe. */
 public final class ProtoMessage {
     private static final int VARINT = 0;
     private static final int LENGTH_DELIMITED = 2;
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
 
-    /** A varint field: {@code uint32}, {@code uint64}, {@code int64}, an enum or a {@code bool}; 64 bits, taken as unsigned. */
+    /**
+     * Writes a varint field ({@code uint32}, {@code uint64}, {@code int64}, enum or {@code bool}) as 64 unsigned bits.
+     */
     public ProtoMessage varint(int field, long value) {
         writeVarint(((long) field << 3) | VARINT);
         writeVarint(value);
         return this;
     }
 
-    /** A {@code bytes} or {@code string} field. */
+    /** Writes a {@code bytes} or {@code string} field. */
     public ProtoMessage bytes(int field, byte[] value) {
         writeVarint(((long) field << 3) | LENGTH_DELIMITED);
         writeVarint(value.length);
@@ -25,18 +27,18 @@ public final class ProtoMessage {
         return this;
     }
 
-    /** A message inside this one. */
+    /** Writes a nested message. */
     public ProtoMessage message(int field, ProtoMessage value) {
         return bytes(field, value.toBytes());
     }
 
-    /** A field of another message, byte for byte. */
+    /** Copies a field of another message, byte for byte. */
     public ProtoMessage copy(EncodedField field) {
         out.writeBytes(field.bytes().toArray(ValueLayout.JAVA_BYTE));
         return this;
     }
 
-    /** The bytes written so far. */
+    /** Returns the bytes written so far. */
     public byte[] toBytes() {
         return out.toByteArray();
     }

@@ -5,7 +5,7 @@ import dev.rekindle.localize.json.JsonObject;
 import dev.rekindle.snapshot.HashKv;
 import java.util.Optional;
 
-/** A HashKV with the revisions that it holds for, as an object in a receipt. */
+/** The JSON form of a HashKV and its revisions in a receipt. */
 final class HashKvJson {
     private HashKvJson() {}
 
@@ -17,7 +17,7 @@ final class HashKvJson {
                 .build();
     }
 
-    /** Empty where the field is not there. */
+    /** Returns empty if the field is missing. */
     static Optional<HashKv> read(JsonObject json, String field) throws JsonException {
         Optional<JsonObject> hash = json.object(field);
         return hash.isEmpty()

@@ -10,14 +10,14 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What a restored member says of its own origin. Read by a later run of the same restore, which then has nothing to do, and by people.
+ * Records the origin of a restored member. Read by users, and by a later run of the same restore, which then has
+ * nothing to do.
  *
- * @param token names the restore
- * @param origin the snapshot
- * @param memberId of this member, unsigned
- * @param clusterId of its cluster, unsigned
- * @param revisionBump how far the revision was raised, where it was
- * @param restoredHashKv what etcd answers for HashKV of this data, where it was computed
+ * @param token identifies the restore
+ * @param memberId unsigned
+ * @param clusterId unsigned
+ * @param revisionBump how far the revision was raised, if at all
+ * @param restoredHashKv the HashKV that etcd returns for this data, if it was computed
  * @param toolVersion the version of the program that wrote the receipt
  */
 public record Receipt(
@@ -31,12 +31,12 @@ public record Receipt(
     /** The file's name inside {@code member/}. etcd ignores it. */
     public static final String FILE_NAME = "rekindle-receipt.json";
 
-    /** No receipt is longer; a reader may stop there. */
+    /** The maximum size of a receipt. */
     public static final int MAX_BYTES = 64 << 10;
 
     private static final long FORMAT_VERSION = 1;
 
-    /** The file's content: one line of JSON in UTF-8, with a line end. */
+    /** Returns the file's content: one line of UTF-8 JSON, with a line break. */
     public byte[] toBytes() {
         JsonObject.Builder json = JsonObject.builder()
                 .put("formatVersion", FORMAT_VERSION)
@@ -50,9 +50,9 @@ public record Receipt(
     }
 
     /**
-     * Reads a receipt. Fields that this version does not know are ignored.
+     * Parses a receipt, ignoring unknown fields.
      *
-     * @throws JsonException when the bytes are no receipt, or one of a later format
+     * @throws JsonException if the bytes are not a receipt, or have a newer format
      */
     public static Receipt parse(byte[] bytes) throws JsonException {
         if (bytes.length > MAX_BYTES) {

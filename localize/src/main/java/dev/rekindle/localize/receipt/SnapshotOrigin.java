@@ -8,10 +8,10 @@ import java.util.Optional;
 /**
  * The snapshot that a member was restored from.
  *
- * @param sha256 of all its bytes, in lower-case hexadecimal
- * @param size its bytes
- * @param revision of its store, before any bump
- * @param hashKv where it was computed
+ * @param sha256 of the whole snapshot, in lower-case hexadecimal
+ * @param size in bytes
+ * @param revision before any bump
+ * @param hashKv present if it was computed
  */
 public record SnapshotOrigin(String sha256, long size, long revision, Optional<HashKv> hashKv) {
 

@@ -1,6 +1,6 @@
 /**
- * The receipt: a small JSON file inside {@code member/} that says which restore put it there, and from what. It appears together with the
- * member, by the same rename, so its presence proves that the restore was completed.
+ * The receipt: a small JSON file in {@code member/} that records which restore created the member, and from which
+ * snapshot. The same rename publishes both, so a receipt means that the restore completed.
  */
 @NullMarked
 package dev.rekindle.localize.receipt;

@@ -9,12 +9,15 @@ import java.util.zip.CRC32C;
 public final class RestoredSnap {
     private RestoredSnap() {}
 
-    /** The file's name: term, then index, each as 16 hexadecimal digits. etcd uses it only when the WAL names the same pair. */
+    /**
+     * Returns the file name: term and index, each as 16 hexadecimal digits. etcd uses the file only if the WAL has the
+     * same pair.
+     */
     public static String fileName(ClusterIdentity cluster) {
         return "%016x-%016x.snap".formatted(RestoredWal.TERM, RestoredWal.lastIndex(cluster));
     }
 
-    /** The file's bytes. */
+    /** Returns the file's bytes. */
     public static byte[] content(ClusterIdentity cluster) {
         byte[] snapshot = new ProtoMessage()
                 .bytes(1, V2Store.json(cluster))

@@ -4,22 +4,22 @@ import dev.rekindle.localize.failure.RestoreException;
 import java.net.http.HttpHeaders;
 import java.util.Optional;
 
-/** What to make of the answer to one request. */
+/** Interprets the response to one request. */
 sealed interface Answer permits RangeAnswer, WholeAnswer {
-    /** Whether the body is what was asked for, or only says why not. */
+    /** How to treat the response body. */
     enum Body {
-        /** It goes to the sink. */
+        /** It is the requested data and is passed to the sink. */
         WANTED,
-        /** It is something else, perhaps gigabytes of it: none of it is received. */
+        /** It is other data, possibly gigabytes, and is not downloaded. */
         UNWANTED,
         /** It explains an error. */
         EXPLANATION
     }
 
-    /** Decides by the head alone, before any of the body. */
+    /** Classifies the body from status and headers, before it arrives. */
     Body body(int status, HttpHeaders headers);
 
-    /** Judges when the body has been dealt with. */
+    /** Validates the response after the body has been handled. */
     ObjectHead judge(int status, HttpHeaders headers, Optional<String> errorCode)
             throws PassingFailure, RestoreException;
 }

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/** Certificates, in place of the JDK's, that a server's own must lead to. */
+/** CA certificates that replace the JDK's trust store. */
 public final class Authority {
     private static final Pattern CERTIFICATE =
             Pattern.compile("-----BEGIN CERTIFICATE-----.*?-----END CERTIFICATE-----", Pattern.DOTALL);
@@ -26,9 +26,9 @@ public final class Authority {
     }
 
     /**
-     * From certificates in PEM, one after the other.
+     * Parses concatenated PEM certificates.
      *
-     * @throws IllegalArgumentException when there is none, or something else
+     * @throws IllegalArgumentException if there is no certificate, or one is malformed
      */
     public static Authority of(String pem) {
         try {
@@ -56,7 +56,7 @@ public final class Authority {
         }
     }
 
-    /** A PEM file may hold keys and comments as well, at which Java's own reader stops. */
+    /** Extracts the certificates. A PEM file may also contain keys and comments, at which Java's parser stops. */
     private static String certificates(String pem) {
         var text = new StringBuilder();
         Matcher block = CERTIFICATE.matcher(pem);

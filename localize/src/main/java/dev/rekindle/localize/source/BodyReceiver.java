@@ -9,8 +9,8 @@ import java.util.concurrent.Flow;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Feeds a response body to a sink and remembers when the last byte came. Once abandoned it never touches the sink again, so the sink's
- * buffer can be filled by the next try.
+ * Feeds a response body to a sink and tracks when the last byte arrived. Once abandoned it never uses the sink again,
+ * so the next attempt can fill the sink's buffer.
  */
 final class BodyReceiver implements BodySubscriber<Void> {
     private final ByteSink sink;
@@ -94,12 +94,12 @@ final class BodyReceiver implements BodySubscriber<Void> {
         done.complete(null);
     }
 
-    /** How long nothing has come, in nanoseconds; 0 while the sink is busy with what came. */
+    /** Returns the nanoseconds since the last byte, or 0 while the sink is busy. */
     synchronized long silence() {
         return delivering ? 0 : System.nanoTime() - lastByte;
     }
 
-    /** Ends the delivery: when this returns, the sink is at rest and stays so. */
+    /** Stops delivery. After this returns, the sink is no longer used. */
     synchronized void abandon() throws InterruptedException {
         abandoned = true;
         if (subscription != null) {

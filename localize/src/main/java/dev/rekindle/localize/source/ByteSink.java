@@ -2,8 +2,8 @@ package dev.rekindle.localize.source;
 
 import java.nio.ByteBuffer;
 
-/** Takes the bytes of a response body, in order, on one thread at a time. May block; that holds the sender back. */
+/** Consumes a response body in order, on one thread at a time. May block to apply backpressure. */
 interface ByteSink {
-    /** Takes all remaining bytes. Throws when they are too many. */
+    /** Consumes all remaining bytes. Throws if there are too many. */
     void accept(ByteBuffer bytes) throws PassingFailure, InterruptedException;
 }

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 record ContentRange(long first, long last, long total) {
     private static final Pattern FORM = Pattern.compile("bytes (\\d{1,18})-(\\d{1,18})/(\\d{1,18})");
 
-    /** Empty where the header is missing, malformed or contradicts itself. */
+    /** Parses the header. Returns empty if it is missing, malformed or inconsistent. */
     static Optional<ContentRange> of(HttpHeaders headers) {
         Matcher matcher = FORM.matcher(headers.firstValue("Content-Range").orElse(""));
         if (!matcher.matches()) {
@@ -23,7 +23,7 @@ record ContentRange(long first, long last, long total) {
         return agrees && range.first <= range.last && range.last < range.total ? Optional.of(range) : Optional.empty();
     }
 
-    /** Whether this is what a request for these bytes has to be answered with. */
+    /** Returns whether this is the correct range for the requested bytes. */
     boolean answers(long wantedFirst, long wantedLast) {
         return first == wantedFirst && last == Math.min(wantedLast, total - 1);
     }

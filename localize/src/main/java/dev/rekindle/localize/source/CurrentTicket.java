@@ -13,7 +13,7 @@ final class CurrentTicket {
     /** Whether the store has served a request since the last refusal. */
     private volatile boolean accepted;
 
-    /** In the past at first: a ticket that never worked is not waited for, since no download would be lost. */
+    /** Initially in the past: if a ticket never worked there is no progress to lose, so no replacement is awaited. */
     private long deadline = System.nanoTime();
 
     CurrentTicket(HttpSource first) {
@@ -29,7 +29,7 @@ final class CurrentTicket {
         accepted = true;
     }
 
-    /** Waits for another ticket than the refused one, and returns whether there is one. */
+    /** Waits for a replacement of the rejected ticket, and returns whether one arrived. */
     synchronized boolean replace(HttpSource refused) throws InterruptedException {
         if (!sendsTheSame(current, refused)) {
             return true;

@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * At most the first bytes of an answer that is not what was wanted, for the code in it: object stores say {@code <Code>ExpiredToken</Code>}
- * there. Nothing else is repeated, since some of them also quote the request. The rest of the answer is not received.
+ * Reads only the start of an error response, to extract a code such as {@code <Code>ExpiredToken</Code>}. Nothing else
+ * is reported, because some stores quote the request.
  */
 final class ErrorBody implements BodySubscriber<Void> {
     private static final Pattern CODE = Pattern.compile("<Code>([A-Za-z]{1,64})</Code>");
@@ -23,7 +23,7 @@ final class ErrorBody implements BodySubscriber<Void> {
     private final CompletableFuture<Void> done = new CompletableFuture<>();
     private Flow.@Nullable Subscription subscription;
 
-    /** Receives at most {@code limit} bytes; 0 ends the answer at once. */
+    /** Receives at most {@code limit} bytes; 0 cancels the response at once. */
     ErrorBody(int limit) {
         this.head = ByteBuffer.allocate(limit);
     }
@@ -62,7 +62,7 @@ final class ErrorBody implements BodySubscriber<Void> {
 
     @Override
     public void onError(Throwable cause) {
-        // The status line and the headers have come; they say what is to be said.
+        // Status and headers have arrived, which is enough.
         done.complete(null);
     }
 
@@ -71,7 +71,7 @@ final class ErrorBody implements BodySubscriber<Void> {
         done.complete(null);
     }
 
-    /** The code, where there is one. */
+    /** Returns the error code, if any. */
     synchronized Optional<String> code() {
         Matcher matcher = CODE.matcher(new String(head.array(), 0, head.position(), StandardCharsets.UTF_8));
         return matcher.find() ? Optional.of(matcher.group(1)) : Optional.empty();

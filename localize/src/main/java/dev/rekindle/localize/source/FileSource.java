@@ -51,7 +51,7 @@ public record FileSource(Path path) implements SnapshotSource {
         return path.toString();
     }
 
-    /** Reads up to the length that the file had when it was opened: a longer or shorter file by then is no longer that snapshot. */
+    /** Reads the file, and fails if its length has changed since it was opened. */
     private record FileStream(FileChannel channel, long length, ReadAhead ahead) implements SnapshotStream {
         @Override
         public OptionalLong size() {

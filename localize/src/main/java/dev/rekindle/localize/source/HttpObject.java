@@ -20,7 +20,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 
-/** One object behind a URL: makes single GETs, watches them, and tells passing failures from lasting ones. For several threads. */
+/**
+ * One object at a URL. Sends single GETs, detects stalls, and separates transient from permanent failures. Thread-safe.
+ */
 final class HttpObject implements AutoCloseable {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
@@ -55,10 +57,10 @@ final class HttpObject implements AutoCloseable {
     }
 
     /**
-     * GETs bytes {@code first} to {@code last}, both included. An answer with exactly that range goes to the sink; one with everything
-     * instead is told by its head and not read.
+     * GETs bytes {@code first} to {@code last}, inclusive. Passes a response with exactly that range to the sink. If
+     * the server sends the whole object instead, the result reports that and the body is not read.
      *
-     * @param pinned what an earlier answer said; this one must be about the same object
+     * @param pinned metadata from an earlier response; this response must be for the same object
      */
     ObjectHead range(long first, long last, Optional<ObjectHead> pinned, ByteSink sink)
             throws PassingFailure, RestoreException, InterruptedException {
@@ -69,7 +71,7 @@ final class HttpObject implements AutoCloseable {
                 source.limits().patience());
     }
 
-    /** GETs everything; all of it goes to the sink. */
+    /** GETs the whole object into the sink. */
     ObjectHead whole(Optional<ObjectHead> pinned, ByteSink sink)
             throws PassingFailure, RestoreException, InterruptedException {
         return exchange(used -> request(used, pinned), new WholeAnswer(source.describe(), pinned), sink, UNLIMITED);
@@ -83,7 +85,7 @@ final class HttpObject implements AutoCloseable {
         return request;
     }
 
-    /** A refusal has no bytes for the sink, so the same request can be sent again with the next ticket. */
+    /** Sends a request. A rejection writes nothing to the sink, so the request can be repeated with the next ticket. */
     private ObjectHead exchange(
             Function<HttpSource, HttpRequest.Builder> request, Answer answer, ByteSink sink, Duration allowed)
             throws PassingFailure, RestoreException, InterruptedException {
@@ -171,7 +173,7 @@ final class HttpObject implements AutoCloseable {
                                 + "; configure the right CA, or correct the host name");
             }
         }
-        // The client's messages speak of hosts, ports and lengths; the request line is in none of them.
+        // Safe to report: the client's messages mention hosts, ports and lengths, but never the request line.
         String message = cause.getMessage() == null ? "" : ": " + cause.getMessage();
         return new PassingFailure(cause.getClass().getSimpleName() + message);
     }

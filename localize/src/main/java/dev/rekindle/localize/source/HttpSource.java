@@ -9,19 +9,22 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A snapshot behind an {@code http} or {@code https} URL, usually a presigned one of an object store. Read by ranged GETs that are pinned to
- * the object's entity tag. Redirects are not followed. The URL's query and the headers are secrets: they appear in no message.
+ * A snapshot at an {@code http} or {@code https} URL, usually a presigned object store URL. It is read with ranged GETs
+ * that are pinned to the object's ETag. Redirects are not followed. The URL's query and the headers are secrets and
+ * never appear in messages.
  *
  * @param url absolute, {@code http} or {@code https}, without user information
  * @param headers sent with every request
- * @param limits memory and patience
- * @param authority whom to trust where it is not whom the JDK trusts
- * @param renewal where the next URL and headers come from when these expire
+ * @param authority CA certificates to trust instead of the JDK's
+ * @param renewal supplies a new URL and headers when these expire
  */
 public record HttpSource(
         URI url, Map<String, String> headers, HttpLimits limits, Optional<Authority> authority, Renewal renewal)
         implements SnapshotSource {
-    /** Ours, or the HTTP client's own. {@code If-Match} is not: a presigned URL may demand it, to pin an object without a version id. */
+    /**
+     * Headers set by this code or the HTTP client. {@code If-Match} is allowed, because a presigned URL may require it
+     * to pin an object without a version id.
+     */
     private static final Set<String> RESERVED = Set.of(
             "accept-encoding",
             "connection",
@@ -33,7 +36,7 @@ public record HttpSource(
             "transfer-encoding",
             "upgrade");
 
-    /** Refuses a URL or a header that could not be sent; the message names it but never repeats its value. */
+    /** Rejects a URL or header that cannot be sent. The message names it but never quotes its value. */
     public HttpSource {
         String scheme = String.valueOf(url.getScheme()).toLowerCase(Locale.ROOT);
         if (!scheme.equals("http") && !scheme.equals("https")) {
@@ -50,27 +53,27 @@ public record HttpSource(
         headers = Map.copyOf(copy);
     }
 
-    /** Trusting whom the JDK trusts. */
+    /** Creates a source that uses the JDK's trust store. */
     public HttpSource(URI url, Map<String, String> headers, HttpLimits limits) {
         this(url, headers, limits, Optional.empty(), Renewal.NONE);
     }
 
-    /** With the usual limits. */
+    /** Creates a source with the default limits. */
     public static HttpSource of(URI url, Map<String, String> headers) {
         return new HttpSource(url, headers, HttpLimits.USUAL);
     }
 
-    /** The same, trusting only servers whose certificate leads to one of these, in PEM. */
+    /** Returns a copy that trusts only these PEM-encoded CA certificates. */
     public HttpSource trusting(String pem) {
         return new HttpSource(url, headers, limits, Optional.of(Authority.of(pem)), renewal);
     }
 
-    /** The same with other limits. */
+    /** Returns a copy with other limits. */
     public HttpSource within(HttpLimits other) {
         return new HttpSource(url, headers, other, authority, renewal);
     }
 
-    /** The same, going on with the next ticket when this one expires. */
+    /** Returns a copy that continues with the next ticket when this one expires. */
     public HttpSource renewedBy(Renewal other) {
         return new HttpSource(url, headers, limits, authority, other);
     }
@@ -104,7 +107,7 @@ public record HttpSource(
         }
     }
 
-    /** Scheme, host and path; no query, which may be a signature. */
+    /** Returns scheme, host and path. Omits the query, which may contain a signature. */
     @Override
     public String describe() {
         String port = url.getPort() < 0 ? "" : ":" + url.getPort();

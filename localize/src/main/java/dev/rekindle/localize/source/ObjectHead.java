@@ -4,12 +4,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What the answer to a GET says of the object.
+ * Object metadata from a GET response.
  *
- * @param ranges whether the server answered with the range that was asked for
+ * @param ranges whether the server returned the requested range
  * @param size bytes of the whole object
- * @param entityTag a strong one, which can be demanded of later answers
- * @param lastModified the header's text, to be compared only
+ * @param entityTag a strong ETag, which later requests can require
+ * @param lastModified the raw header, used only for comparison
  */
 record ObjectHead(Ranges ranges, OptionalLong size, Optional<String> entityTag, Optional<String> lastModified) {
     /** How the server treats a range. */
@@ -20,7 +20,7 @@ record ObjectHead(Ranges ranges, OptionalLong size, Optional<String> entityTag, 
         IGNORED
     }
 
-    /** Whether two answers can be about the same bytes. */
+    /** Returns whether two responses can be for the same bytes. */
     boolean sameObject(ObjectHead other) {
         return (size.isEmpty() || other.size.isEmpty() || size.equals(other.size))
                 && entityTag.equals(other.entityTag)

@@ -3,7 +3,7 @@ package dev.rekindle.localize.source;
 import java.time.Duration;
 import java.util.Optional;
 
-/** One request failed in a way that another try may not. The message holds no secret. */
+/** A request failure that a retry may fix. The message contains no secret. */
 final class PassingFailure extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -18,7 +18,7 @@ final class PassingFailure extends Exception {
         this(message, Optional.empty());
     }
 
-    /** How long the server asks to be left alone. */
+    /** Returns the delay that the server requested. */
     Optional<Duration> retryAfter() {
         return retryAfter;
     }

@@ -5,7 +5,7 @@ import java.net.http.HttpHeaders;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** The answer to a GET of bytes {@code first} to {@code last}. */
+/** Interprets the response to a GET of bytes {@code first} to {@code last}. */
 record RangeAnswer(String object, long first, long last, Optional<ObjectHead> pinned) implements Answer {
     private static final int PARTIAL = 206;
     private static final int OK = 200;

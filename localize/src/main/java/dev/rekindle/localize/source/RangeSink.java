@@ -2,7 +2,7 @@ package dev.rekindle.localize.source;
 
 import java.nio.ByteBuffer;
 
-/** Collects one range. Keeps what a broken connection had brought: the next try asks for the rest. */
+/** Collects one range. Keeps the bytes received before a connection broke, so that the retry requests only the rest. */
 final class RangeSink implements ByteSink {
     private final ByteBuffer target;
     private final int start;

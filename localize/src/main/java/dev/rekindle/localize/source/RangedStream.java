@@ -13,8 +13,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An object read by several ranged GETs at once, put back in order within a window of as many buffers as there are readers. A reader takes a
- * buffer first and the next range second, so the range that is wanted next always has a buffer.
+ * Reads an object with concurrent ranged GETs and reorders them, using one buffer per reader. A reader takes a buffer
+ * before it claims a range, so the next range needed always has a buffer.
  */
 final class RangedStream implements SnapshotStream {
     private final HttpObject object;
@@ -37,7 +37,7 @@ final class RangedStream implements SnapshotStream {
         this.retry = retry;
     }
 
-    /** Fetches the first range, which tells length and entity tag, and starts the readers. */
+    /** Fetches the first range, which provides length and ETag, and starts the readers. */
     static SnapshotStream open(HttpObject object, HttpLimits limits) throws RestoreException, InterruptedException {
         Retry retry = new Retry(object.describe(), limits.patience());
         ByteBuffer first = ByteBuffer.allocateDirect(limits.rangeBytes());

@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 
 /**
- * How often and how long to try again. One for a download, shared by its threads: any completed range renews the patience of all.
- * Pauses grow from 0.1 s to 10 s, each shortened by chance to between half and all of itself, so that many clients do not come back at once.
+ * The retry policy of one download, shared by its threads. Any completed range resets the timeout for all of them.
+ * Backoff grows from 0.1 s to 10 s, with jitter between 50% and 100% so that clients do not retry in step.
  */
 final class Retry {
     private static final long FIRST_PAUSE_MILLIS = 100;
@@ -28,7 +28,7 @@ final class Retry {
         lastSuccess.set(System.nanoTime());
     }
 
-    /** Waits before the next try, or gives up: when the wait would end beyond the patience. */
+    /** Waits before the next attempt, or throws if the wait would exceed the timeout. */
     void pause(int failures, PassingFailure last) throws EnvironmentException, InterruptedException {
         long grown = Math.min(LONGEST_PAUSE_MILLIS, FIRST_PAUSE_MILLIS << Math.min(failures, 20));
         long jittered = grown / 2 + jitter(grown / 2);

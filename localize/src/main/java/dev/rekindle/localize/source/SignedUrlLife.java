@@ -13,14 +13,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * When a presigned URL ends, read from its query: {@code X-Amz-Date} and {@code X-Amz-Expires} (AWS Signature Version 4), or their
- * twins {@code X-Goog-} and, where Rekindle itself serves a volume, {@code X-Rekindle-}. Stores answer an expired URL with the same 403 as a forbidden one; this tells them apart.
+ * The expiry of a presigned URL, read from its query: {@code X-Amz-Date} and {@code X-Amz-Expires} (AWS Signature
+ * Version 4), or their {@code X-Goog-} and, for the volume server, {@code X-Rekindle-} equivalents. Needed because
+ * stores return the same 403 for expired and forbidden URLs.
  */
 record SignedUrlLife(Instant end) {
     private static final DateTimeFormatter BASIC =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-    /** Empty where the URL is not presigned in a way that is known here. */
+    /** Returns empty if the URL is not presigned in a known format. */
     static Optional<SignedUrlLife> of(URI url) {
         Map<String, String> query = query(url);
         return of(query, "x-amz-").or(() -> of(query, "x-goog-")).or(() -> of(query, "x-rekindle-"));
@@ -52,7 +53,7 @@ record SignedUrlLife(Instant end) {
         return values;
     }
 
-    /** Whether it had ended when this answer was given, by the clock of the server that gave it. */
+    /** Returns whether the URL had expired at the time of this response, by the server's clock. */
     boolean endedBefore(HttpHeaders answer) {
         try {
             String date = answer.firstValue("Date").orElse("");

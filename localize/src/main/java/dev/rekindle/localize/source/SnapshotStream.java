@@ -5,14 +5,14 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.OptionalLong;
 
-/** The bytes of one snapshot, in order, for one thread. */
+/** The bytes of one snapshot, in order. Not thread-safe. */
 public interface SnapshotStream extends AutoCloseable {
-    /** The total length in bytes, where the source knows it before its end. */
+    /** Returns the total length in bytes, if the source knows it in advance. */
     OptionalLong size();
 
     /**
-     * Reads at least one byte into {@code target}, as many as are at hand; returns their number, or −1 at the end. An end before
-     * {@link #size()} is never reported as an end: it is an exception.
+     * Reads the available bytes, at least one, into {@code target}. Returns their count, or −1 at the end. Throws if
+     * the data ends before {@link #size()}.
      */
     int read(ByteBuffer target) throws RestoreException, IOException, InterruptedException;
 

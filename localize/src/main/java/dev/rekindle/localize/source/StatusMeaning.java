@@ -10,11 +10,11 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Optional;
 
-/** What an HTTP status says about trying again. */
+/** Maps HTTP statuses to transient or permanent failures. */
 final class StatusMeaning {
     private StatusMeaning() {}
 
-    /** The failure that a status other than success stands for: thrown where it is lasting, returned where it may pass. */
+    /** Returns the failure for an error status if it is transient, and throws it if it is permanent. */
     static PassingFailure failure(String object, int status, HttpHeaders headers, Optional<String> code)
             throws EnvironmentException {
         String answer =
@@ -48,7 +48,7 @@ final class StatusMeaning {
         };
     }
 
-    /** The object is no longer the one whose first bytes were read. */
+    /** Creates the error for an object that changed after its first bytes were read. */
     static EnvironmentException changed(String object) {
         return new EnvironmentException(
                 Reason.SOURCE_CHANGED,
@@ -57,12 +57,14 @@ final class StatusMeaning {
                         + "change. Run again to restore the current object, if that is the snapshot you want");
     }
 
-    /** An entity tag that may be used with {@code If-Match}: a strong one (RFC 9110, section 13.1.1). */
+    /** Returns the ETag if it is strong, as {@code If-Match} requires (RFC 9110, section 13.1.1). */
     static Optional<String> entityTag(HttpHeaders headers) {
         return headers.firstValue("ETag").filter(tag -> tag.startsWith("\"") && tag.endsWith("\"") && tag.length() > 2);
     }
 
-    /** Seconds, or a date: taken relative to the answer's own {@code Date}, so that no clock needs to be right. */
+    /**
+     * Parses seconds or a date. A date is taken relative to the response's {@code Date}, so clock skew does not matter.
+     */
     private static Optional<Duration> retryAfter(HttpHeaders headers) {
         String value = headers.firstValue("Retry-After").orElse("").strip();
         if (!value.isEmpty() && value.length() < 8 && value.chars().allMatch(unit -> unit >= '0' && unit <= '9')) {

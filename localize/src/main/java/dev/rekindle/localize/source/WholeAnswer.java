@@ -4,7 +4,7 @@ import dev.rekindle.localize.failure.RestoreException;
 import java.net.http.HttpHeaders;
 import java.util.Optional;
 
-/** The answer to a GET of everything. */
+/** Interprets the response to a GET of the whole object. */
 record WholeAnswer(String object, Optional<ObjectHead> pinned) implements Answer {
     private static final int OK = 200;
 

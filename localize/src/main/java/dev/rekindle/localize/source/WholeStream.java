@@ -10,8 +10,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An object from a server that ignores ranges: one GET at a time for everything. After a failure the next GET starts from the first byte, and
- * what was delivered before is skipped; the entity tag, where there is one, makes sure that these are the same bytes.
+ * Reads an object from a server that ignores ranges, with one full GET at a time. A retry starts at the first byte and
+ * skips what was already delivered. The ETag, if any, ensures that the bytes are the same.
  */
 final class WholeStream implements SnapshotStream {
     private static final int BUFFERS = 4;
@@ -20,7 +20,7 @@ final class WholeStream implements SnapshotStream {
     private final ObjectHead head;
     private final Retry retry;
     private final BlockingQueue<ByteBuffer> free = new ArrayBlockingQueue<>(BUFFERS);
-    // One more place than buffers, for the empty one that says that the end is reached, or that there was a failure.
+    // Has one extra slot for the empty element that signals the end or a failure.
     private final BlockingQueue<Optional<ByteBuffer>> filled = new ArrayBlockingQueue<>(BUFFERS + 1);
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
     private final Thread reader;

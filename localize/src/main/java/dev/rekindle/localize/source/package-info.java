@@ -1,4 +1,4 @@
-/** Where the bytes of a snapshot come from: a local file, or an object store's presigned URL read by ranges. */
+/** Snapshot sources: a local file, or a presigned object store URL that is read in ranges. */
 @NullMarked
 package dev.rekindle.localize.source;
 

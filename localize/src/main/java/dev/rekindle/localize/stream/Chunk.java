@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A buffer on its way round. The queues it passes through order the accesses to its fields. */
+/** A reusable pipeline buffer. The queues that it passes through synchronize access to its fields. */
 final class Chunk {
     final ByteBuffer data;
     final AtomicInteger pending = new AtomicInteger();
@@ -17,7 +17,7 @@ final class Chunk {
         this.home = home;
     }
 
-    /** One stage is done with it; the last one puts it back. */
+    /** Records that one stage is done with the chunk. The last stage returns it to the pool. */
     void release() {
         if (pending.decrementAndGet() == 0) {
             home.add(this);

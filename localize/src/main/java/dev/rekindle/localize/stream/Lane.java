@@ -7,7 +7,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** One stage and its thread. After a failure anywhere it goes on taking chunks, to give them back, but no longer looks at them. */
+/** One stage and its thread. After a failure in any stage it keeps releasing chunks without processing them. */
 final class Lane {
     private final Stage stage;
     private final BlockingQueue<Optional<Chunk>> queue;
@@ -16,8 +16,7 @@ final class Lane {
 
     Lane(String name, Stage stage, int chunks, AtomicReference<@Nullable Throwable> failure) {
         this.stage = stage;
-        // One more place than there are chunks, and one for each of the two who may say that it ends: putting never
-        // blocks.
+        // Room for every chunk and two end signals (from finish and close), so that adding never blocks.
         this.queue = new ArrayBlockingQueue<>(chunks + 2);
         this.failure = failure;
         this.thread = Thread.ofPlatform().name("restore-" + name).daemon().unstarted(this::run);
@@ -31,7 +30,7 @@ final class Lane {
         queue.add(Optional.of(chunk));
     }
 
-    /** Nothing comes after what was put. May be said twice. */
+    /** Signals the end of the input. May be called twice. */
     void end() {
         queue.offer(Optional.empty());
     }
@@ -40,7 +39,7 @@ final class Lane {
         thread.join();
     }
 
-    /** Waits for the thread even when the caller is interrupted, which it then is afterwards. The thread ends once its stage returns. */
+    /** Waits for the thread, which ends once its stage returns. Preserves the caller's interrupt status. */
     void joinUninterruptibly() {
         boolean interrupted = false;
         while (thread.isAlive()) {

@@ -33,7 +33,7 @@ public final class Pipeline implements AutoCloseable {
         lanes.forEach(Lane::start);
     }
 
-    /** An empty buffer to fill; valid until {@link #submit}. Waits until one is free. */
+    /** Returns an empty buffer to fill, valid until {@link #submit}. Waits until one is free. */
     public ByteBuffer next() throws IOException, InterruptedException {
         if (filling == null) {
             filling = free.take();
@@ -60,12 +60,12 @@ public final class Pipeline implements AutoCloseable {
         }
     }
 
-    /** Bytes submitted so far. */
+    /** Returns the bytes submitted so far. */
     public long submitted() {
         return position;
     }
 
-    /** Waits until every stage has taken every byte. */
+    /** Waits until every stage has processed every byte. */
     public void finish() throws IOException, InterruptedException {
         for (Lane lane : lanes) {
             lane.end();
@@ -76,7 +76,7 @@ public final class Pipeline implements AutoCloseable {
         throwFailure();
     }
 
-    /** Ends the threads, whatever they are doing, and waits for them: after this no stage touches anything. */
+    /** Stops the threads and waits for them. No stage runs after this returns. */
     @Override
     public void close() {
         failure.compareAndSet(null, new IllegalStateException("the pipeline was closed"));

@@ -3,14 +3,14 @@ package dev.rekindle.localize.stream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** One thing that is done with every byte, in order, on a thread of its own. */
+/** Processes every byte in order, on its own thread. */
 @FunctionalInterface
 public interface Stage {
     /**
-     * Takes the next bytes.
+     * Processes the next bytes.
      *
-     * @param bytes read-only, a view of its own; not to be kept
-     * @param position of its first byte in the stream
+     * @param bytes a separate read-only view; must not be retained
+     * @param position the stream offset of the first byte
      */
     void accept(ByteBuffer bytes, long position) throws IOException;
 }

@@ -1,6 +1,6 @@
 /**
- * One pass over a snapshot: a few buffers go round between the thread that reads and the threads that digest, check and write, so that all
- * four overlap and memory stays constant.
+ * Single-pass processing of a snapshot. A few buffers circulate between the reading thread and the threads that hash,
+ * check and write, so that all four overlap in constant memory.
  */
 @NullMarked
 package dev.rekindle.localize.stream;

@@ -16,7 +16,7 @@ public final class RestoredWal {
     /** The name of the first segment: sequence 0, first index 0. */
     public static final String FILE_NAME = "0000000000000000-0000000000000000.wal";
 
-    /** The term of every entry, and of the snapshot that stands behind them. */
+    /** The term of every entry and of the snapshot record after them. */
     public static final long TERM = 1;
 
     private static final int CONF_CHANGE_ENTRY = 1;
@@ -24,12 +24,12 @@ public final class RestoredWal {
 
     private RestoredWal() {}
 
-    /** The index of the last entry: one entry for each member. The database's consistent index must be the same. */
+    /** Returns the index of the last entry; there is one per member. The database's consistent index must match. */
     public static long lastIndex(ClusterIdentity cluster) {
         return cluster.members().size();
     }
 
-    /** The segment of the local member. Only its metadata record differs from that of the other members. */
+    /** Builds the local member's segment. Only the metadata record differs between members. */
     public static byte[] segment(ClusterIdentity cluster) {
         WalWriter wal = new WalWriter()
                 .crc()
@@ -45,7 +45,7 @@ public final class RestoredWal {
                 .toBytes();
     }
 
-    /** {@code raftpb.ConfState}: every member a voter, nobody a learner. Also part of the {@code .snap} file. */
+    /** Builds the {@code raftpb.ConfState}, in which all members are voters. Also part of the {@code .snap} file. */
     public static ProtoMessage confState(ClusterIdentity cluster) {
         ProtoMessage state = new ProtoMessage();
         cluster.members().forEach(member -> state.varint(1, member.id()));

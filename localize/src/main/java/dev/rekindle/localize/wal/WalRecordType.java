@@ -14,7 +14,7 @@ public enum WalRecordType {
         this.number = number;
     }
 
-    /** The number on disk. */
+    /** Returns the on-disk number. */
     public int number() {
         return number;
     }

@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.zip.CRC32C;
 
-/** Frames records and continues their checksum, as etcd {@code server/storage/wal/encoder.go} does. Not for several threads. */
+/** Frames records with a running checksum, as etcd {@code server/storage/wal/encoder.go} does. Not thread-safe. */
 final class WalWriter {
     private static final int ALIGNMENT = 8;
     private static final int PADDING_SHIFT = 56;
@@ -14,7 +14,9 @@ final class WalWriter {
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final CRC32C crc = new CRC32C();
 
-    /** The record that begins a segment and carries the checksum so far. It has no data field, not even an empty one. */
+    /**
+     * Writes a segment's first record, which carries the checksum so far. It has no data field, not even an empty one.
+     */
     WalWriter crc() {
         frame(header(WalRecordType.CRC));
         return this;

@@ -208,7 +208,7 @@ class HttpSourceTest {
         assertThatExceptionOfType(EnvironmentException.class)
                 .isThrownBy(() -> new HttpSource(expired, Map.of(), LIMITS).open())
                 .satisfies(e -> assertThat(e.reason()).isEqualTo(Reason.SOURCE_EXPIRED))
-                .withMessageContaining("ended at 2020-01-01T00:01:00Z")
+                .withMessageContaining("expired at 2020-01-01T00:01:00Z")
                 .withMessageNotContaining(ObjectServer.SIGNATURE);
     }
 
