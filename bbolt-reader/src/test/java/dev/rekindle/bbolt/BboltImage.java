@@ -20,8 +20,9 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Builds bbolt files of any shape, sound or not, page by page. Numbers, counts and overflow are right unless they are poked afterwards; the metas
- * are written last, with right checksums. Keys and values are strings of Latin-1: one character a byte.
+ * Builds valid or invalid bbolt files page by page. Page numbers, counts and overflow are correct unless they are poked
+ * afterwards. The metas are written last, with correct checksums. Keys and values are Latin-1 strings, one character
+ * per byte.
  */
 public final class BboltImage {
     /** One element of a leaf. */
@@ -103,7 +104,7 @@ public final class BboltImage {
         return page(id, bytes);
     }
 
-    /** A tree with so many entries a leaf and children a branch, on pages from {@code firstPage} on. Returns its root. */
+    /** Builds a tree with the given fanout, on pages from {@code firstPage} on. Returns its root. */
     public long tree(long firstPage, int fanout, SortedMap<String, String> entries) {
         List<Child> level = new ArrayList<>();
         long next = firstPage;

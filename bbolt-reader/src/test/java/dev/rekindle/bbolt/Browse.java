@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Everything a browser would do with a file. A refusal is fine; any other exception, a hang or an exhausted heap fails the test. */
+/**
+ * Runs every read operation on a file. It may be rejected; any other exception, a hang or an exhausted heap fails the
+ * test.
+ */
 final class Browse {
     private static final int DEEPEST = 3;
 

@@ -36,7 +36,7 @@ class Crc32cCombinerTest {
         }
     }
 
-    /** (A‖B)‖C = A‖(B‖C), at lengths that no test can hold. */
+    /** (A‖B)‖C = A‖(B‖C), at lengths too large to allocate. */
     @Test
     void isAssociativeAtLengthsOfManyGigabytes() {
         var random = new Random(2);
@@ -65,7 +65,7 @@ class Crc32cCombinerTest {
     }
 
     @Test
-    void refusesANegativeLength() {
+    void rejectsNegativeLength() {
         assertThatThrownBy(() -> Crc32cCombiner.combine(1, 2, -1)).isInstanceOf(IllegalArgumentException.class);
     }
 

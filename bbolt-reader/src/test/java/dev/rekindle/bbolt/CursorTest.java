@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Walking and seeking in buckets of every shape gives what a sorted map gives. */
+/** Compares iteration and seeking in buckets of every shape with a sorted map. */
 class CursorTest {
     @TempDir
     private Path directory;
@@ -71,7 +71,7 @@ class CursorTest {
     }
 
     @Test
-    void tellsBucketsFromValues() throws IOException {
+    void distinguishesBucketsFromValues() throws IOException {
         var image = new BboltImage(4096)
                 .leaf(3, entry("deep", "down"))
                 .leaf(
@@ -100,7 +100,7 @@ class CursorTest {
     }
 
     @Test
-    void staysAtTheEndItRanOffAndTurnsBack() throws IOException {
+    void staysPastEndUntilReversed() throws IOException {
         var image = new BboltImage(4096).leaf(2, entry("a", "1"), entry("b", "2"));
 
         try (BboltFile file = BboltFile.open(image.in(directory))) {
@@ -120,7 +120,7 @@ class CursorTest {
     }
 
     @Test
-    void passesOverEmptyLeaves() throws IOException {
+    void skipsEmptyLeaves() throws IOException {
         var image = new BboltImage(4096)
                 .leaf(3)
                 .leaf(4, entry("b", "1"))
@@ -152,7 +152,7 @@ class CursorTest {
     }
 
     @Test
-    void handsOutSegmentsThatCannotBeWritten() throws IOException {
+    void returnsReadOnlySegments() throws IOException {
         try (BboltFile file =
                 BboltFile.open(new BboltImage(4096).leaf(2, entry("a", "1")).in(directory))) {
             Cursor cursor = file.root().cursor();

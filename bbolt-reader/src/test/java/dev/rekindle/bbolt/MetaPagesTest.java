@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which meta page counts, how the page size is found, and what is refused before any page is read. */
+/** Tests the choice of the active meta, page size detection, and the checks before any other page is read. */
 class MetaPagesTest {
     @Test
     void choosesTheValidMetaWithTheHigherTransaction() throws SnapshotCorruptException {
@@ -58,7 +58,7 @@ class MetaPagesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {512, 1024, 4096, 65536})
-    void toleratesADamagedPageOneUntilBothAreDemanded(int pageSize) throws SnapshotCorruptException {
+    void toleratesDamagedPageOneUnlessBothAreRequired(int pageSize) throws SnapshotCorruptException {
         byte[] file = image(pageSize).bytes();
         file[pageSize + PageLayout.META_CHECKSUM] ^= 1;
 
@@ -70,7 +70,7 @@ class MetaPagesTest {
     }
 
     @Test
-    void refusesTwoDamagedMetasWithTheReasonOfTheFirst() {
+    void rejectsTwoDamagedMetasWithTheReasonOfTheFirst() {
         byte[] file = image(4096).bytes();
         file[PageLayout.META_ROOT] ^= 1;
         file[4096 + PageLayout.META_ROOT] ^= 1;
@@ -86,7 +86,7 @@ class MetaPagesTest {
     }
 
     @Test
-    void refusesAZeroChecksumLikeNewerBbolt() {
+    void rejectsZeroChecksumLikeNewerBbolt() {
         byte[] file = image(4096).bytes();
         Arrays.fill(file, PageLayout.META_CHECKSUM, PageLayout.META_END, (byte) 0);
         Arrays.fill(file, 4096 + PageLayout.META_CHECKSUM, 4096 + PageLayout.META_END, (byte) 0);
@@ -95,7 +95,7 @@ class MetaPagesTest {
     }
 
     @Test
-    void namesABigEndianFile() {
+    void reportsBigEndianFile() {
         MemorySegment file = MemorySegment.ofArray(image(4096).bytes());
         file.set(U32, PageLayout.META_MAGIC, Integer.reverseBytes(PageLayout.MAGIC));
         file.set(U32, 4096 + PageLayout.META_MAGIC, Integer.reverseBytes(PageLayout.MAGIC));
@@ -108,19 +108,19 @@ class MetaPagesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "x", "apiVersion: v1"})
-    void namesAFileThatIsTooSmall(String content) {
+    void reportsTooSmallFile(String content) {
         assertThat(refusal(content.getBytes(StandardCharsets.UTF_8)).kind()).isEqualTo(Kind.TOO_SMALL);
     }
 
     @Test
-    void namesATextFile() {
+    void reportsTextFile() {
         byte[] file = "apiVersion: v1\nkind: List\n".repeat(10_000).getBytes(StandardCharsets.UTF_8);
 
         assertThat(refusal(file).kind()).isEqualTo(Kind.NOT_BBOLT);
     }
 
     @Test
-    void refusesAnotherFormatVersion() {
+    void rejectsAnotherFormatVersion() {
         MemorySegment file = MemorySegment.ofArray(image(4096).bytes());
         for (int start : new int[] {0, 4096}) {
             file.set(U32, start + PageLayout.META_VERSION, 3);
@@ -135,7 +135,7 @@ class MetaPagesTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 256, 511, 4095, 4097, 131072, -1, Integer.MIN_VALUE})
-    void refusesAnImpossiblePageSizeWithARightChecksum(int pageSize) {
+    void rejectsImpossiblePageSizeWithARightChecksum(int pageSize) {
         MemorySegment file = MemorySegment.ofArray(image(4096).bytes());
         file.set(U32, PageLayout.META_PAGE_SIZE, pageSize);
         BboltImage.seal(file, 0);
@@ -145,7 +145,7 @@ class MetaPagesTest {
 
     @ParameterizedTest
     @ValueSource(longs = {0, 1, 3, 4, -1, Long.MIN_VALUE, Long.MAX_VALUE})
-    void refusesARootOutsideTheFile(long root) {
+    void rejectsRootOutsideTheFile(long root) {
         byte[] file = image(4096).root(root).bytes();
 
         assertThat(refusal(file)).extracting(SnapshotCorruptException::kind).isEqualTo(Kind.BAD_META);
@@ -153,7 +153,7 @@ class MetaPagesTest {
 
     @ParameterizedTest
     @ValueSource(longs = {0, 1, 3, Long.MIN_VALUE})
-    void refusesAFreelistOutsideTheFile(long freelist) {
+    void rejectsFreelistOutsideTheFile(long freelist) {
         byte[] file = image(4096).freelistAt(freelist).bytes();
 
         assertThat(refusal(file).kind()).isEqualTo(Kind.BAD_META);
@@ -161,7 +161,7 @@ class MetaPagesTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, -1, Long.MIN_VALUE, Long.MAX_VALUE, Long.MAX_VALUE / 65536 + 1})
-    void refusesAnImpossibleHighWaterMark(long pages) {
+    void rejectsImpossibleHighWaterMark(long pages) {
         byte[] file = image(4096).highWaterMark(3).bytes();
         MemorySegment buffer = MemorySegment.ofArray(file);
         buffer.set(U64, PageLayout.META_HIGH_WATER_MARK, pages);
@@ -171,7 +171,7 @@ class MetaPagesTest {
     }
 
     @Test
-    void refusesMetasThatDisagreeAboutThePageSize() {
+    void rejectsMetasThatDisagreeAboutThePageSize() {
         MemorySegment file = MemorySegment.ofArray(image(4096).bytes());
         file.set(U32, 4096 + PageLayout.META_PAGE_SIZE, 8192);
         BboltImage.seal(file, 4096);
@@ -180,7 +180,7 @@ class MetaPagesTest {
     }
 
     @Test
-    void needsNoMoreThanTheAnnouncedHead() throws SnapshotCorruptException {
+    void needsOnlyHeadBytes() throws SnapshotCorruptException {
         byte[] file = image(65536).bytes();
         file[PageLayout.META_ROOT] ^= 1;
 

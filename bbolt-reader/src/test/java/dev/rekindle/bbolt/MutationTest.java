@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Seeded damage of every sort, with metas that vouch for it: never anything but a refusal or a walk that ends. */
+/** Applies seeded random damage and fixes the meta checksums. The reader must reject the file or finish reading. */
 class MutationTest {
     private static final int PAGE_SIZE = 512;
     private static final int ROUNDS = 400;
@@ -26,7 +26,7 @@ class MutationTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
-    void damagedFilesEndInARefusalOrAWalk(long seed) {
+    void rejectsOrFinishesReadingDamagedFiles(long seed) {
         var random = new Random(seed);
         byte[] sound = sound();
 
@@ -59,7 +59,7 @@ class MutationTest {
         return bytes;
     }
 
-    /** Page headers and element tables are where the harm is. */
+    /** Damages page headers and element tables, which is most harmful. */
     private static void headerField(byte[] bytes, Random random) {
         int page = random.nextInt(bytes.length / PAGE_SIZE);
         bytes[page * PAGE_SIZE + random.nextInt(80)] = (byte) random.nextInt();

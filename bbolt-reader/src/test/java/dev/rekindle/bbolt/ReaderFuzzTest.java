@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Any bytes at all: a refusal or a walk that ends. A normal test run replays the seeds in {@code src/test/resources}; with {@code JAZZER_FUZZ=1} in
- * the environment Jazzer makes up new ones.
+ * Fuzzes the reader, which must reject the input or finish reading. A normal test run replays the seeds in {@code
+ * src/test/resources}; with {@code JAZZER_FUZZ=1} in the environment Jazzer generates new ones.
  */
 class ReaderFuzzTest {
     @TempDir

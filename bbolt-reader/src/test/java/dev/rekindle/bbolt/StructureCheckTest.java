@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every hostile shape is refused with its kind, by the check and, without end or explosion, by the cursors. */
+/** Tests that the check rejects every malicious shape with the right kind, and that cursors neither hang nor crash. */
 class StructureCheckTest {
     private static final int LEAF_2_FIRST = PageLayout.PAGE_HEADER;
     private static final long COUNT = PageLayout.PAGE_COUNT;
@@ -184,7 +184,7 @@ class StructureCheckTest {
     }
 
     @Test
-    void acceptsSoundShapes() throws IOException {
+    void acceptsValidShapes() throws IOException {
         assertThat(check(sound())).isEqualTo(new StructureCheck.Counts(6, 0, 5));
         assertThat(check(withFreelist(6))).isEqualTo(new StructureCheck.Counts(7, 1, 5));
         assertThat(check(new BboltImage(512).leaf(2))).isEqualTo(new StructureCheck.Counts(3, 0, 0));
@@ -205,7 +205,7 @@ class StructureCheckTest {
     }
 
     @Test
-    void refusesACycleOfBranchesInCursorsToo() throws IOException {
+    void rejectsCycleOfBranchesInCursorsToo() throws IOException {
         var image = sound().branch(5, child("a", 5), child("c", 4));
 
         try (BboltFile file = BboltFile.open(image.in(directory))) {
@@ -219,7 +219,7 @@ class StructureCheckTest {
     }
 
     @Test
-    void isNotKeptBusyByBranchesThatShareTheirChildren() throws IOException {
+    void terminatesOnBranchesThatShareChildren() throws IOException {
         var image = new BboltImage(512).leaf(3);
         for (long id = 4; id < 60; id++) {
             image.branch(id, child("a", id - 1), child("b", id - 1), child("c", id - 1));
@@ -236,7 +236,7 @@ class StructureCheckTest {
     }
 
     @Test
-    void refusesATreeDeeperThanAnyRealOne() {
+    void rejectsTreeDeeperThanAnyRealOne() {
         var image = new BboltImage(512).leaf(3, entry("a", ""));
         for (long id = 4; id < 90; id++) {
             image.branch(id, child("a", id - 1));
@@ -246,7 +246,7 @@ class StructureCheckTest {
     }
 
     @Test
-    void refusesBucketsNestedWithoutEnd() {
+    void rejectsUnboundedBucketNesting() {
         var image = new BboltImage(512).leaf(3);
         for (long id = 4; id < 90; id++) {
             image.leaf(id, bucket("b", id - 1));
@@ -256,7 +256,7 @@ class StructureCheckTest {
     }
 
     @Test
-    void refusesAnEntryLargerThanEtcdStoresWithoutReadingIt() throws IOException {
+    void rejectsEntryLargerThanEtcdStoresWithoutReadingIt() throws IOException {
         Path path = new BboltImage(4096)
                 .leaf(2, entry("k", "v"))
                 .poke32(2, PageLayout.PAGE_OVERFLOW, 500_000)
@@ -275,7 +275,7 @@ class StructureCheckTest {
     }
 
     @Test
-    void refusesEveryTruncationAndSaysSo() throws IOException {
+    void reportsEveryTruncation() throws IOException {
         var entries = new TreeMap<String, String>();
         for (int i = 0; i < 100; i++) {
             entries.put("key-%03d".formatted(i), "v".repeat(i * 5));

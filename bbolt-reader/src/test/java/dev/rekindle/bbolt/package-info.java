@@ -1,4 +1,4 @@
-/** Specifications of the bbolt reader. */
+/** Tests of the bbolt reader. */
 @NullMarked
 package dev.rekindle.bbolt;
 

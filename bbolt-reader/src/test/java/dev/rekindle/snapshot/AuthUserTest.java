@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Single users in snapshots of real etcds that have many, by as few pages as possible, and where the bytes only stream by. */
+/** Looks up one user among many in real snapshots, with few page reads, and also from a stream. */
 class AuthUserTest {
     private static final int USERS = 400;
     private static final int KEYS = 20_000;
@@ -91,7 +91,7 @@ class AuthUserTest {
             etcd.api().auth().enable("secret");
             etcd.api().auth().grantRole("certified", "root");
             Etcdctl root = etcd.etcdctl().user("root", "secret");
-            // On a busy machine etcd 3.5 has refused root for a moment.
+            // On a busy machine, etcd 3.5 has been seen to reject root briefly.
             Await.until(
                     "root to be let in",
                     Duration.ofSeconds(30),

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** Which etcd an image has, as far as its tag tells. */
+/** Tests reading the etcd version from an image tag. */
 class EtcdMinorTest {
     @Test
     void readsTheTag() {

@@ -21,7 +21,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** HashKV walked backwards equals etcd's rules spelled out forwards, on histories that no living etcd would be patient enough to make. */
+/**
+ * Compares the backward HashKV walk with a forward implementation of etcd's rules, on histories that would take too
+ * long to create with a real etcd.
+ */
 class HashKvWalkTest {
     @TempDir
     private Path directory;
@@ -45,7 +48,7 @@ class HashKvWalkTest {
 
     @ParameterizedTest
     @ValueSource(longs = {11, 12, 13, 14})
-    void givesTheSameOnceTheRowsAreGone(long seed) throws Exception {
+    void returnsSameHashAfterCompaction(long seed) throws Exception {
         var random = new Random(seed);
         List<History> whole = history(random, 60, 4);
         int finished = 5 + random.nextInt(15);
@@ -114,7 +117,10 @@ class HashKvWalkTest {
         return history;
     }
 
-    /** What a finished compaction leaves: of the rows up to it the newest of every live key, and a deletion at the compaction itself. */
+    /**
+     * Simulates a finished compaction. Of the rows up to it, keeps the newest of every live key and a deletion at the
+     * compaction itself.
+     */
     private static List<History> compact(List<History> history, long at) {
         Map<String, History> newest = new HashMap<>();
         history.stream().filter(row -> row.main <= at).forEach(row -> newest.put(row.key, row));

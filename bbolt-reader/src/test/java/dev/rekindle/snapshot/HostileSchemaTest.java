@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A sound bbolt file with unsound etcd content is refused with the kind of what is wrong, by whichever question meets it. */
+/** Tests that any query that reads invalid etcd content in a valid bbolt file fails with the right kind. */
 class HostileSchemaTest {
     private static final String MESSAGE = "\n\u0001k\u0010\u0002\u0018\u0002 \u0001*\u0001v";
     private static final String KEY_ONLY = "\n\u0001k";
@@ -67,7 +67,7 @@ class HostileSchemaTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void answersOrRefusesWhateverIsDamaged(long seed) throws IOException {
+    void readsOrRejectsRandomDamage(long seed) throws IOException {
         var random = new Random(seed);
         byte[] sound = keyspace().bytes();
         for (int round = 0; round < 300; round++) {

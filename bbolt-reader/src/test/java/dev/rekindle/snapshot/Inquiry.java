@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Every question that can be asked of a file. A refusal is fine; any other exception, a hang or an exhausted heap fails the test. */
+/** Runs every query on a file. It may be rejected; any other exception, a hang or an exhausted heap fails the test. */
 final class Inquiry {
     private static final byte[] ALL = {};
 

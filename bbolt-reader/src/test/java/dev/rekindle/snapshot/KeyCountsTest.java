@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The keys of every shape of snapshot, against those that the live etcd returned and those that etcdutl counts. */
+/** Compares the key counts of every snapshot shape with those of the live etcd and of etcdutl. */
 class KeyCountsTest {
     private static final ScanOptions OPTIONS =
             ScanOptions.snapshot().trailer(TrailerPolicy.OPTIONAL).collectingRows(Scans.BUDGET);
@@ -21,7 +21,7 @@ class KeyCountsTest {
 
     @ParameterizedTest
     @MethodSource("everyShapeOfEveryVersion")
-    void areThoseOfEtcdAndOfEtcdutl(PreparedSnapshot snapshot) throws Exception {
+    void matchesEtcdAndEtcdutl(PreparedSnapshot snapshot) throws Exception {
         long returned = snapshot.expected().liveKeys();
         long counted =
                 Etcdutl.of(EtcdVersion.V3_6).snapshotStatus(snapshot.file()).totalKeys();

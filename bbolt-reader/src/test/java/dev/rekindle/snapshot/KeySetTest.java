@@ -9,7 +9,6 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** A set of keys is a set of keys. */
 class KeySetTest {
     @Test
     void agreesWithASetOfStrings() {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The streaming judge of key-values agrees with the parser, on sound and damaged messages, however they are cut. */
+/** Tests that the streaming validator agrees with the parser on valid and damaged messages, in any chunking. */
 class KeyValueWalkTest {
     private static final int ROUNDS = 20_000;
 
@@ -48,7 +48,7 @@ class KeyValueWalkTest {
     }
 
     @Test
-    void tellsKeysApartThatDifferInZeroesOnly() {
+    void distinguishesKeysThatDifferOnlyInZeroes() {
         var fingerprint = new KeyFingerprint();
         var prints = new HashMap<List<Long>, Integer>();
         for (int length = 0; length < 64; length++) {

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Labels what API servers write, and nothing else. */
+/** Tests that only values written by API servers are recognized. */
 class KubernetesValueTest {
     @Test
     void recognisesTheProtobufEnvelope() {
@@ -29,7 +29,7 @@ class KubernetesValueTest {
                 "{'kind':'Widget','apiVersion':'example.dev/v1','metadata':{}}    | example.dev/v1 | Widget",
                 "'  {\n  \"kind\" : \"Pod\",\n  \"apiVersion\" : \"v1\"}'          | v1             | Pod",
             })
-    void recognisesJsonThatBeginsWithKindAndVersion(String json, String apiVersion, String kind) {
+    void recognisesJsonThatStartsWithKindAndVersion(String json, String apiVersion, String kind) {
         assertThat(recognise(json.replace('\'', '"'))).contains(new KubernetesValue(apiVersion, kind));
     }
 

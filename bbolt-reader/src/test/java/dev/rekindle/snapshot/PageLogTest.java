@@ -14,10 +14,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The logs that a scan keeps give back what was put in, and take no more room than they say. */
+/** Tests that the scan's indexes return what was stored and stay within their reported memory. */
 class PageLogTest {
     @Test
-    void givesBackEveryRecord() {
+    void returnsEveryRecord() {
         var random = new Random(1);
         var log = new PageLog();
         Map<Long, PageRecord> expected = new HashMap<>();
@@ -61,7 +61,7 @@ class PageLogTest {
 
     @ParameterizedTest
     @EnumSource
-    void givesBackTheChildrenOfEveryBranch(KeyForm form) {
+    void returnsChildrenOfEveryBranch(KeyForm form) {
         var random = new Random(2);
         var log = new BranchLog();
         Map<Long, List<Child>> expected = new HashMap<>();

@@ -13,12 +13,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Advice is followed by the kernel, in front of the reader and no further, and takes nothing away. Only Linux is advised, so it takes Linux to run. */
+/** Tests that the kernel reads ahead exactly one window, without side effects. Requires Linux. */
 class ReadAheadTest {
     private static final long MIB = 1 << 20;
     private static final long SIZE = 96 * MIB;
 
-    // Under the build's directory, which lies on a disk: what lies in memory has nothing to be read from.
+    // In the build directory, because read-ahead needs a real disk.
     @TempDir(factory = OnDisk.class)
     private Path directory;
 
@@ -40,7 +40,7 @@ class ReadAheadTest {
     }
 
     @Test
-    void readsTheWindowInFrontOfTheReaderAndThenNoMoreThanItMoves() throws IOException {
+    void keepsOneWindowAheadOfReader() throws IOException {
         try (var ahead = ReadAhead.of(file, SIZE)) {
             assertThat(readFromDisk(() -> ahead.reading(0))).isBetween(32 * MIB, 48 * MIB);
             assertThat(readFromDisk(() -> ahead.reading(0))).isLessThan(MIB);
@@ -67,7 +67,7 @@ class ReadAheadTest {
     }
 
     @Test
-    void saysNothingOfAFileThatCannotBeOpened() {
+    void ignoresFileThatCannotBeOpened() {
         assertThatCode(() -> {
                     try (var ahead = ReadAhead.of(directory.resolve("none"), SIZE)) {
                         ahead.reading(0);
@@ -82,7 +82,7 @@ class ReadAheadTest {
         return bytesRead() - before;
     }
 
-    /** What this process has had fetched from storage so far, proc(5). */
+    /** Returns the bytes that this process has read from storage so far, see proc(5). */
     private static long bytesRead() throws IOException {
         return Files.readAllLines(Path.of("/proc/self/io")).stream()
                 .filter(line -> line.startsWith("read_bytes: "))

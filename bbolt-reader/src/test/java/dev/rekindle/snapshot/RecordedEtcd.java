@@ -21,13 +21,13 @@ import java.util.Random;
 import java.util.TreeSet;
 
 /**
- * A real etcd that went through a seeded history, the snapshots taken on the way, and what it answered itself: reads and hashes at many revisions.
+ * Snapshots of a real etcd with a seeded history, and that etcd's own reads and hashes at many revisions.
  *
  * @param early snapshot before any compaction, without leased keys, on which etcdutl hashkv of 3.6 and 3.7 panics
  * @param late snapshot after two compactions and more writes
- * @param earlyReads answers at revisions of {@code early}
- * @param lateReads answers at revisions of {@code late}
- * @param hashes everything HashKV ever said
+ * @param earlyReads responses at revisions of {@code early}
+ * @param lateReads responses at revisions of {@code late}
+ * @param hashes all HashKV responses
  */
 record RecordedEtcd(
         EtcdVersion version,
@@ -68,10 +68,10 @@ record RecordedEtcd(
             long deletion = etcd.api().delete("doomed");
             etcd.api().compact(deletion);
             write(etcd.api(), random, 77);
-            // A fast history may end before etcd has decided it.
+            // A fast history may end before etcd has decided the cluster version.
             Await.until("etcd to write the cluster's version", PATIENCE, () -> knowsItsClusterVersion(etcd));
             if (version.atLeast(EtcdVersion.V3_6)) {
-                // Before that, etcd tells the version that it guesses from what else is in the database.
+                // Until then, etcd reports a version that it infers from the rest of the database.
                 String written = version.minor() + ".0";
                 Await.until(
                         "etcd to write its storage version",

@@ -25,7 +25,10 @@ import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 
-/** What a scan remembers, in bytes a page. Pages are made one at a time and fed to the page half of the scan, so that files may be large. */
+/**
+ * Measures a scan's memory per page. Pages are generated one at a time and fed only to the page half of the scan, so
+ * files can be large.
+ */
 class ScanMemoryTest {
     private static final int PAGE = 4096;
     private static final int ROWS_A_LEAF = 60;
@@ -35,7 +38,7 @@ class ScanMemoryTest {
 
     /** Small rows in full leaves at random places: the most keys and page numbers that an etcd can put into a page. */
     @Test
-    void remembersAtMost24BytesAPage() throws Exception {
+    void usesAtMost24BytesPerPage() throws Exception {
         int leaves = 60_000;
         int middles = leaves / FANOUT;
         int tops = Math.ceilDiv(middles, FANOUT);
@@ -65,7 +68,7 @@ class ScanMemoryTest {
 
     /** Free pages full of what commits leave behind: old roots, old branches, old leaves. */
     @Test
-    void remembersLittleMoreOfAFileFullOfRemains() throws Exception {
+    void usesLittleMoreForStalePages() throws Exception {
         int pages = 3 + 40_000;
         var random = new Random(2);
         List<Child> middle = new ArrayList<>();
@@ -131,9 +134,9 @@ class ScanMemoryTest {
         }
     }
 
-    /** Every page begins with the header of a page that would reach to the end of the file: nothing hangs, nothing grows. */
+    /** Every page has a header whose overflow reaches the end of the file. Time and memory must stay bounded. */
     @Test
-    void boundsWhatOverlappingHeadersCost() throws Exception {
+    void boundsCostOfOverlappingHeaders() throws Exception {
         int pages = 20_000;
         long before = usedHeap();
 

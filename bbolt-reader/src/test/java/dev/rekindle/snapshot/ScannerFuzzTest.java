@@ -7,8 +7,9 @@ import dev.rekindle.bbolt.SnapshotCorruptException;
 import java.lang.foreign.MemorySegment;
 
 /**
- * Any bytes at all: a refusal or a report. A normal test run replays the seeds in {@code src/test/resources}; with {@code JAZZER_FUZZ=1} in the
- * environment Jazzer makes up new ones. {@link ScannerSeeds} made the seeds.
+ * Fuzzes the scanner, which must reject the input or return a report. A normal test run replays the seeds in {@code
+ * src/test/resources}; with {@code JAZZER_FUZZ=1} in the environment Jazzer generates new ones. {@link ScannerSeeds}
+ * created the seeds.
  */
 class ScannerFuzzTest {
     private static final ScanOptions LENIENT =

@@ -13,11 +13,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Bytes on the left, meaning on the right. */
+/** Tests decoding of etcd's stored types. */
 class SchemaTypesTest {
     @ParameterizedTest
     @CsvSource({"0, 0", "1, 0", "7, 3", "9223372036854775807, 9223372036854775807"})
-    void revisionsGoThereAndBack(long main, long sub) throws Exception {
+    void revisionsRoundTrip(long main, long sub) throws Exception {
         var revision = new Revision(main, sub);
 
         assertThat(revision.encode()).hasSize(Revision.KEY_LENGTH);
@@ -84,7 +84,7 @@ class SchemaTypesTest {
     }
 
     @Test
-    void readsALearnerWithoutANameAndWithFieldsToCome() throws Exception {
+    void readsLearnerWithoutNameAndWithUnknownFields() throws Exception {
         Member member = member("""
                 {"id":10276657743932975437,"peerURLs":null,"isLearner":true,"more":{"a":[1,-2.5e3,true,null,"x"]}}""");
 
@@ -119,12 +119,12 @@ class SchemaTypesTest {
                 "{\"id\":10276657743932975437,\"x\":+1}",
                 "{\"id\":10276657743932975437,\"x\":nul}"
             })
-    void refusesAMemberThatIsNone(String json) {
+    void rejectsMalformedMember(String json) {
         assertThatThrownBy(() -> member(json)).isInstanceOf(SnapshotCorruptException.class);
     }
 
     @Test
-    void refusesAMemberThatIsNotUtf8() {
+    void rejectsMemberThatIsNotUtf8() {
         assertThatThrownBy(() -> Member.parse(segment("8e9e05c52164694d"), segment("{\"name\":\"\377\"}")))
                 .isInstanceOf(SnapshotCorruptException.class)
                 .hasMessageContaining("UTF-8");

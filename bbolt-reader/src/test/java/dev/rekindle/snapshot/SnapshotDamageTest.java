@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Damage to a snapshot that a real etcd wrote: whatever bit or byte is missing or wrong, it is refused. */
+/** Tests that any missing or wrong bit or byte in a real snapshot is rejected. */
 class SnapshotDamageTest {
     private static final int WORKERS = 2;
 
@@ -38,13 +38,13 @@ class SnapshotDamageTest {
     }
 
     @Test
-    void theSnapshotItselfIsSound() throws Exception {
+    void acceptsUndamagedSnapshot() throws Exception {
         assertThat(snapshot.length).isLessThan(60_000);
         assertThat(Scans.scan(snapshot).revision()).isEqualTo(4);
     }
 
     @Test
-    void everyFlippedBitIsRefused() {
+    void rejectsEveryFlippedBit() {
         assertAllRefused(snapshot.length * Byte.SIZE, (copy, bit) -> {
             copy[bit / Byte.SIZE] ^= (byte) (1 << bit % Byte.SIZE);
             return copy;
@@ -52,7 +52,7 @@ class SnapshotDamageTest {
     }
 
     @Test
-    void everyTruncationIsRefused() {
+    void rejectsEveryTruncation() {
         List<Integer> lengths = IntStream.rangeClosed(0, snapshot.length / 512)
                 .flatMap(unit -> IntStream.of(unit * 512 - 1, unit * 512, unit * 512 + 1, unit * 512 + 32))
                 .filter(length -> length >= 0 && length < snapshot.length)
@@ -64,22 +64,22 @@ class SnapshotDamageTest {
     }
 
     @Test
-    void whateverIsAppendedIsRefused() {
+    void rejectsAppendedBytes() {
         assertAllRefused(70, (copy, more) -> Arrays.copyOf(copy, snapshot.length + 1 + more));
         assertAllRefused(8, (copy, pages) -> Arrays.copyOf(copy, snapshot.length + (1 + pages) * 4096));
     }
 
     @Test
-    void everyZeroedPageIsRefused() {
+    void rejectsEveryZeroedPage() {
         assertAllRefused(snapshot.length / 512, (copy, unit) -> {
             Arrays.fill(copy, unit * 512, unit * 512 + 512, (byte) 0);
-            // A unit that was zero before is no damage.
+            // Zeroing a unit that is already zero changes nothing.
             return Arrays.equals(copy, snapshot) ? new byte[0] : copy;
         });
     }
 
     @Test
-    void everySwapOfTwoPagesIsRefused() {
+    void rejectsEverySwapOfTwoPages() {
         int pages = snapshot.length / 4096;
         assertAllRefused(pages * pages, (copy, pair) -> {
             System.arraycopy(snapshot, pair / pages * 4096, copy, pair % pages * 4096, 4096);
@@ -88,7 +88,7 @@ class SnapshotDamageTest {
         });
     }
 
-    /** Makes damage number {@code index} in a copy of the snapshot. */
+    /** Applies damage number {@code index} to a copy of the snapshot. */
     private interface Damage {
         byte[] to(byte[] copy, int index);
     }

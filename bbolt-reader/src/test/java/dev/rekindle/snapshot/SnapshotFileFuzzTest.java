@@ -9,7 +9,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Any bytes at all, with metas that vouch for them: a refusal or an answer. Seeds are replayed; {@code JAZZER_FUZZ=1} makes up new ones. */
+/**
+ * Fuzzes queries, with corrected meta checksums. Each must reject the input or return a result. Seeds are replayed;
+ * {@code JAZZER_FUZZ=1} generates new ones.
+ */
 class SnapshotFileFuzzTest {
     @TempDir
     private static Path directory;

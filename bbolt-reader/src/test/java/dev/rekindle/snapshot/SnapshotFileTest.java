@@ -27,7 +27,7 @@ import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What a snapshot file answers is what the etcd it came from answered. */
+/** Compares queries on a snapshot file with the responses of its source etcd. */
 @ParameterizedClass(name = "{0}")
 @EnumSource(EtcdVersion.class)
 class SnapshotFileTest {
@@ -145,7 +145,7 @@ class SnapshotFileTest {
     }
 
     @Test
-    void refusesRevisionsThatAreCompactedOrInTheFuture() throws Exception {
+    void rejectsRevisionsThatAreCompactedOrInTheFuture() throws Exception {
         try (var file = SnapshotFile.open(recorded().late())) {
             long compacted = file.compactRevision().orElseThrow();
 
@@ -200,7 +200,7 @@ class SnapshotFileTest {
     }
 
     @Test
-    void tellsOfTheCluster() throws Exception {
+    void readsClusterState() throws Exception {
         try (var file = SnapshotFile.open(recorded().late())) {
             assertThat(file.members())
                     .extracting(Member::id)

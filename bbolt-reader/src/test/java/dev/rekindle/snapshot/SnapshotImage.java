@@ -16,14 +16,17 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
 
-/** Makes etcd's rows, and snapshots of any shape from the pages of a {@link BboltImage}. Strings are Latin-1: one character a byte. */
+/**
+ * Builds etcd rows, and snapshots of any shape from the pages of a {@link BboltImage}. Strings are Latin-1, one
+ * character per byte.
+ */
 final class SnapshotImage {
     static final int PAGE_SIZE = 512;
     static final int TRAILER = 32;
 
     private SnapshotImage() {}
 
-    /** The pages with their SHA-256 behind them. */
+    /** Appends the SHA-256 trailer to the pages. */
     static byte[] sealed(byte[] pages) {
         byte[] snapshot = Arrays.copyOf(pages, pages.length + TRAILER);
         return reseal(snapshot);
@@ -42,7 +45,10 @@ final class SnapshotImage {
         return snapshot;
     }
 
-    /** A snapshot with something of everything in 512-byte pages: key a tree of three levels with overflow, members and lease trees, the rest inline. */
+    /**
+     * Builds a varied snapshot with 512-byte pages: key is a three-level tree with overflow, members and lease are
+     * trees, and the rest is inline.
+     */
     static byte[] small() {
         return sealed(smallPages().bytes());
     }

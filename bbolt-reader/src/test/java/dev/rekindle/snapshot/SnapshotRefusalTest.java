@@ -29,13 +29,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Forgeries whose metas and trailer are right: whatever is wrong with structure or schema is refused, and by its name. */
+/**
+ * Tests that forged files with valid metas and trailer are rejected with the right kind of structure or schema error.
+ */
 class SnapshotRefusalTest {
     private static final int PAGE = SnapshotImage.PAGE_SIZE;
     private static final long KEY_PAGE = 3;
 
     @Test
-    void takesTheImageThatTheForgeriesStartFrom() throws Exception {
+    void acceptsUnmodifiedImage() throws Exception {
         assertThat(Scans.scan(sealed(rows().bytes())).revision()).isEqualTo(5);
         assertThat(Scans.scan(sealed(twoLeaves().bytes())).revision()).isEqualTo(9);
         assertThat(Scans.scan(sealed(withFreelist(6, 7).bytes())).revision()).isEqualTo(5);
@@ -49,7 +51,7 @@ class SnapshotRefusalTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("heads")
-    void refusesTheHead(String what, byte[] bytes, Kind kind) {
+    void rejectsInvalidHead(String what, byte[] bytes, Kind kind) {
         assertRefused(bytes, kind);
     }
 

@@ -15,7 +15,7 @@ import dev.rekindle.bbolt.BboltImage.Entry;
 import dev.rekindle.bbolt.PageLayout;
 import org.junit.jupiter.api.Test;
 
-/** Free pages keep what they held. Whatever that is, and however it overlaps live pages, it changes nothing. */
+/** Tests that stale content in free pages has no effect, even if it overlaps live pages. */
 class SnapshotRemainsTest {
     private static final int PAGE = SnapshotImage.PAGE_SIZE;
 
@@ -57,9 +57,9 @@ class SnapshotRemainsTest {
     }
 
     @Test
-    void entriesNeedNotLieInOrderInTheirPage() throws Exception {
+    void acceptsEntryDataInAnyOrderWithinPage() throws Exception {
         SnapshotReport clean = Scans.scan(sealed(live().bytes()));
-        // The keys and values of page 5, all of one length, change places, and their positions follow them.
+        // Swaps the equally long keys and values of page 5, and updates their positions.
         int size = put(2, 7).key().length() + put(2, 7).value().length();
         int data = 5 * PAGE + (int) PageLayout.element(2);
         long second = PageLayout.element(1);

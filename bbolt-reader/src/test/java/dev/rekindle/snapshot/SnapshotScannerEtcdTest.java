@@ -21,7 +21,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Snapshots of real etcds with history, leases, transactions and compactions, held against etcdutl of every version and the servers' own hashes. */
+/**
+ * Compares scans of real snapshots with history, leases, transactions and compactions with every etcdutl version and
+ * the servers' own hashes.
+ */
 class SnapshotScannerEtcdTest {
     @TempDir
     private static Path directory;
@@ -134,7 +137,7 @@ class SnapshotScannerEtcdTest {
     /** Killed, not stopped: what its last commit left, with two metas and free space at the end. */
     @ParameterizedTest
     @EnumSource
-    void takesTheDatabaseOfAKilledMember(EtcdVersion version) throws Exception {
+    void acceptsDatabaseOfKilledMember(EtcdVersion version) throws Exception {
         try (EtcdProcess etcd = EtcdProcess.of(version).start()) {
             etcd.api().put("a", "1");
             long cluster = etcd.api().maintenance().status().clusterId();

@@ -23,8 +23,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Seeded damage with metas and trailer made right again. Whatever the structure check over random access refuses, the one-pass scan refuses too; and
- * whatever it accepts, both read alike.
+ * Applies seeded random damage and fixes metas and trailer. The one-pass scan must reject everything that the structure
+ * check rejects, and both must agree on the files that the scan accepts.
  */
 class SnapshotScannerMutationTest {
     private static final int PAGE = SnapshotImage.PAGE_SIZE;
@@ -35,7 +35,7 @@ class SnapshotScannerMutationTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6})
-    void refusesWhateverTheStructureCheckRefuses(long seed) throws Exception {
+    void rejectsEverythingThatStructureCheckRejects(long seed) throws Exception {
         var random = new Random(seed);
         byte[] sound = seed % 2 == 0 ? withFreelistAndNesting() : SnapshotImage.small();
         OptionalLong finished = Scans.scan(sound).compactRevision();
@@ -51,10 +51,10 @@ class SnapshotScannerMutationTest {
     }
 
     /**
-     * What the two readers disagree about.
+     * Returns any difference between the two readers.
      *
-     * @param finished the undamaged compaction: with another one, rows that it should have removed are still there, and random access does not look
-     *     for those
+     * @param finished the undamaged compaction. With any other value, rows that it should have removed still exist, and
+     *     random access does not expect those
      */
     private Optional<String> disagreement(byte[] snapshot, OptionalLong finished) throws Exception {
         Path path = Files.write(directory.resolve("damaged.db"), snapshot);
@@ -121,7 +121,7 @@ class SnapshotScannerMutationTest {
         MemorySegment.ofArray(snapshot).set(PageLayout.U64, at, value);
     }
 
-    /** Two elements of a page change places. */
+    /** Swaps two elements of a page. */
     private static void swapEntries(byte[] snapshot, int page, Random random) {
         int one = page + PageLayout.PAGE_HEADER + random.nextInt(4) * PageLayout.LEAF_ELEMENT;
         int other = page + PageLayout.PAGE_HEADER + random.nextInt(4) * PageLayout.LEAF_ELEMENT;

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Files of the real bbolt in shapes that an etcd on this machine will not make, scanned in one pass and held against etcdutl. */
+/** Scans real bbolt files in shapes that a local etcd does not produce, and compares with etcdutl. */
 class SnapshotScannerShapesTest {
     private static final ScanOptions ANY =
             ScanOptions.snapshot().trailer(TrailerPolicy.OPTIONAL).collectingRows(Scans.BUDGET);

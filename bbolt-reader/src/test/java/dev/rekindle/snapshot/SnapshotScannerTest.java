@@ -15,12 +15,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the scanner makes of a small snapshot that is known to the byte. */
+/** Tests the scanner on a small snapshot with fully known content. */
 class SnapshotScannerTest {
     private static final byte[] SMALL = SnapshotImage.small();
 
     @Test
-    void reportsWhatTheSnapshotSays() throws Exception {
+    void reportsSnapshotContent() throws Exception {
         SnapshotReport report = Scans.scan(SMALL);
 
         assertThat(report.size()).isEqualTo(SMALL.length);
@@ -90,7 +90,7 @@ class SnapshotScannerTest {
     }
 
     @Test
-    void announcesTheLengthOnceTheMetasAreThere() throws Exception {
+    void announcesLengthAfterMetas() throws Exception {
         byte[] large = SnapshotImage.sealed(SnapshotImage.smallPages()
                 .leaf(400, dev.rekindle.bbolt.BboltImage.entry("unreachable", ""))
                 .bytes());
@@ -102,7 +102,7 @@ class SnapshotScannerTest {
     }
 
     @Test
-    void leavesLiveKeysAndHashOutWhenTheBudgetIsSpent() throws Exception {
+    void omitsLiveKeysAndHashWhenOverBudget() throws Exception {
         SnapshotReport with = Scans.scan(SMALL);
         SnapshotReport without = Scans.scan(SMALL, ScanOptions.snapshot().collectingRows(1500));
 
@@ -114,7 +114,7 @@ class SnapshotScannerTest {
     }
 
     @Test
-    void takesABareCopyWhenThatIsAllowed() throws Exception {
+    void acceptsBareCopyIfAllowed() throws Exception {
         byte[] bare = Arrays.copyOf(SMALL, SMALL.length - 32);
         byte[] grown = Arrays.copyOf(bare, bare.length + 10 * 512);
 
@@ -143,8 +143,8 @@ class SnapshotScannerTest {
     }
 
     @Test
-    void namesTheClusterOfTheStoredMembers() throws Exception {
-        // etcd-internals: three members with peer URLs http://127.0.0.1:12380, 22380, 32380 and a token of their own.
+    void computesClusterIdFromMembers() throws Exception {
+        // Three members with peer URLs http://127.0.0.1:12380, 22380, 32380 and their own token.
         var report = Scans.scan(SMALL);
         var ids = ByteBuffer.allocate(24);
         report.members().forEach(member -> ids.putLong(member.id()));

@@ -17,7 +17,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Files of the real bbolt in shapes that an etcd on this machine will not make, held against etcdutl and {@code bbolt check}. */
+/**
+ * Reads real bbolt files in shapes that a local etcd does not produce, and compares with etcdutl and {@code bbolt
+ * check}.
+ */
 class SnapshotShapesTest {
     @TempDir
     private Path directory;
@@ -103,7 +106,7 @@ class SnapshotShapesTest {
         }
     }
 
-    /** Where the next file goes. */
+    /** Returns the path for the next file. */
     private Path file() throws IOException {
         return Files.createTempDirectory(directory, "boltgen").resolve("db");
     }

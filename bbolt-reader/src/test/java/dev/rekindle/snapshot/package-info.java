@@ -1,4 +1,4 @@
-/** Specifications of the etcd schema on top of bbolt. */
+/** Tests of the etcd schema on top of bbolt. */
 @NullMarked
 package dev.rekindle.snapshot;
 

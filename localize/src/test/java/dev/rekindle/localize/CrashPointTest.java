@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Ends a restore before each single change of the disk, and runs it again: it always completes. */
+/** Kills a restore before each disk change and checks that the next run completes it. */
 @ExtendWith(SmallSnapshot.Resolver.class)
 class CrashPointTest {
     private static final PipelineShape SMALL_CHUNKS = new PipelineShape(8 << 10, 3, 16 << 10);
@@ -26,14 +26,14 @@ class CrashPointTest {
     @TempDir(factory = InMemory.class)
     private Path directory;
 
-    /** The run ends here; an error, so that nothing in the engine cleans up after it. */
+    /** Simulates a kill. It is an Error, so that the engine does not clean up. */
     private static final class Killed extends Error {
         private static final long serialVersionUID = 1L;
     }
 
     @ParameterizedTest
     @EnumSource
-    void completesOnTheNextRunWhereverItWasKilled(Scenario scenario, SmallSnapshot snapshot) throws Exception {
+    void completesAfterKillAtAnyPoint(Scenario scenario, SmallSnapshot snapshot) throws Exception {
         Path golden = directory.resolve("golden");
         scenario.prepare(golden);
         List<CrashPoint> points = new ArrayList<>();

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** A disk that does all another disk does; for those that change one thing. */
+/** A forwarding disk, for tests that override one operation. */
 class DelegatingDisk implements Disk {
     private final Disk disk;
 

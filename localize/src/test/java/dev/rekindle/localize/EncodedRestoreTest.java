@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Restores from encoded objects, told by a ticket; and what a target shows when the object is not what it should be. */
+/** Tests restores from encoded objects described by a ticket, and the target's state if the object is invalid. */
 @ExtendWith(SmallSnapshot.Resolver.class)
 class EncodedRestoreTest {
     private static final String AES = "aes256-gcm-hkdf-1mb";
@@ -47,7 +47,7 @@ class EncodedRestoreTest {
     }
 
     @Test
-    void publishesNothingOfAnObjectThatCannotBeOpened() throws Exception {
+    void publishesNothingIfDecodingFails() throws Exception {
         byte[] sealed = Sealed.encrypt(plain);
         byte[] damaged = sealed.clone();
         damaged[sealed.length / 2] ^= 4;

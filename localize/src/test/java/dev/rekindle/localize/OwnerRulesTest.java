@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The table of pods that were seen on a real cluster: who the process is, who owns data directory and old member, and what must come of it. */
+/** Tests the ownership rules against combinations of process user and directory owners seen on a real cluster. */
 class OwnerRulesTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource({
@@ -21,7 +21,7 @@ class OwnerRulesTest {
         "not root keeps its own user,                      1001,    0:0:777,        1000:1000:700,     1001:1000, 700,         600",
         "data directory of etcd's user,                    0,       999:999:700,    ,                  999:999,   700,         600",
     })
-    void followsTheSurroundings(
+    void inheritsOwnerAndModes(
             String pod, int process, String dataDir, String oldMember, String owner, String directories, String files) {
         OwnerRules rules = OwnerRules.of(
                 new Ownership.Inherited(),

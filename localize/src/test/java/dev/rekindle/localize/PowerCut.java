@@ -17,25 +17,25 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a disk holds after the power went while some changes were under way. Content is durable once its file was synced; a change of names
- * once one of the directories that it touches was synced (a journal holds both halves of a rename, or none). What was not synced may have
- * reached the disk or not: {@link Luck} picks.
+ * Simulates the disk state after a power cut. Content is durable once its file is synced. A name change is durable once
+ * one of its directories is synced (a journal has both halves of a rename, or neither). {@link Luck} selects which
+ * unsynced changes reached the disk.
  */
 final class PowerCut {
     private final Node root = new Node(Kind.DIRECTORY);
     private final List<NameChange> nameChanges = new ArrayList<>();
 
-    /** What became of that which was not synced. */
+    /** Which unsynced changes survive. */
     enum Luck {
-        /** None of it reached the disk. */
+        /** None. */
         NOTHING_UNSYNCED,
-        /** All of it did. */
+        /** All. */
         EVERYTHING,
-        /** The names did, the content did not: files of the right name, empty or old. */
+        /** Names but not content: files have the right name but are empty or stale. */
         NAMES_ONLY,
-        /** The content did, the names did not. */
+        /** Content but not names. */
         CONTENT_ONLY,
-        /** Only the last change of a name did: it overtook all before it. */
+        /** Only the last name change, reordered before all earlier ones. */
         LAST_NAME_FIRST
     }
 
@@ -44,7 +44,7 @@ final class PowerCut {
         DIRECTORY
     }
 
-    /** A file or directory, whatever its name. */
+    /** A file or directory, independent of its name. */
     private static final class Node {
         final Kind kind;
         final Map<String, Node> now = new TreeMap<>();

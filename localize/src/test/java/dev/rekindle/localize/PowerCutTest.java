@@ -19,8 +19,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Cuts the power after each single change of the disk, with every kind of luck for what was not synced: what etcd would find is the old state
- * or the new one, and the next run completes.
+ * Cuts the power after each disk change, with every outcome for unsynced changes. etcd must find the old state or the
+ * new one, and the next run must complete.
  */
 @ExtendWith(SmallSnapshot.Resolver.class)
 @Timeout(600)
@@ -62,7 +62,7 @@ class PowerCutTest {
             throws IOException {
         Path member = root.resolve("data/member");
         if (Files.isRegularFile(member)) {
-            // etcd cannot start from a file: between the two volumes of a member there is neither old nor new.
+            // The boot blocker keeps etcd from starting while the two volumes are inconsistent.
             assertThat(scenario.hasWalDirectory()).as(where).isTrue();
             return;
         }

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
-/** The real disk without the waiting for it: thousands of runs need no durability. May also be one that cannot exchange names. */
+/** The real disk without syncs, for speed. Can also simulate a file system without atomic exchange. */
 final class QuickDisk extends DelegatingDisk {
     private final Exchanges exchanges;
 

@@ -11,23 +11,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A disk that notes every change below a root, in order, so that {@link PowerCut} can tell what a power cut would have left of them. */
+/** Records every change below a root in order, for replay by {@link PowerCut}. */
 final class RecordingDisk extends DelegatingDisk {
     private final Path root;
     private final List<Change> changes = new ArrayList<>();
 
-    /** One change, or one demand for durability. Paths are relative to the root. */
+    /** One change or sync. Paths are relative to the root. */
     sealed interface Change {
-        /** A directory appeared. */
         record MakeDirectory(Path path) implements Change {}
 
-        /** An empty file appeared. */
         record MakeFile(Path path) implements Change {}
 
-        /** Bytes were written. */
         record Write(Path path, long position, ByteBuffer bytes) implements Change {}
 
-        /** A file was cut. */
         record Truncate(Path path, long size) implements Change {}
 
         /** A file's content must survive from here on. */
@@ -36,13 +32,12 @@ final class RecordingDisk extends DelegatingDisk {
         /** A directory's names must survive from here on. */
         record SyncDirectory(Path path) implements Change {}
 
-        /** A name moved. */
         record Rename(Path from, Path to) implements Change {}
 
         /** Two names were swapped. */
         record Swap(Path one, Path other) implements Change {}
 
-        /** A name went, with all below it. */
+        /** A path was deleted recursively. */
         record Delete(Path path) implements Change {}
     }
 

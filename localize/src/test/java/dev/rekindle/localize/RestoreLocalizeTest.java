@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The program as a pod would run it: a process of its own, with options, a ticket directory and etcd's command. */
+/** Runs the program as a pod does: as a separate process with options, a ticket directory and etcd's command. */
 @ExtendWith(SmallSnapshot.Resolver.class)
 class RestoreLocalizeTest {
     @TempDir
@@ -34,7 +34,7 @@ class RestoreLocalizeTest {
     }
 
     @Test
-    void endsWithOneLineThatSaysWhatWasDone() throws Exception {
+    void endsWithOneResultLine() throws Exception {
         Run run = start("--token=t1", "--role=Member").end();
 
         assertThat(run.exit()).isZero();
@@ -48,7 +48,7 @@ class RestoreLocalizeTest {
     }
 
     @Test
-    void hasNothingToDoTheSecondTimeEvenWithoutItsTicket() throws Exception {
+    void secondRunDoesNothingEvenWithoutTicket() throws Exception {
         start("--token=t1", "--role=Seed").end();
         Files.move(ticket, directory.resolve("gone"), StandardCopyOption.ATOMIC_MOVE);
 
@@ -59,7 +59,7 @@ class RestoreLocalizeTest {
     }
 
     @Test
-    void putsOldDataBackWithoutATicketAndSaysWhereTheRestoredLies() throws Exception {
+    void rollsBackWithoutTicketAndReportsRestoredDataPath() throws Exception {
         Files.createDirectories(directory.resolve("data/member/snap"));
         Files.writeString(directory.resolve("data/member/snap/db"), "old");
         Files.writeString(ticket.resolve("existing-data"), "Archive");
@@ -78,7 +78,7 @@ class RestoreLocalizeTest {
     }
 
     @Test
-    void saysWhereTheOldDataLiesTheSecondTimeToo() throws Exception {
+    void secondRunAlsoReportsArchivePath() throws Exception {
         Files.createDirectories(directory.resolve("data/member/snap"));
         Files.writeString(directory.resolve("data/member/snap/db"), "old");
         Files.writeString(ticket.resolve("existing-data"), "Archive");
@@ -90,7 +90,7 @@ class RestoreLocalizeTest {
     }
 
     @Test
-    void readsItsOrderFromTheEnvironmentToo() throws Exception {
+    void readsOptionsFromEnvironment() throws Exception {
         Run run = start(Map.of("REKINDLE_TOKEN", "t1", "REKINDLE_ROLE", "Joiner"), List.of())
                 .end();
 
@@ -112,7 +112,7 @@ class RestoreLocalizeTest {
         "40,  BadRequest,      sise=1",
         "40,  BadRequest,      url=https://user:secret@host/",
     })
-    void tellsByExitCodeAndReasonHowItEnded(int exit, String reason, String argument) throws Exception {
+    void reportsExitCodeAndReason(int exit, String reason, String argument) throws Exception {
         List<String> options = new ArrayList<>(List.of("--token=t1"));
         if (argument.startsWith("--")) {
             options.add(argument);
@@ -130,7 +130,7 @@ class RestoreLocalizeTest {
     }
 
     @Test
-    void twoOnOneDirectoryTakeTurns() throws Exception {
+    void serializesConcurrentRunsOnOneDirectory() throws Exception {
         List<Run> runs = new ArrayList<>();
         for (int i = 0; i < 4; i++) {
             runs.add(start("--token=t1", "--role=Member"));
@@ -190,7 +190,7 @@ class RestoreLocalizeTest {
         return new Run(builder.start(), output, log);
     }
 
-    /** A run of the program; what it wrote may be asked for once it has ended. */
+    /** A run of the program. Its output is available after it exits. */
     private record Run(Process process, Path outputFile, Path terminationLog) {
         Run end() throws InterruptedException {
             assertThat(process.waitFor(5, TimeUnit.MINUTES))

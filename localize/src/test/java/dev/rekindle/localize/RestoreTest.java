@@ -38,7 +38,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a restore does to a target, seen from outside. */
+/** Black-box tests of a restore's effect on its target. */
 @ExtendWith(SmallSnapshot.Resolver.class)
 class RestoreTest {
     @TempDir
@@ -55,7 +55,7 @@ class RestoreTest {
     }
 
     @Test
-    void makesAMemberWithTheModesThatEtcdWantsAndLeavesNothingElse() throws Exception {
+    void createsMemberWithEtcdModesAndNoLeftovers() throws Exception {
         RestoreResult result = run(request("t1"));
 
         assertThat(result).isInstanceOfSatisfying(RestoreResult.Restored.class, restored -> {
@@ -92,7 +92,7 @@ class RestoreTest {
     }
 
     @Test
-    void takesAwayTheDirectoriesThatItMadeForASnapshotThatItThenRefused() throws Exception {
+    void deletesCreatedDirectoriesIfSnapshotIsRejected() throws Exception {
         Files.createDirectory(directory.resolve("a"));
         RestoreRequest damaged = request("t1", content(flipped(), Acceptance.USUAL), ExistingData.REFUSE);
 
@@ -102,7 +102,7 @@ class RestoreTest {
     }
 
     @Test
-    void leavesAnEmptyDirectoryThatWasThereBefore() throws Exception {
+    void keepsExistingEmptyDirectory() throws Exception {
         Files.createDirectories(dataDir);
         RestoreRequest damaged = request("t1", content(flipped(), Acceptance.USUAL), ExistingData.REFUSE);
 
@@ -112,7 +112,7 @@ class RestoreTest {
     }
 
     @Test
-    void saysThatTheDataDirectoryIsALinkThatLeadsNowhere() throws Exception {
+    void reportsDanglingDataDirectoryLink() throws Exception {
         Files.createDirectories(directory.resolve("a/b"));
         Files.createSymbolicLink(dataDir, directory.resolve("not-mounted"));
 
@@ -122,7 +122,7 @@ class RestoreTest {
     }
 
     @Test
-    void saysThatTheDataDirectoryIsAFile() throws Exception {
+    void reportsDataDirectoryThatIsAFile() throws Exception {
         Files.createDirectories(dataDir.getParent());
         Files.writeString(dataDir, "notes");
 
@@ -155,7 +155,7 @@ class RestoreTest {
     }
 
     @Test
-    void movesOldDataToTheArchiveOnlyOnceTheNewIsProved() throws Exception {
+    void archivesOldDataOnlyAfterVerification() throws Exception {
         oldMember();
         Map<String, String> old = Trees.of(dataDir.resolve("member"));
         RestoreRequest damaged = request("t1", content(flipped(), Acceptance.USUAL), ExistingData.ARCHIVE);
@@ -175,7 +175,7 @@ class RestoreTest {
     }
 
     @Test
-    void countsAMemberToWhichNoKeyWasEverWrittenAsEmptyAndKeepsItAside() throws Exception {
+    void treatsNeverWrittenMemberAsEmptyAndArchivesIt() throws Exception {
         Trees.copy(snapshot.neverWritten(), dataDir);
 
         RestoreResult result = run(request("t1"));
@@ -185,7 +185,7 @@ class RestoreTest {
     }
 
     @Test
-    void isNotHinderedByWhatIsNotEtcds() throws Exception {
+    void ignoresUnrelatedFiles() throws Exception {
         Files.createDirectories(dataDir.resolve("lost+found"));
         Files.writeString(dataDir.resolve("notes.txt"), "mine");
 
@@ -196,7 +196,7 @@ class RestoreTest {
     }
 
     @Test
-    void doesNotFollowALinkInThePlaceOfTheMember() throws Exception {
+    void doesNotFollowMemberSymlink() throws Exception {
         Files.createDirectories(dataDir);
         Files.createSymbolicLink(dataDir.resolve("member"), directory);
 
@@ -233,7 +233,7 @@ class RestoreTest {
     @EnumSource(
             value = Reason.class,
             names = {"SIZE_MISMATCH", "DIGEST_MISMATCH", "REVISION_MISMATCH", "HASH_KV_MISMATCH", "FOREIGN_CLUSTER"})
-    void refusesASnapshotThatIsNotTheExpectedOne(Reason reason) throws Exception {
+    void rejectsSnapshotThatIsNotTheExpectedOne(Reason reason) throws Exception {
         Expectations right = expectations();
         Expectations wrong = new Expectations(
                 reason == Reason.SIZE_MISMATCH ? OptionalLong.of(4096) : right.size(),
@@ -288,7 +288,7 @@ class RestoreTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"3.4", "2.3"})
-    void refusesASnapshotThatIsNewerThanTheTarget(String version) {
+    void rejectsSnapshotThatIsNewerThanTheTarget(String version) {
         PreparedSnapshot of36 = SnapshotShape.ONE_KEY.of(EtcdVersion.V3_6);
         Acceptance acceptance = new Acceptance(
                 Expectations.NONE, TrailerPolicy.REQUIRED, Acceptance.EmptyKeyspace.REFUSED, EtcdMinor.parse(version));
@@ -299,7 +299,7 @@ class RestoreTest {
     }
 
     @Test
-    void refusesAStoreWithoutKeysUnlessItIsAllowed() throws Exception {
+    void rejectsStoreWithoutKeysUnlessItIsAllowed() throws Exception {
         Path bare = snapshot.neverWritten().resolve("member/snap/db");
         Acceptance refused = new Acceptance(
                 Expectations.NONE, TrailerPolicy.OPTIONAL, Acceptance.EmptyKeyspace.REFUSED, Optional.empty());
@@ -315,7 +315,7 @@ class RestoreTest {
     }
 
     @Test
-    void saysBeforeReadingThatTheVolumeIsTooSmall() {
+    void reportsTooSmallVolumeBeforeReading() {
         DelegatingDisk small = new DelegatingDisk(disk) {
             @Override
             public long usableSpace(Path path) {
@@ -331,7 +331,7 @@ class RestoreTest {
     }
 
     @Test
-    void refusesAnIdentityThatEtcdWouldRefuseBeforeTouchingAnything() {
+    void rejectsInvalidIdentityBeforeAnyChange() {
         Content content = new Content.FromSnapshot(
                 new FileSource(snapshot.file()),
                 new MemberPlan("m1", "m2=http://127.0.0.1:2380", "http://127.0.0.1:2380", "token"),
@@ -344,7 +344,7 @@ class RestoreTest {
     }
 
     @Test
-    void namesAMissingSnapshotFile() {
+    void reportsMissingSnapshotFile() {
         RestoreRequest request =
                 request("t1", content(directory.resolve("nothing.db"), Acceptance.USUAL), ExistingData.REFUSE);
 
@@ -355,7 +355,7 @@ class RestoreTest {
     }
 
     @Test
-    void makesAJoinerStartEmptyOnceAndForAll() throws Exception {
+    void emptiesJoinerOnlyOnce() throws Exception {
         oldMember();
         Map<String, String> old = Trees.of(dataDir.resolve("member"));
         RestoreRequest joiner = request("t1", new Content.Nothing(), ExistingData.ARCHIVE);
@@ -373,7 +373,7 @@ class RestoreTest {
     }
 
     @Test
-    void doesNotMoveAJoinersDataWithoutLeave() throws Exception {
+    void keepsJoinerDataUnlessArchivingIsAllowed() throws Exception {
         oldMember();
 
         assertThatExceptionOfType(TargetRefusedException.class)
@@ -382,7 +382,7 @@ class RestoreTest {
     }
 
     @Test
-    void givesTheGroupItsRightsWhereTheVolumeBelongsToAGroup() throws Exception {
+    void grantsGroupAccessOnGroupOwnedVolume() throws Exception {
         Files.createDirectories(dataDir);
         disk.setMode(dataDir, 02775);
 
@@ -394,7 +394,7 @@ class RestoreTest {
     }
 
     @Test
-    void givesTheFilesToItsOwnUserWhenToldTo() throws Exception {
+    void setsOwnerToCurrentUser() throws Exception {
         Files.createDirectories(dataDir);
         DiskEntry own = entry("");
 
@@ -405,7 +405,7 @@ class RestoreTest {
 
     /** Only root may do that. For all others the restore fails, and publishes nothing. */
     @Test
-    void givesTheFilesToAnotherUserOrFails() throws Exception {
+    void setsAnotherOwnerOrFails() throws Exception {
         Files.createDirectories(dataDir);
         boolean root = entry("").uid() == 0;
 
@@ -459,7 +459,7 @@ class RestoreTest {
         return new Acceptance(expectations, TrailerPolicy.REQUIRED, Acceptance.EmptyKeyspace.REFUSED, Optional.empty());
     }
 
-    /** What the file and the etcd that it was taken of say. */
+    /** Returns the values from the snapshot file and its source etcd. */
     private Expectations expectations() {
         SnapshotFacts facts = snapshot.facts();
         return new Expectations(

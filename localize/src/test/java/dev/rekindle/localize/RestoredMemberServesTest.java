@@ -66,10 +66,10 @@ class RestoredMemberServesTest {
         }
     }
 
-    /** The barrier between two volumes rests on this. */
+    /** The boot blocker relies on this. */
     @ParameterizedTest
     @EnumSource
-    void noEtcdStartsWhereTheMemberIsAFile(EtcdVersion version) throws Exception {
+    void etcdDoesNotStartIfMemberIsAFile(EtcdVersion version) throws Exception {
         Path dataDir = Files.createDirectories(directory.resolve("data"));
         Files.write(dataDir.resolve("member"), new Barrier("t", Optional.of(directory), Barrier.Then.MEMBER).toBytes());
 

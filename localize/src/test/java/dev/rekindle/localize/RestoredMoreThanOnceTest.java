@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A member that is restored and rolled back again and again: each rollback finds what its own restore has moved aside, whatever else lies beside it. */
+/** Restores and rolls back a member repeatedly. Each rollback must find its own restore's archive among the others. */
 @ExtendWith(SmallSnapshot.Resolver.class)
 class RestoredMoreThanOnceTest {
     @TempDir
@@ -25,7 +25,7 @@ class RestoredMoreThanOnceTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void goesBackStepByStep(boolean hasWalDirectory, SmallSnapshot snapshot) throws Exception {
+    void rollsBackOneRestoreAtATime(boolean hasWalDirectory, SmallSnapshot snapshot) throws Exception {
         Optional<Path> wal = hasWalDirectory ? Optional.of(directory.resolve("wal")) : Optional.empty();
         var target = new Target(directory.resolve("data"), wal, ExistingData.ARCHIVE, new Ownership.Inherited());
         Files.createDirectories(directory.resolve("data/member/snap"));
@@ -61,7 +61,7 @@ class RestoredMoreThanOnceTest {
         assertThat(served(target)).as("after the rollback of " + token).isEqualTo(before.pop());
     }
 
-    /** What etcd would start with. */
+    /** Returns the files that etcd would start from. */
     private static Map<String, String> served(Target target) throws Exception {
         Map<String, String> files = Trees.of(target.dataDir().resolve("member"));
         if (target.walDir().isPresent()) {

@@ -22,8 +22,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Ends a rollback before each single change of the disk, and cuts the power after each: the next run completes it, nothing of either side is lost, and
- * whoever else comes in between finds the one or the other.
+ * Kills a rollback before each disk change, and cuts the power after each. The next run must complete it, neither old
+ * nor restored data may be lost, and no other process may see a mix of both.
  */
 @ExtendWith(SmallSnapshot.Resolver.class)
 @Timeout(600)
@@ -34,14 +34,14 @@ class RollbackCrashTest {
     @TempDir(factory = InMemory.class)
     private Path directory;
 
-    /** The run ends here; an error, so that nothing in the engine cleans up after it. */
+    /** Simulates a kill. It is an Error, so that the engine does not clean up. */
     private static final class Killed extends Error {
         private static final long serialVersionUID = 1L;
     }
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.MATCH_ALL, names = "^(ARCHIVE|JOINER).*")
-    void completesOnTheNextRunWhereverItWasKilled(Scenario scenario, SmallSnapshot snapshot) throws Exception {
+    void completesAfterKillAtAnyPoint(Scenario scenario, SmallSnapshot snapshot) throws Exception {
         Path before = before(scenario);
         Path served = served(scenario, snapshot);
         int changes = changes(scenario, served);
@@ -59,7 +59,7 @@ class RollbackCrashTest {
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.MATCH_ALL, names = "^(ARCHIVE|JOINER).*")
-    void bringsTheOldDataBackWhereverTheRestoreWasKilled(Scenario scenario, SmallSnapshot snapshot) throws Exception {
+    void recoversOldDataAfterRestoreKilledAtAnyPoint(Scenario scenario, SmallSnapshot snapshot) throws Exception {
         Path before = before(scenario);
         AtomicInteger changes = new AtomicInteger();
         Path golden = copy(before, "golden");
@@ -83,8 +83,7 @@ class RollbackCrashTest {
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.MATCH_ALL, names = "^(ARCHIVE|JOINER).*")
-    void theSameRestoreNeverBeginsAgainInAVolumeThatIsBeingRolledBack(Scenario scenario, SmallSnapshot snapshot)
-            throws Exception {
+    void restoreNeverRestartsDuringItsRollback(Scenario scenario, SmallSnapshot snapshot) throws Exception {
         Path before = before(scenario);
         Path served = served(scenario, snapshot);
         int changes = changes(scenario, served);
@@ -134,8 +133,7 @@ class RollbackCrashTest {
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.MATCH_ALL, names = "^(ARCHIVE|JOINER).*")
-    void leavesOneOfTheTwoWhenThePowerGoesAndCompletesOnTheNextRun(Scenario scenario, SmallSnapshot snapshot)
-            throws Exception {
+    void staysConsistentAfterPowerCutAndCompletesOnNextRun(Scenario scenario, SmallSnapshot snapshot) throws Exception {
         Path before = before(scenario);
         Path served = served(scenario, snapshot);
         Path live = copy(served, "live");
@@ -160,7 +158,7 @@ class RollbackCrashTest {
         assertThat(seen.size()).isGreaterThan(5);
     }
 
-    /** Where there is a member that etcd could start from, it and its WAL are of one side. */
+    /** Asserts that a bootable member and its WAL are both old or both restored. */
     private static void assertNoMixture(String where, Path root, Path before, Path served) throws IOException {
         if (Files.isDirectory(root.resolve("data/member"))) {
             assertThat(Scenario.withoutOurs(root))
@@ -188,7 +186,7 @@ class RollbackCrashTest {
         }
     }
 
-    /** Every member that is kept anywhere among our directories. */
+    /** Returns every member kept in the work directories. */
     private static List<Map<String, String>> keptMembers(Path root) throws IOException {
         List<Map<String, String>> kept = new ArrayList<>();
         for (String name : Scenario.names(root.resolve("data/.rekindle"))) {
@@ -238,7 +236,7 @@ class RollbackCrashTest {
                 .isTrue();
     }
 
-    /** Ends a run before the change with this number. Whether it had so many. */
+    /** Kills a run before the given change. Returns whether the run got that far. */
     private static boolean killAt(int change, Killable run) throws Exception {
         AtomicInteger count = new AtomicInteger();
         try {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a rollback does to a target, seen from outside. */
+/** Black-box tests of a rollback's effect on its target. */
 @ExtendWith(SmallSnapshot.Resolver.class)
 class RollbackTest {
     @TempDir
@@ -73,14 +73,14 @@ class RollbackTest {
     }
 
     @Test
-    void leavesAVolumeAloneThatHoldsNothing() throws Exception {
+    void leavesEmptyVolumeUnchanged() throws Exception {
         assertThat(rollBack("t1")).isEqualTo(new RollbackResult.Unchanged(Optional.empty()));
 
         assertThat(dataDir).doesNotExist();
     }
 
     @Test
-    void takesBackItsOwnRestoreAloneAndNotTheOneBefore() throws Exception {
+    void rollsBackOnlyItsOwnRestore() throws Exception {
         oldMember("old");
         restore("t1");
         Map<String, String> first = Trees.of(dataDir.resolve("member"));
@@ -93,7 +93,7 @@ class RollbackTest {
     }
 
     @Test
-    void refusesAMemberThatIsNeitherTheRestoredNorTheOldOne() throws Exception {
+    void rejectsMemberThatIsNeitherTheRestoredNorTheOldOne() throws Exception {
         oldMember("old");
         restore("t1");
         Files.move(dataDir.resolve("member"), directory.resolve("elsewhere"));
@@ -106,7 +106,7 @@ class RollbackTest {
     }
 
     @Test
-    void refusesToLeaveAMemberWithoutDataThatHadNone() throws Exception {
+    void rejectsRollbackWithoutOldData() throws Exception {
         restore("t1");
         Map<String, String> before = Trees.of(dataDir);
 
@@ -129,7 +129,7 @@ class RollbackTest {
     }
 
     @Test
-    void putsTheOldMemberBackWhereNoneIsInItsPlace() throws Exception {
+    void movesOldMemberBackIfMemberIsMissing() throws Exception {
         oldMember("old");
         restore("t1");
         Files.move(dataDir.resolve("member"), directory.resolve("elsewhere"));
@@ -140,7 +140,7 @@ class RollbackTest {
     }
 
     @Test
-    void aRestoreThatWasTakenBackIsNotBegunAgain() throws Exception {
+    void rolledBackRestoreDoesNotRunAgain() throws Exception {
         oldMember("old");
         restore("t1");
         rollBack("t1");
@@ -153,7 +153,7 @@ class RollbackTest {
     }
 
     @Test
-    void refusesATokenThatWouldLeadOutOfTheDirectory() {
+    void rejectsTokenWithPathTraversal() {
         assertThatExceptionOfType(UsageException.class).isThrownBy(() -> rollBack("../../x"));
     }
 

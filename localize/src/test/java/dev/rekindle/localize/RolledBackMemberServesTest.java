@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Real etcd, started from what a rollback put back: the cluster from before the restore, with every write that it had taken. */
+/** Starts a real etcd after a rollback and expects the old cluster with all its writes. */
 @ExtendWith(SmallSnapshot.Resolver.class)
 class RolledBackMemberServesTest {
     @TempDir
@@ -62,7 +62,7 @@ class RolledBackMemberServesTest {
         }
     }
 
-    /** Where a member's WAL lies. */
+    /** The location of a member's WAL. */
     enum Wal {
         INSIDE,
         ELSEWHERE;
@@ -78,7 +78,7 @@ class RolledBackMemberServesTest {
         }
     }
 
-    /** The members of one start. */
+    /** The members that were started together. */
     private record Members(List<EtcdProcess> processes) implements AutoCloseable {
         static Members start(ClusterPlan plan, Path root, Wal wal) throws Exception {
             List<EtcdProcess> processes = new ArrayList<>();

@@ -13,27 +13,27 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 
-/** A target in some state and a restore of it: what the crash tests kill, in a directory that holds data and WAL directory. */
+/** An initial target state and a restore for the crash tests. One root contains the data and WAL directories. */
 enum Scenario {
     /** Into a directory that does not exist. */
     FRESH,
     /** Old data is archived, by an exchange. */
     ARCHIVE,
-    /** Old data is archived where the file system cannot exchange names. */
+    /** Old data is archived on a file system without atomic exchange. */
     ARCHIVE_WITHOUT_EXCHANGE,
     /** A separate WAL directory, nothing there before. */
     WAL_DIRECTORY,
-    /** The same where the file system cannot exchange names. */
+    /** The same on a file system without atomic exchange. */
     WAL_DIRECTORY_WITHOUT_EXCHANGE,
     /** A separate WAL directory, old data in both. */
     ARCHIVE_WAL_DIRECTORY,
-    /** The same where the file system cannot exchange names. */
+    /** The same on a file system without atomic exchange. */
     ARCHIVE_WAL_DIRECTORY_WITHOUT_EXCHANGE,
     /** A joiner with old data. */
     JOINER,
     /** A joiner with old data and a separate WAL directory. */
     JOINER_WAL_DIRECTORY,
-    /** The same where the file system cannot exchange names. */
+    /** The same on a file system without atomic exchange. */
     JOINER_WAL_DIRECTORY_WITHOUT_EXCHANGE;
 
     static final String TOKEN = "tok-1";
@@ -54,7 +54,7 @@ enum Scenario {
         return !name().endsWith("WITHOUT_EXCHANGE");
     }
 
-    /** Puts into {@code root} what was there before: data that no restore put there. */
+    /** Creates the old data in {@code root}. */
     void prepare(Path root) throws IOException {
         Files.createDirectories(root);
         if (hasOldData()) {
@@ -71,7 +71,7 @@ enum Scenario {
         }
     }
 
-    /** What etcd adds to a restored member before it turns out to be unfit; a joiner has got its own only now. */
+    /** Simulates etcd's writes before a rollback. For a joiner this creates the member. */
     void serve(Path root) throws IOException {
         write(root, "data/member/snap/served", "written since");
         write(
@@ -110,14 +110,14 @@ enum Scenario {
                 OptionalLong.empty());
     }
 
-    /** Everything below a directory that is not ours: what etcd has there, and what is of no concern. */
+    /** Returns everything below a directory except Rekindle's own files. */
     static Map<String, String> withoutOurs(Path root) throws IOException {
         Map<String, String> tree = Trees.of(root);
         tree.keySet().removeIf(name -> name.contains(".rekindle"));
         return tree;
     }
 
-    /** What the target must show after a restore that nothing interrupted. */
+    /** Returns the published files, for comparison with an uninterrupted restore. */
     static Map<String, String> published(Path root) throws IOException {
         Map<String, String> tree = Trees.of(root.resolve("data/member"));
         Map<String, String> wal = Trees.of(root.resolve("wal"));
@@ -128,7 +128,7 @@ enum Scenario {
         return tree;
     }
 
-    /** After a restore: nothing of ours is left but archives and a marker, and the old data is whole in exactly one archive. */
+    /** Asserts that only archives and a marker remain, and that exactly one archive has the complete old data. */
     void assertTidyWithOldDataArchived(Path root, Path before) throws IOException {
         List<String> work = names(root.resolve("data/.rekindle"));
         assertThat(work).allMatch(name -> name.startsWith("archive-") || (isJoiner() && name.startsWith("joiner-")));

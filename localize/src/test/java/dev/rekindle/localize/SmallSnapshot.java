@@ -16,14 +16,13 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
- * A small snapshot of a real etcd with history, deletes and a compaction in it, and a copy of the data directory of a real etcd to which no
- * key was ever written. Made once for all tests that ask for it.
+ * A small snapshot of a real etcd with history, deletes and a compaction, plus the data directory of a real etcd to
+ * which no key was ever written. Created once and shared by all tests.
  *
- * @param directory holds both
- * @param file the snapshot
- * @param keys what etcd listed when it was taken
- * @param facts what is known of it by the file and by that etcd
- * @param later that etcd's hash at the snapshot's revision, after a compaction that the snapshot does not have
+ * @param directory contains both
+ * @param keys what etcd listed when the snapshot was taken
+ * @param facts values from the file and its source etcd
+ * @param later that etcd's hash at the snapshot's revision, after a later compaction
  * @param neverWritten the data directory of the other etcd, stopped
  */
 record SmallSnapshot(
@@ -31,7 +30,7 @@ record SmallSnapshot(
         implements AutoCloseable {
     static final EtcdVersion VERSION = EtcdVersion.V3_6;
 
-    /** Before one was handed over. */
+    /** A placeholder until the snapshot is injected. */
     static final SmallSnapshot NONE = new SmallSnapshot(
             Path.of(""),
             Path.of(""),
@@ -40,7 +39,7 @@ record SmallSnapshot(
             new KvHash(0, 0, 0),
             Path.of(""));
 
-    /** The revision of its etcd when it was taken. */
+    /** Returns etcd's revision at the time of the snapshot. */
     long revision() {
         return facts.revision();
     }
@@ -78,7 +77,7 @@ record SmallSnapshot(
         Trees.delete(directory);
     }
 
-    /** Hands it to tests as a parameter. */
+    /** Injects the snapshot as a test parameter. */
     static final class Resolver implements ParameterResolver {
         @Override
         public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code --role=Trial}: says what a restore by the same ticket would end with, as far as its source decides that, and writes nothing. */
+/** Tests that {@code --role=Trial} reports the same source errors as a restore, and writes nothing. */
 @ExtendWith(SmallSnapshot.Resolver.class)
 class SnapshotTrialTest {
     private static final String AES = "aes256-gcm-hkdf-1mb";
@@ -61,7 +61,7 @@ class SnapshotTrialTest {
     }
 
     @Test
-    void refusesAnObjectThatCannotBeOpened() throws Exception {
+    void rejectsUndecodableObject() throws Exception {
         encrypted(Sealed.encrypt(plain), AES, "ab".repeat(32));
         assertThat(reason()).isEqualTo("DecryptionFailed");
         encrypted(plain, AES, Sealed.KEY);
@@ -71,7 +71,7 @@ class SnapshotTrialTest {
     }
 
     @Test
-    void refusesAnObjectOfAnotherLength() throws Exception {
+    void rejectsWrongObjectLength() throws Exception {
         expect("size", plain.length + 1);
         assertThat(reason()).isEqualTo("SizeMismatch");
         expect("size", plain.length);
@@ -83,7 +83,7 @@ class SnapshotTrialTest {
     }
 
     @Test
-    void saysWhenTheObjectIsGone() throws Exception {
+    void reportsMissingObject() throws Exception {
         Files.delete(directory.resolve("object"));
 
         JsonObject end = trial();
@@ -93,7 +93,7 @@ class SnapshotTrialTest {
     }
 
     @Test
-    void readsOnlyTheBeginningOfASnapshotThatIsKnown() throws Exception {
+    void readsOnlyStartOfKnownSnapshot() throws Exception {
         Path file = directory.resolve("larger.db");
         try (EtcdProcess etcd = EtcdProcess.of(SmallSnapshot.VERSION).start()) {
             for (int i = 0; i < 40; i++) {
@@ -119,9 +119,9 @@ class SnapshotTrialTest {
         }
     }
 
-    /** Of an object without a manifest nobody knows more than its length. */
+    /** Without a manifest, only the object's length is known. */
     @Test
-    void readsAllOfASnapshotThatIsNotKnown() throws Exception {
+    void readsAllOfUnknownSnapshot() throws Exception {
         Files.delete(ticket.resolve("revision"));
         assertThat(trial().text("message")).contains("the whole snapshot was read");
 
@@ -139,7 +139,7 @@ class SnapshotTrialTest {
     }
 
     @Test
-    void writesNothingWhereItRuns() throws Exception {
+    void writesNoFiles() throws Exception {
         Map<String, String> before = Trees.of(directory);
         Path output = Files.createTempFile("trial", ".log");
         try {
@@ -172,7 +172,7 @@ class SnapshotTrialTest {
         return trial().text("reason");
     }
 
-    /** The last line of a run. */
+    /** Runs a trial and returns its last line. */
     private JsonObject trial() throws Exception {
         var out = new ByteArrayOutputStream();
         var program = new RestoreLocalize(
@@ -190,7 +190,7 @@ class SnapshotTrialTest {
         return end;
     }
 
-    /** An object store's answers to ranged requests, and how many bytes it was asked for. */
+    /** Serves ranged requests like an object store, and counts the requested bytes. */
     private static HttpServer serve(byte[] object, AtomicLong sent) throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {

@@ -66,7 +66,7 @@ class TicketTest {
     }
 
     @Test
-    void refusesAndDoesNotBumpWhereNothingElseIsSaid() throws Exception {
+    void defaultsToRefuseAndNoBump() throws Exception {
         put("url", "file:///backup/snapshot.db");
         put("bump-revision", "0");
 
@@ -104,7 +104,7 @@ class TicketTest {
     }
 
     @Test
-    void readsAPasswordAndPrintsOnlyWhose() throws Exception {
+    void readsPasswordAndPrintsOnlyUser() throws Exception {
         put("url", "file:///backup/snapshot.db");
         put("login-user", "root\n");
         put("login-hash", HASH + "\n");
@@ -120,7 +120,7 @@ class TicketTest {
         "login-hash, " + HASH + ", login-hash: requires login-user",
         "login-user, root, login-hash: is missing",
     })
-    void refusesHalfALogin(String file, String value, String message) throws Exception {
+    void rejectsIncompleteLogin(String file, String value, String message) throws Exception {
         put("url", "file:///backup/snapshot.db");
         put(file, value);
 
@@ -131,7 +131,7 @@ class TicketTest {
     }
 
     @Test
-    void refusesAPasswordInPlaceOfItsHashAndDoesNotRepeatIt() throws Exception {
+    void rejectsPlainPasswordWithoutQuotingIt() throws Exception {
         put("url", "file:///backup/snapshot.db");
         put("login-user", "root");
         put("login-hash", "my secret");
@@ -154,7 +154,7 @@ class TicketTest {
             data-key=5ec2                                       | data-key: requires encoding
             stored-size=12                                      | stored-size: requires encoding
             """)
-    void refusesAnEncodingThatMakesNoSense(String files, String message) throws Exception {
+    void rejectsInvalidEncoding(String files, String message) throws Exception {
         put("url", "file:///backup/snapshot.db");
         for (String file : files.split(";", -1)) {
             String[] nameAndValue = file.split("=", 2);
@@ -213,14 +213,14 @@ class TicketTest {
     }
 
     @Test
-    void refusesADirectoryThatIsNotThere() {
+    void rejectsMissingDirectory() {
         assertThatExceptionOfType(UsageException.class)
                 .isThrownBy(() -> Ticket.read(directory.resolve("missing")))
                 .withMessageContaining("missing");
     }
 
     @Test
-    void refusesAFileOfAbsurdLength() throws Exception {
+    void rejectsOversizedFile() throws Exception {
         put("url", "x".repeat(20_000));
 
         assertThatExceptionOfType(UsageException.class)
@@ -229,7 +229,7 @@ class TicketTest {
     }
 
     @Test
-    void refusesBytesThatAreNotText() throws Exception {
+    void rejectsBytesThatAreNotText() throws Exception {
         Files.write(directory.resolve("cluster-token"), new byte[] {(byte) 0xff, 0});
 
         assertThatExceptionOfType(UsageException.class)

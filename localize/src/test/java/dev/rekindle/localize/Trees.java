@@ -11,11 +11,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Whole directories as values, to compare, copy and delete. */
+/** Compares, copies and deletes directory trees. */
 final class Trees {
     private Trees() {}
 
-    /** Relative path to content: a length and a hash for files, {@code "directory"} for directories. Empty where there is nothing. */
+    /** Maps each relative path to a file's length and hash, or to {@code "directory"}. Empty if the root is missing. */
     static Map<String, String> of(Path root) throws IOException {
         Map<String, String> tree = new TreeMap<>();
         if (!Files.exists(root)) {

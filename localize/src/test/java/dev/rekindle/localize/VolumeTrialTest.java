@@ -24,7 +24,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code --role=Trial --data-dir=DIR}: says how much room the next restore will find on a volume, and what earlier ones have left there. */
+/**
+ * Tests that {@code --role=Trial --data-dir=DIR} reports a volume's free space and the data kept by earlier restores.
+ */
 @ExtendWith(SmallSnapshot.Resolver.class)
 class VolumeTrialTest {
     private static final long VOLUME = 64L << 20;
@@ -55,8 +57,8 @@ class VolumeTrialTest {
     }
 
     @Test
-    void saysWhatIsFreeAndWhatIsKeptAndChangesNothing() throws Exception {
-        // By their names the second would come first.
+    void reportsFreeSpaceAndKeptDataWithoutChanges() throws Exception {
+        // Sorted by name, the second restore would come first.
         restore("t9").orFail();
         restore("t1").orFail();
         Map<String, String> before = Trees.of(volume.view());
@@ -75,14 +77,14 @@ class VolumeTrialTest {
 
     /** The controller knows the directory of a set's first pod, which may have the pod's name. */
     @Test
-    void looksAtTheVolumeWhereThereIsNoSuchDirectory() throws Exception {
+    void inspectsVolumeIfDirectoryIsMissing() throws Exception {
         JsonObject end = end(run("--role=Trial", "--data-dir=" + dataDir.resolveSibling("other/data")));
 
         assertThat(end.integer("freeBytes")).isEqualTo(free());
     }
 
     @Test
-    void aRestoreThatFindsNoRoomNamesWhatIsKept() throws Exception {
+    void noSpaceErrorListsKeptData() throws Exception {
         restore("t1").orFail();
         volume.leaveFree(1 << 20);
         Map<String, String> before = Trees.of(volume.view());
@@ -94,7 +96,7 @@ class VolumeTrialTest {
         assertThat(Trees.of(volume.view())).isEqualTo(before);
     }
 
-    /** They restore where etcd's own command says. */
+    /** The other roles read the data directory from etcd's command. */
     @Test
     void otherRolesRefuseTheOption() {
         assertThatExceptionOfType(UsageException.class)
@@ -123,7 +125,7 @@ class VolumeTrialTest {
                 .run();
     }
 
-    /** Absolute: whoever enters the mount starts at its root. */
+    /** Returns absolute paths, because a process that enters the mount starts at its root. */
     private static String classPath() {
         return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                 .map(entry -> String.valueOf(Path.of(entry).toAbsolutePath()))

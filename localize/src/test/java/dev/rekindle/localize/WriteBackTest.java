@@ -17,7 +17,7 @@ class WriteBackTest {
     private final AtomicInteger flushes = new AtomicInteger();
 
     @Test
-    void isDueWhereAWriteReachesABoundary() {
+    void isDueAtBoundary() {
         var writeBack = new WriteBack(new Flushed(() -> {}), 100);
 
         assertThat(writeBack.isDue(0, 99)).isFalse();
@@ -27,7 +27,7 @@ class WriteBackTest {
     }
 
     @Test
-    void letsTheWriterGoOnWhileTheDiskTakesWhatWasWritten() throws Exception {
+    void doesNotBlockWriterDuringFlush() throws Exception {
         var writeBack = new WriteBack(new Flushed(this::hold), 100);
 
         writeBack.start();
@@ -84,7 +84,7 @@ class WriteBackTest {
         void run() throws IOException;
     }
 
-    /** A file of which only the flushes matter. */
+    /** A fake file that implements only flushing. */
     private final class Flushed implements DiskFile {
         private final Flush flush;
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Snapshots as other tools pack them, and what is packed instead of one. */
+/** Tests snapshots packed by other tools, and packed files that contain something else. */
 @TestInstance(Lifecycle.PER_CLASS)
 class UnpackedStreamTest {
     private byte[] snapshot = {};
@@ -40,13 +40,13 @@ class UnpackedStreamTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"gzip", "gzip in members", "zlib", "zip"})
-    void givesTheSnapshotBack(String packing) throws IOException {
+    void unpacksSnapshot(String packing) throws IOException {
         assertThat(unpack(pack(packing, snapshot))).isEqualTo(snapshot);
     }
 
-    /** etcd-backup-restore's own tools read a single byte at a time where a network is slow. */
+    /** etcd-backup-restore's own tools read one byte at a time on a slow network. */
     @Test
-    void readsAStreamThatComesInDrops() throws IOException {
+    void readsTricklingStream() throws IOException {
         byte[] packed = pack("gzip in members", snapshot);
         InputStream drops = new ByteArrayInputStream(packed) {
             @Override
@@ -62,7 +62,7 @@ class UnpackedStreamTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"gzip", "zlib", "zip"})
-    void refusesWhatWasCutOff(String packing) throws IOException {
+    void rejectsTruncatedFile(String packing) throws IOException {
         byte[] packed = pack(packing, snapshot);
 
         for (int length : new int[] {60, packed.length / 2, packed.length * 9 / 10}) {
@@ -71,14 +71,14 @@ class UnpackedStreamTest {
     }
 
     @Test
-    void refusesSeveralFilesAndNone() throws IOException {
+    void rejectsSeveralFilesAndNone() throws IOException {
         assertRefused(zip(snapshot, "one", "two"), "several files");
         assertRefused(zip(snapshot), "empty or incomplete zip archive");
         assertThat(unpack(zip(snapshot, "backup/", "backup/one"))).isEqualTo(snapshot);
     }
 
     @Test
-    void namesWhatIsInsideInPlaceOfASnapshot() throws IOException {
+    void reportsContentThatIsNotASnapshot() throws IOException {
         var tar = new byte[2048];
         System.arraycopy("ustar".getBytes(StandardCharsets.US_ASCII), 0, tar, 257, 5);
 
@@ -88,7 +88,7 @@ class UnpackedStreamTest {
 
     /** Half a gigabyte of zeroes packs into half a megabyte. */
     @Test
-    void readsNoMoreThanTheFirstPagesAnnounce() throws IOException {
+    void stopsAtDeclaredLength() throws IOException {
         var packed = new ByteArrayOutputStream();
         try (OutputStream gzip = new GZIPOutputStream(packed)) {
             gzip.write(snapshot);
@@ -112,12 +112,12 @@ class UnpackedStreamTest {
         "7b0a202022666f726d6174223a, JSON",
         "789c0102, ZLIB"
     })
-    void tellsKindsByTheirFirstBytes(String hex, FileKind kind) {
+    void detectsKindFromFirstBytes(String hex, FileKind kind) {
         assertThat(FileKind.of(HexFormat.of().parseHex(hex))).contains(kind);
     }
 
     @Test
-    void takesNoSnapshotForSomethingElse() throws IOException {
+    void neverMisclassifiesSnapshot() throws IOException {
         for (SnapshotShape shape : SnapshotShape.values()) {
             byte[] bytes = Files.readAllBytes(shape.of(EtcdVersion.V3_6).file());
             assertThat(FileKind.of(Arrays.copyOf(bytes, FileKind.BYTES))).isEmpty();

@@ -58,7 +58,7 @@ final class BytesSource implements SnapshotSource {
         return "object";
     }
 
-    /** Everything that a source yields; what came before a failure is in {@code target}. */
+    /** Reads a source to its end. After a failure, {@code target} contains the bytes read so far. */
     static void drain(SnapshotSource source, ByteArrayOutputStream target)
             throws RestoreException, IOException, InterruptedException {
         ByteBuffer chunk = ByteBuffer.allocate(300_000);

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Held against cipher text that Tink made, and gzip that the JDK made. */
+/** Tests decoding against ciphertext from Tink and gzip from the JDK. */
 class DecodedSourceTest {
     private static final int SEGMENT = Sealed.SEGMENT;
     private static final String OTHER_KEY = "ff".repeat(32);
@@ -59,7 +59,7 @@ class DecodedSourceTest {
 
     @ParameterizedTest
     @MethodSource("sizes")
-    void decryptsFirstAndInflatesThen(int size) throws Exception {
+    void decryptsThenInflates(int size) throws Exception {
         byte[] plain = Sealed.content(size);
         var both = new Encoding(
                 Compression.GZIP, encrypted(size).encryption(), OptionalLong.empty(), Optional.empty(), size);
@@ -70,7 +70,7 @@ class DecodedSourceTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 7, 4096, 65_537})
-    void doesNotCareInWhatPiecesTheBytesCome(int mostAtOnce) throws Exception {
+    void acceptsAnyChunkSize(int mostAtOnce) throws Exception {
         byte[] plain = Sealed.content(200_000);
         byte[] sealed = Sealed.encrypt(Sealed.gzip(plain, 30_000));
         var both = new Encoding(
@@ -85,7 +85,7 @@ class DecodedSourceTest {
     }
 
     @Test
-    void saysHowLongTheSnapshotIsNotTheObject() throws Exception {
+    void reportsDecodedSize() throws Exception {
         try (SnapshotStream stream =
                 new DecodedSource(BytesSource.of(Sealed.encrypt(PLAIN)), encrypted(PLAIN.length)).open()) {
             assertThat(stream.size()).hasValue(PLAIN.length);
@@ -93,7 +93,7 @@ class DecodedSourceTest {
     }
 
     @Test
-    void refusesAnotherKeyAnotherMeaningAndAnotherObject() throws Exception {
+    void rejectsWrongKeyAssociatedDataOrObject() throws Exception {
         byte[] sealed = Sealed.encrypt(PLAIN);
 
         assertNotOpened(
@@ -125,14 +125,14 @@ class DecodedSourceTest {
                 3 * SEGMENT + 15,
                 3 * SEGMENT + 16
             })
-    void refusesAnObjectCutShortAnywhere(int length) throws Exception {
+    void rejectsTruncatedObject(int length) throws Exception {
         byte[] cut = Arrays.copyOf(Sealed.encrypt(PLAIN), length);
 
         assertNotOpened(cut, encrypted(PLAIN.length), length > 0 && length % SEGMENT == 0 ? "truncated" : "");
     }
 
     @Test
-    void refusesBytesBehindTheEnd() throws Exception {
+    void rejectsTrailingBytes() throws Exception {
         byte[] sealed = Sealed.encrypt(PLAIN);
         byte[] aligned = Sealed.encrypt(Sealed.content(Sealed.FIRST + Sealed.NEXT));
 
@@ -146,7 +146,7 @@ class DecodedSourceTest {
     }
 
     @Test
-    void refusesSegmentsThatAreNotAtTheirPlace() throws Exception {
+    void rejectsReorderedSegments() throws Exception {
         byte[] sealed = Sealed.encrypt(PLAIN);
         byte[] swapped = sealed.clone();
         System.arraycopy(sealed, SEGMENT, swapped, 2 * SEGMENT, SEGMENT);
@@ -163,7 +163,7 @@ class DecodedSourceTest {
     }
 
     @Test
-    void refusesEveryFlippedBit() throws Exception {
+    void rejectsEveryFlippedBit() throws Exception {
         byte[] plain = Sealed.content(16);
         byte[] small = Sealed.encrypt(plain);
         for (int bit = 0; bit < 8 * small.length; bit++) {
@@ -177,7 +177,7 @@ class DecodedSourceTest {
     }
 
     @Test
-    void handsOnNothingThatIsNotAuthentic() throws Exception {
+    void returnsOnlyAuthenticatedBytes() throws Exception {
         byte[] damaged = flipped(Sealed.encrypt(PLAIN), 8 * (2 * SEGMENT + 100));
         var passed = new ByteArrayOutputStream();
 
@@ -188,7 +188,7 @@ class DecodedSourceTest {
     }
 
     @Test
-    void refusesAnObjectOfAnotherLengthBeforeItIsRead() throws Exception {
+    void rejectsWrongLengthBeforeReading() throws Exception {
         byte[] sealed = Sealed.encrypt(PLAIN);
         var expected = new Encoding(
                 Compression.NONE,
@@ -205,7 +205,7 @@ class DecodedSourceTest {
     }
 
     @Test
-    void refusesAnObjectWithAnotherDigest() throws Exception {
+    void rejectsWrongDigest() throws Exception {
         byte[] zipped = Sealed.gzip(PLAIN, SEGMENT);
         byte[] other = zipped.clone();
         // The time in the first member's header: no checksum of gzip covers it.
@@ -222,7 +222,7 @@ class DecodedSourceTest {
     }
 
     @Test
-    void stopsABombAtTheByteBehindTheDeclaredSize() throws Exception {
+    void stopsDecompressionBombAtDeclaredSize() throws Exception {
         byte[] bomb = Sealed.gzip(new byte[64 << 20], 64 << 20);
         var passed = new ByteArrayOutputStream();
 
@@ -235,14 +235,14 @@ class DecodedSourceTest {
     }
 
     @Test
-    void refusesASnapshotShorterThanDeclared() throws Exception {
+    void rejectsSnapshotShorterThanDeclared() throws Exception {
         assertRefused(
                 Sealed.encrypt(PLAIN), encrypted(PLAIN.length + 1), Reason.SIZE_MISMATCH, "decoded size expected");
         assertRefused(Sealed.gzip(PLAIN, SEGMENT), compressed(PLAIN.length + 1), Reason.SIZE_MISMATCH, "decoded size");
     }
 
     @Test
-    void refusesGzipCutShortAnywhere() throws Exception {
+    void rejectsTruncatedGzip() throws Exception {
         byte[] plain = Sealed.content(3000);
         byte[] zipped = Sealed.gzip(plain, 1000);
         for (int length = 0; length < zipped.length; length++) {
@@ -255,7 +255,7 @@ class DecodedSourceTest {
     }
 
     @Test
-    void refusesBytesBehindTheLastMember() throws Exception {
+    void rejectsBytesAfterLastGzipMember() throws Exception {
         byte[] zipped = Sealed.gzip(PLAIN, SEGMENT);
 
         assertRefused(
@@ -289,14 +289,14 @@ class DecodedSourceTest {
     }
 
     @Test
-    void takesNoMoreMemoryForMoreBytes() throws Exception {
+    void usesConstantMemory() throws Exception {
         byte[] member = Sealed.gzip(new byte[SEGMENT], SEGMENT);
         int members = 1024;
         long length = (long) members * SEGMENT;
         long read = 0;
         ByteBuffer chunk = ByteBuffer.allocateDirect(SEGMENT);
 
-        // A gibibyte through a heap that could not hold them.
+        // Streams 1 GiB, which is more than the heap.
         assertThat(Runtime.getRuntime().maxMemory()).isLessThan(length);
         try (SnapshotStream stream =
                 new DecodedSource(new Repeated(ByteBuffer.wrap(member), members), compressed(length)).open()) {
@@ -308,7 +308,7 @@ class DecodedSourceTest {
     }
 
     @Test
-    void keepsTheKeyOutOfEveryText() {
+    void neverPrintsKey() {
         Encoding encoding = encrypted(1);
 
         assertThat(encoding.toString() + new DecodedSource(BytesSource.of(new byte[0]), encoding))

@@ -10,20 +10,20 @@ import java.util.HexFormat;
 import java.util.SplittableRandom;
 import java.util.zip.GZIPOutputStream;
 
-/** What others than our decoder make: Tink's cipher text, and the JDK's gzip. */
+/** Encodes test data with independent implementations: Tink for encryption, the JDK for gzip. */
 public final class Sealed {
     public static final String KEY = "000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f";
     public static final String MEANING = "rekindle/2 cluster=cafe started=2026-11-21T10:15:00Z name=x.db.enc";
 
     static final int SEGMENT = 1 << 20;
-    /** Plain bytes in the first segment, beside header and tag, and in every other. */
+    /** Plaintext bytes in the first segment, excluding header and tag, and in each later one. */
     static final int FIRST = SEGMENT - 40 - 16;
 
     static final int NEXT = SEGMENT - 16;
 
     private Sealed() {}
 
-    /** As Tink writes it, under {@link #KEY} and {@link #MEANING}. */
+    /** Encrypts with Tink, using {@link #KEY} and {@link #MEANING}. */
     public static byte[] encrypt(byte[] plain) throws IOException {
         return encrypt(plain, KEY, MEANING);
     }
@@ -41,7 +41,7 @@ public final class Sealed {
         return bytes.toByteArray();
     }
 
-    /** Members of {@code memberBytes} of content each. */
+    /** Compresses into gzip members of {@code memberBytes} of content each. */
     public static byte[] gzip(byte[] plain, int memberBytes) throws IOException {
         var bytes = new ByteArrayOutputStream();
         for (int at = 0; at == 0 || at < plain.length; at += memberBytes) {
@@ -52,7 +52,7 @@ public final class Sealed {
         return bytes.toByteArray();
     }
 
-    /** Half noise, half repetition. */
+    /** Returns half random, half repetitive bytes. */
     static byte[] content(int length) {
         var random = new SplittableRandom(length);
         byte[] bytes = new byte[length];

@@ -49,14 +49,14 @@ class PosixDiskTest {
     }
 
     @Test
-    void namesWhatIsMissing() {
+    void reportsMissingPath() {
         assertThatExceptionOfType(NoSuchFileException.class)
                 .isThrownBy(() -> disk.rename(directory.resolve("missing"), directory.resolve("to")))
                 .withMessageContaining("missing");
     }
 
     @Test
-    void makesDirectoriesAndFilesWithExactlyTheModeAskedFor() throws Exception {
+    void createsDirectoriesAndFilesWithExactMode() throws Exception {
         Path made = directory.resolve("made");
 
         disk.createDirectory(made, 02777);
@@ -76,7 +76,7 @@ class PosixDiskTest {
     }
 
     @Test
-    void deletesALinkAndNotWhatItLeadsTo() throws Exception {
+    void deletesLinkButNotItsTarget() throws Exception {
         Path kept = Files.createDirectory(directory.resolve("kept"));
         Files.writeString(kept.resolve("file"), "x");
         Path tree = Files.createDirectories(directory.resolve("tree/sub"));
@@ -100,7 +100,7 @@ class PosixDiskTest {
     }
 
     @Test
-    void refusesToReadMoreThanItIsAskedTo() throws Exception {
+    void rejectsFileOverReadLimit() throws Exception {
         Path file = Files.writeString(directory.resolve("file"), "12345");
 
         assertThat(disk.read(file, 5)).hasSize(5);
@@ -122,9 +122,9 @@ class PosixDiskTest {
         }
     }
 
-    /** One holds and removes the file, a second has opened it already, a third makes the new one. */
+    /** The race: one holder deletes the file, a second has already opened it, and a third creates a new one. */
     @Test
-    void isLockedByOneAtATimeAlsoWhereEveryHolderRemovesTheLockFile() throws Exception {
+    void lockIsExclusiveEvenIfHoldersDeleteLockFile() throws Exception {
         Path file = directory.resolve("lock");
         AtomicInteger holders = new AtomicInteger();
         List<Callable<Integer>> contenders = Collections.nCopies(4, () -> {

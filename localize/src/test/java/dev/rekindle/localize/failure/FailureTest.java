@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class FailureTest {
     @Test
-    void damageIsNeverTakenForADiskThatFailed() {
+    void doesNotReportCorruptionAsDiskFailure() {
         SnapshotCorruptException damage = SnapshotCorruptException.corrupt(
                         SnapshotCorruptException.Kind.TRAILER_MISMATCH, "SHA-256 of all pages")
                 .expected("aa")
@@ -24,7 +24,7 @@ class FailureTest {
     }
 
     @Test
-    void tellsAFullDiskFromAForbiddenOneAndFromABrokenOne() {
+    void distinguishesFullForbiddenAndBrokenDisk() {
         assertThat(Failure.of(new IOException("No space left on device")).reason())
                 .isEqualTo(Reason.NO_SPACE);
         assertThat(Failure.of(new AccessDeniedException("/data")).reason()).isEqualTo(Reason.PERMISSION_DENIED);
@@ -32,7 +32,7 @@ class FailureTest {
     }
 
     @Test
-    void namesWhatNobodyForesawAsADefectOfOurs() {
+    void reportsUnexpectedExceptionAsInternal() {
         Failure failure = Failure.of(new IllegalStateException("x"));
 
         assertThat(failure.reason()).isEqualTo(Reason.INTERNAL);

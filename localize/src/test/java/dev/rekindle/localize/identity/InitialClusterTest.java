@@ -72,14 +72,14 @@ class InitialClusterTest {
                 "a=http://a:1,b=http://a:1 | http://a:1 is given twice, for \"a\" and \"b\"",
                 "a=http://a:1,a=http://a:1 | http://a:1 is given twice",
             })
-    void refusesAClusterThatCannotStart(String text, String reason) {
+    void rejectsClusterThatCannotStart(String text, String reason) {
         assertThatThrownBy(() -> InitialCluster.parse(text))
                 .isInstanceOf(UsageException.class)
                 .hasMessageContaining(reason);
     }
 
     @Test
-    void refusesALocalNameThatIsNotListed() {
+    void rejectsLocalNameThatIsNotListed() {
         assertThatThrownBy(() -> identify("a=http://a:1", "b", "t", "http://a:1"))
                 .isInstanceOf(UsageException.class)
                 .hasMessageContaining("\"b\" is not among [a]");
@@ -87,14 +87,14 @@ class InitialClusterTest {
 
     @ParameterizedTest
     @CsvSource({"http://localhost:1", "https://127.0.0.1:1", "http://127.0.0.1:01"})
-    void refusesAnAdvertisedUrlThatDiffersInALetter(String advertised) {
+    void rejectsAdvertisedUrlThatDoesNotMatchExactly(String advertised) {
         assertThatThrownBy(() -> identify("a=http://127.0.0.1:1", "a", "t", advertised))
                 .isInstanceOf(UsageException.class)
                 .hasMessageContaining("must match exactly");
     }
 
     @Test
-    void refusesTwoMembersWithOneId() throws UsageException {
+    void rejectsTwoMembersWithOneId() throws UsageException {
         List<PeerUrl> urls = PeerUrl.parseAll(List.of("http://a:1"));
         List<MemberIdentity> twins = List.of(MemberIdentity.of("a", urls, "t"), MemberIdentity.of("b", urls, "t"));
 

@@ -53,7 +53,7 @@ class PeerUrlTest {
         "http://a:+1,               1 to 65535",
         "unix://,                   does not name a socket",
     })
-    void refusesWhatCannotBeAPeerUrl(String given, String reason) {
+    void rejectsInvalidPeerUrl(String given, String reason) {
         assertThatThrownBy(() -> PeerUrl.parse(given))
                 .isInstanceOf(UsageException.class)
                 .hasMessageContaining(reason);
@@ -61,7 +61,7 @@ class PeerUrlTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"http://user:hunter2@a:2380", "HTTP://user:hunter2@a:2380", "user:hunter2@a"})
-    void neverRepeatsAPassword(String given) {
+    void neverQuotesPassword(String given) {
         assertThatThrownBy(() -> PeerUrl.parse(given))
                 .isInstanceOf(UsageException.class)
                 .hasMessageNotContaining("hunter2");

@@ -118,12 +118,12 @@ class JsonTest {
                 "'a'",
                 "//",
             })
-    void refusesWhatIsNotJson(String text) {
+    void rejectsInvalidJson(String text) {
         assertThatThrownBy(() -> JsonReader.read(text)).isInstanceOf(JsonException.class);
     }
 
     @Test
-    void refusesBytesThatAreNotUtf8() {
+    void rejectsBytesThatAreNotUtf8() {
         byte[] bytes = "\"\u00e9\"".getBytes(StandardCharsets.ISO_8859_1);
 
         assertThatThrownBy(() -> JsonReader.readUtf8(bytes))
@@ -132,7 +132,7 @@ class JsonTest {
     }
 
     @Test
-    void refusesNestingThatIsTooDeep() throws JsonException {
+    void rejectsNestingThatIsTooDeep() throws JsonException {
         String deepest = "[".repeat(JsonReader.MAX_DEPTH + 1) + "]".repeat(JsonReader.MAX_DEPTH + 1);
 
         assertThat(JsonWriter.write(JsonReader.read(deepest))).isEqualTo(deepest);
@@ -142,7 +142,7 @@ class JsonTest {
     }
 
     @Test
-    void tellsWhichFieldIsWrong() throws JsonException {
+    void reportsWhichFieldIsWrong() throws JsonException {
         JsonObject object = (JsonObject)
                 JsonReader.read("{\"text\":1,\"number\":\"x\",\"object\":[],\"fraction\":1.5,\"null\":null}");
 

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 
-/** Carries an edit out, as the engine does, without its care for crashes. */
+/** Applies an edit as the engine does, but without crash safety. */
 public final class EditedFile {
     private EditedFile() {}
 

@@ -43,7 +43,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The same snapshot through etcdutl of every version and through this module: what they leave on disk means the same. */
+/** Restores the same snapshot with every etcdutl version and with this module, and expects equivalent files. */
 @Execution(ExecutionMode.CONCURRENT)
 class EtcdutlConformanceTest {
     private static final Optional<RevisionBump> NO_BUMP = Optional.empty();
@@ -140,7 +140,7 @@ class EtcdutlConformanceTest {
         }
     }
 
-    /** The URL's text decides the member's id, and both stand in the log. */
+    /** The URL's text determines the member id, and the WAL contains both. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -178,7 +178,7 @@ class EtcdutlConformanceTest {
 
     @ParameterizedTest(name = "etcdutl of {0}, {1} members")
     @MethodSource("toolsAndSizes")
-    void theRaftSnapshotMeansTheSame(EtcdVersion tool, int members) throws Exception {
+    void raftSnapshotIsEquivalent(EtcdVersion tool, int members) throws Exception {
         try (ClusterPlan plan = plan(members)) {
             MemberPlan member = plan.members().getFirst();
             RestoredMember ours = ours(snapshots.of(EtcdVersion.V3_5).file(), plan, member, NO_BUMP);
@@ -227,7 +227,7 @@ class EtcdutlConformanceTest {
         return Files.createTempDirectory(directory, prefix);
     }
 
-    /** Members of which the first advertises a second URL. */
+    /** Returns a plan in which the first member advertises a second URL. */
     private static ClusterPlan plan(int members) {
         ClusterPlan plan = ClusterPlan.loopback(members);
         List<MemberPlan> plans = IntStream.range(0, members)
@@ -238,7 +238,7 @@ class EtcdutlConformanceTest {
         return new ClusterPlan(plans, plan.token());
     }
 
-    /** The records of a log with their fields, without those that are zero. */
+    /** Returns the records of a WAL with their non-zero fields. */
     private static List<Map.Entry<WalRecordType, String>> meaning(byte[] log) {
         return WalRecord.readAll(log).stream()
                 .map(record -> Map.entry(record.type(), fields(record.bytes(), nestedIn(record.type()))))
@@ -285,7 +285,7 @@ class EtcdutlConformanceTest {
         return tree(json.object("Root").orElseThrow());
     }
 
-    /** A node of the v2 store with all below it, in the order of the names; without its indexes and times. */
+    /** Formats a v2 store node recursively, sorted by name, without indexes and times. */
     private static String tree(JsonObject node) throws Exception {
         StringBuilder text = new StringBuilder(node.text("Path") + "=" + node.text("Value"));
         JsonValue children = node.fields().getOrDefault("Children", JsonLiteral.FALSE);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Alarms and a downgrade belong to the etcd that the snapshot was taken from: the restored one begins without them, and says so. */
+/** Tests that a restore clears the source cluster's alarms and downgrade, and reports that. */
 class OldStateTest {
     private static final String NO_DOWNGRADE = "{\"target-version\":\"\",\"enabled\":false}";
 
@@ -55,7 +55,7 @@ class OldStateTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", NO_DOWNGRADE, "{\"target-version\":\"3.5.0\",\"enabled\":false}", "{}"})
-    void leavesEveryByteWhereNoDowngradeIsUnderWay(String value) throws Exception {
+    void keepsValueIfNoDowngradeIsRunning(String value) throws Exception {
         (value.isEmpty() ? SyntheticDatabase.etcd(4096, 3) : withDowngrade(value)).write(file);
         byte[] before = bucket("cluster");
 
@@ -69,7 +69,7 @@ class OldStateTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"3.5.0", "[]", "{\"enabled\":true}", "{\"target-version\":\"soon\",\"enabled\":true}"})
-    void refusesADowngradeThatEtcdCouldNotReadEither(String value) throws Exception {
+    void rejectsDowngradeThatEtcdCouldNotReadEither(String value) throws Exception {
         withDowngrade(value).write(file);
 
         assertThatThrownBy(this::edit)

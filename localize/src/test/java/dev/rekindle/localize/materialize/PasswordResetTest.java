@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A new password for one user, in buckets of every size; all else stays. */
+/** Tests that a password reset changes only one user, in buckets of every size. */
 class PasswordResetTest {
     private static final String HASH = "$2a$10$" + "N9qo8uLOickgx2ZMRZoMyeIjZAgcfl7p92ldGxad68LJZdL17lhWy";
     private static final String OLD_HASH = "$2a$04$" + "x".repeat(53);
@@ -56,7 +56,7 @@ class PasswordResetTest {
         "100, 99, 2",
         "70000, 12345, 1000",
     })
-    void changesOneUserAndTheRevisionOfUsers(int users, int which, int fanout) throws Exception {
+    void changesOneUserAndAuthRevision(int users, int which, int fanout) throws Exception {
         withUsers(users).fanout(fanout).write(file);
         String name = name(which);
         Map<String, String> before = rows("authUsers");
@@ -78,7 +78,7 @@ class PasswordResetTest {
     }
 
     @Test
-    void keepsWhatItDoesNotKnowAndLetsAUserWithoutPasswordLogIn() throws Exception {
+    void keepsUnknownFieldsAndEnablesPasswordLogin() throws Exception {
         byte[] user = new ProtoMessage()
                 .bytes(1, "root".getBytes(UTF_8))
                 .bytes(3, "root".getBytes(UTF_8))
@@ -118,7 +118,7 @@ class PasswordResetTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 500})
-    void refusesAUserWhoIsNotThere(int users) throws Exception {
+    void rejectsUnknownUser(int users) throws Exception {
         withUsers(users).write(file);
 
         assertThatThrownBy(() -> edit(new PasswordReset("nobody", HASH)))
@@ -137,7 +137,7 @@ class PasswordResetTest {
                 "$2a$10$N9qo8uLOickgx2ZMRZoMyeIjZAgcfl7p92ldGxad68LJZdL17lhWy\n",
                 "$6$10$N9qo8uLOickgx2ZMRZoMyeIjZAgcfl7p92ldGxad68LJZdL17lhWy1",
             })
-    void refusesWhatIsNoBcryptHashAndDoesNotRepeatIt(String hash) {
+    void rejectsInvalidBcryptHashWithoutQuotingIt(String hash) {
         assertThatThrownBy(() -> new PasswordReset("root", hash))
                 .hasMessage("login-hash: expected a bcrypt hash of 60 characters, such as $2a$10$…");
     }
@@ -189,7 +189,7 @@ class PasswordResetTest {
                 .identify("m1", PeerUrl.parseAll(List.of("http://one:2380")), "token");
     }
 
-    /** Every row of a bucket, in hexadecimal. */
+    /** Returns every row of a bucket, in hexadecimal. */
     private Map<String, String> rows(String bucket) throws Exception {
         Map<String, String> rows = new TreeMap<>();
         try (BboltFile database = BboltFile.open(file)) {

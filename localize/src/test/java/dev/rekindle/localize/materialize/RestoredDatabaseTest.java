@@ -134,7 +134,7 @@ class RestoredDatabaseTest {
     }
 
     @Test
-    void givesABucketWhoseTreeIsAnEmptyLeafItsFirstRow() throws Exception {
+    void appendsFirstRowToEmptyRootLeaf() throws Exception {
         SyntheticDatabase.etcd(4096, 0).inline(Inline.NEVER).write(file);
 
         EditedFile.apply(file, members(1), BUMP);
@@ -192,7 +192,7 @@ class RestoredDatabaseTest {
 
     @ParameterizedTest
     @ValueSource(ints = {512, 4096, 65_536})
-    void replacesMembersThatAreATreeByManyMembersWithLongUrls(int pageSize) throws Exception {
+    void replacesMembersTreeWithManyLongUrls(int pageSize) throws Exception {
         List<Entry> old = IntStream.range(0, 300)
                 .mapToObj(i -> SyntheticDatabase.row("%016x".formatted(i), new byte[pageSize / 16]))
                 .toList();
@@ -209,7 +209,7 @@ class RestoredDatabaseTest {
     }
 
     @Test
-    void keepsWhatItDoesNotKnowInABucketOfMetadataThatIsATree() throws Exception {
+    void keepsUnknownRowsInMetaBucketTree() throws Exception {
         List<Entry> rows = new ArrayList<>();
         IntStream.range(0, 500).forEach(i -> rows.add(SyntheticDatabase.row("a%03d".formatted(i), new byte[40])));
         SyntheticDatabase.etcd(4096, 3).bucket("meta", rows).write(file);
@@ -224,7 +224,7 @@ class RestoredDatabaseTest {
 
     @ParameterizedTest
     @EnumSource(Metas.class)
-    void declaresAStoredFreelistVoid(Metas metas) throws Exception {
+    void discardsStoredFreelist(Metas metas) throws Exception {
         SyntheticDatabase.etcd(4096, 300).freelist(Freelist.STORED).metas(metas).write(file);
 
         Map<String, Map<String, String>> before = content();
@@ -239,7 +239,7 @@ class RestoredDatabaseTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 11, 12, Long.MAX_VALUE - 2})
-    void leavesNoWayBackToTheOldState(long transaction) throws Exception {
+    void bothMetasPointToNewState(long transaction) throws Exception {
         for (Metas metas : Metas.values()) {
             Files.deleteIfExists(file);
             SyntheticDatabase.etcd(4096, 3)
@@ -301,7 +301,7 @@ class RestoredDatabaseTest {
     }
 
     @Test
-    void writesOverTheTrailerAndCutsWhatIsLeft() throws Exception {
+    void overwritesTrailerAndTruncates() throws Exception {
         SyntheticDatabase.etcd(4096, 3).write(file);
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             channel.write(ByteBuffer.wrap(new byte[100_000]), channel.size());
@@ -359,7 +359,7 @@ class RestoredDatabaseTest {
     }
 
     @Test
-    void refusesARevisionThatLeavesNoRoom() throws Exception {
+    void rejectsRevisionOverflow() throws Exception {
         SyntheticDatabase.etcd(4096, 0)
                 .bucket("key", List.of(SyntheticDatabase.keyRow(Long.MAX_VALUE - 10)))
                 .write(file);
@@ -371,7 +371,7 @@ class RestoredDatabaseTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 16, 19})
-    void refusesARowWhoseKeyIsNoRevision(int length) throws Exception {
+    void rejectsInvalidRowKey(int length) throws Exception {
         SyntheticDatabase.etcd(4096, 0)
                 .bucket("key", List.of(Entry.value(MemorySegment.ofArray(new byte[length]), new byte[0])))
                 .write(file);
@@ -382,7 +382,7 @@ class RestoredDatabaseTest {
     }
 
     @Test
-    void refusesATransactionNumberThatLeavesNoRoom() throws Exception {
+    void rejectsTransactionNumberOverflow() throws Exception {
         SyntheticDatabase.etcd(4096, 0).transaction(Long.MAX_VALUE - 1).write(file);
 
         assertThatThrownBy(() -> EditedFile.apply(file, members(1), NO_BUMP))
@@ -391,7 +391,7 @@ class RestoredDatabaseTest {
     }
 
     @Test
-    void refusesABucketOfMetadataThatIsTooLargeToHold() throws Exception {
+    void rejectsOversizedMetaBucket() throws Exception {
         List<Entry> rows = IntStream.range(0, 40)
                 .mapToObj(i -> SyntheticDatabase.row("a%03d".formatted(i), new byte[256 << 10]))
                 .toList();
@@ -404,7 +404,7 @@ class RestoredDatabaseTest {
     }
 
     @Test
-    void refusesABucketInsideTheBucketOfMetadata() throws Exception {
+    void rejectsBucketNestedInMeta() throws Exception {
         Entry nested = Entry.bucket("nested", PageImage.inlineBucket(0, new Entries("nested")));
         SyntheticDatabase.etcd(4096, 0).bucket("meta", List.of(nested)).write(file);
 
@@ -414,7 +414,7 @@ class RestoredDatabaseTest {
     }
 
     @Test
-    void refusesAPlainValueInTheRootBucket() throws Exception {
+    void rejectsPlainValueInTheRootBucket() throws Exception {
         SyntheticDatabase.etcd(4096, 0).rootRow("stray", new byte[1]).write(file);
 
         assertThatThrownBy(() -> EditedFile.apply(file, members(1), NO_BUMP))
@@ -422,9 +422,9 @@ class RestoredDatabaseTest {
                 .hasMessageContaining("expected a bucket, found a plain value");
     }
 
-    /** The scan refuses such files before; this only shows that the edit adds no way to crash. */
+    /** The scan rejects such files earlier. This only checks that the edit cannot crash on them. */
     @Test
-    void answersDamageWithAnEditOrARefusal() throws Exception {
+    void editsOrRejectsDamagedFile() throws Exception {
         SyntheticDatabase.etcd(512, 200).fanout(6).write(file);
         byte[] sound = Files.readAllBytes(file);
         Random random = new Random(20_261_121);
@@ -432,7 +432,7 @@ class RestoredDatabaseTest {
         int refused = 0;
         for (int i = 0; i < 1_500; i++) {
             byte[] damaged = sound.clone();
-            // The pages that the edit reads lie near the end: the root, and the buckets written last.
+            // The pages that the edit reads are near the end: the root, and the buckets written last.
             int bit = random.nextInt((sound.length - 12 * 512) * Byte.SIZE, sound.length * Byte.SIZE);
             damaged[bit / Byte.SIZE] ^= (byte) (1 << bit % Byte.SIZE);
             Files.write(file, damaged);
@@ -456,7 +456,7 @@ class RestoredDatabaseTest {
         return cluster.identify("m1", advertised, "token-" + count);
     }
 
-    /** What the content must be after a restore: everything else as it was. */
+    /** Returns the expected content after a restore. */
     private static Map<String, Map<String, String>> restored(
             Map<String, Map<String, String>> before, ClusterIdentity cluster) {
         Map<String, Map<String, String>> after = new TreeMap<>(before);
@@ -517,7 +517,7 @@ class RestoredDatabaseTest {
         }
     }
 
-    /** Every bucket and row, in hexadecimal. */
+    /** Returns every bucket and row, in hexadecimal. */
     private static Map<String, Map<String, String>> content(BboltFile database) throws IOException {
         Map<String, Map<String, String>> content = new TreeMap<>();
         Cursor buckets = database.root().cursor();

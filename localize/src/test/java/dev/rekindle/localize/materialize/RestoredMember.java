@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Puts a member's data directory together from the formats alone, with no regard for crashes: what remains of a restore without the engine.
+ * Assembles a member's data directory from the format writers alone, without the engine or crash safety.
  *
  * @param dataDir holds {@code member/}
  */

@@ -40,7 +40,10 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Real etcd of every version on what this module wrote, with {@code ETCD_VERIFY=all}: it serves, writes, defragments and starts again. */
+/**
+ * Starts every etcd version on restored data with {@code ETCD_VERIFY=all}. It must serve, write, defragment and
+ * restart.
+ */
 @Execution(ExecutionMode.CONCURRENT)
 class RestoredMemberBootTest {
     private static final Optional<RevisionBump> NO_BUMP = Optional.empty();
@@ -71,7 +74,7 @@ class RestoredMemberBootTest {
 
     @ParameterizedTest(name = "{0}, {1} members")
     @MethodSource("versionsAndSizes")
-    void everyMemberServesTheOldKeysAndTakesNewOnes(EtcdVersion version, int members) throws Exception {
+    void everyMemberServesOldKeysAndAcceptsWrites(EtcdVersion version, int members) throws Exception {
         EtcdSnapshot snapshot = snapshots.of(version);
         ClusterPlan plan = ClusterPlan.loopback(members).withToken("restored");
         List<RestoredMember> restored = restore(snapshot.file(), plan, NO_BUMP);
@@ -91,7 +94,7 @@ class RestoredMemberBootTest {
                 assertThat(member.api().put(key, "1")).isEqualTo(before + 1);
                 member.api().maintenance().defragment();
                 member.restart();
-                // The others elect a new leader where this one led.
+                // If this member was the leader, the others elect a new one.
                 cluster.members().forEach(EtcdProcess::awaitReady);
                 assertThat(member.api().get(key)).isPresent();
             }
@@ -107,7 +110,7 @@ class RestoredMemberBootTest {
 
     @ParameterizedTest
     @EnumSource(EtcdVersion.class)
-    void aBumpRaisesTheRevisionAndEndsTheHistoryBeforeIt(EtcdVersion version) throws Exception {
+    void bumpRaisesRevisionAndCompactsHistory(EtcdVersion version) throws Exception {
         EtcdSnapshot snapshot = snapshots.of(version);
         ClusterPlan plan = ClusterPlan.loopback(1);
         restore(snapshot.file(), plan, Optional.of(new RevisionBump(BUMP)));
@@ -135,7 +138,9 @@ class RestoredMemberBootTest {
         }
     }
 
-    /** With the newer meta gone, bbolt takes the other: it must be no way back to the old membership and the old log position. */
+    /**
+     * If the newer meta is torn, bbolt uses the other. That must not bring back the old membership and log position.
+     */
     @ParameterizedTest
     @EnumSource(EtcdVersion.class)
     void aMemberWithATornMetaIsStillTheRestoredOne(EtcdVersion version) throws Exception {
@@ -157,8 +162,8 @@ class RestoredMemberBootTest {
     }
 
     /**
-     * The bump's compaction empties most leaves, right up to the one that the bump appended, and what follows is written behind it: bbolt
-     * merges and splits around every page that was appended here.
+     * The bump's compaction empties most leaves up to the appended one, and later writes follow it. So bbolt merges and
+     * splits around every appended page.
      */
     @ParameterizedTest(name = "{0}, pages of {1} bytes")
     @MethodSource("versionsAndPageSizes")

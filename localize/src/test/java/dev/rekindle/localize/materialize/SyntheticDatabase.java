@@ -22,8 +22,8 @@ import java.util.SequencedMap;
 import java.util.stream.LongStream;
 
 /**
- * Writes bbolt files in shapes that an etcd on this machine does not make: any page size, any number of elements to a page, a stored
- * freelist, buckets missing or grown into trees. {@code bbolt check} vouches for the result.
+ * Writes bbolt files in shapes that a local etcd does not produce: any page size, any number of elements per page, a
+ * stored freelist, and buckets that are missing or have grown into trees. {@code bbolt check} validates the result.
  */
 final class SyntheticDatabase {
     private static final long FIRST_PAGE = 2;
@@ -50,9 +50,9 @@ final class SyntheticDatabase {
     }
 
     enum Metas {
-        /** As a snapshot has them: page 0 the transaction, page 1 the one before, both with the same root. */
+        /** As in a snapshot: page 0 has the transaction and page 1 the previous one, both with the same root. */
         SNAPSHOT,
-        /** As a live file has them: by parity; and the older one here names an empty root. */
+        /** As in a live file: placed by transaction parity. The older one points to an empty root here. */
         LIVE
     }
 
@@ -60,7 +60,7 @@ final class SyntheticDatabase {
         this.pageSize = pageSize;
     }
 
-    /** What a small cluster of etcd 3.6 holds, with so many rows in {@code key}: revisions 2, 3, 4 and so on. */
+    /** Creates the content of a small etcd 3.6 cluster, with rows in {@code key} at revisions 2, 3, 4 and so on. */
     static SyntheticDatabase etcd(int pageSize, int keys) {
         byte[] index = ByteBuffer.allocate(Long.BYTES).putLong(1_000_000).array();
         return new SyntheticDatabase(pageSize)
@@ -131,7 +131,7 @@ final class SyntheticDatabase {
         return this;
     }
 
-    /** At most so many elements on a page. */
+    /** Sets the maximum number of elements per page. */
     SyntheticDatabase fanout(int elements) {
         fanout = elements;
         return this;

@@ -15,7 +15,7 @@ class EncodedFieldTest {
     private static final String MESSAGE = "08ac02" + "12026162" + "190102030405060708" + "850101020304" + "1200";
 
     @Test
-    void givesEveryFieldWithAllItsBytes() {
+    void returnsEveryFieldWithItsBytes() {
         List<EncodedField> fields = EncodedField.split(bytes(MESSAGE));
 
         assertThat(fields).extracting(EncodedField::number).containsExactly(1, 2, 3, 16, 2);
@@ -37,7 +37,7 @@ class EncodedFieldTest {
                 "85010102",
                 "0b",
             })
-    void refusesWhatIsNoMessage(String message) {
+    void rejectsMalformedMessage(String message) {
         assertThatIllegalArgumentException().isThrownBy(() -> EncodedField.split(bytes(message)));
     }
 

@@ -23,7 +23,7 @@ class ReceiptTest {
             "0.1.0");
 
     @Test
-    void readsAsOneLineInAStableOrder() {
+    void writesOneLineInStableOrder() {
         assertThat(new String(FULL.toBytes(), StandardCharsets.UTF_8))
                 .isEqualTo(
                         "{\"formatVersion\":1,\"token\":\"order-1\",\"snapshot\":{\"sha256\":\"00ff\",\"size\":20512,"
@@ -35,7 +35,7 @@ class ReceiptTest {
     }
 
     @Test
-    void comesBackAsItWasWritten() throws JsonException {
+    void roundTrips() throws JsonException {
         Receipt least = new Receipt(
                 "t",
                 new SnapshotOrigin("00", 1, 0, Optional.empty()),
@@ -60,14 +60,14 @@ class ReceiptTest {
                 "{\"formatVersion\":1,\"token\":\"t\"}                  | \"snapshot\" is missing",
                 "{\"formatVersion\":1,\"token\":7}                      | \"token\": expected a string",
             })
-    void refusesWhatIsNoReceipt(String text, String reason) {
+    void rejectsInvalidReceipt(String text, String reason) {
         assertThatThrownBy(() -> Receipt.parse(text.getBytes(StandardCharsets.UTF_8)))
                 .isInstanceOf(JsonException.class)
                 .hasMessageContaining(reason);
     }
 
     @Test
-    void refusesAnIdThatIsNotHexadecimal() {
+    void rejectsIdThatIsNotHexadecimal() {
         String text = new String(FULL.toBytes(), StandardCharsets.UTF_8).replace("cdf818194e3a8c32", "no");
 
         assertThatThrownBy(() -> Receipt.parse(text.getBytes(StandardCharsets.UTF_8)))
@@ -76,7 +76,7 @@ class ReceiptTest {
     }
 
     @Test
-    void refusesAFileThatIsTooLong() {
+    void rejectsFileThatIsTooLong() {
         assertThatThrownBy(() -> Receipt.parse(new byte[Receipt.MAX_BYTES + 1]))
                 .isInstanceOf(JsonException.class)
                 .hasMessageContaining("at most");

@@ -37,7 +37,7 @@ class HttpSourceTest {
     private static final int NO_MISMATCH = -1;
     private static final HttpLimits LIMITS = limits(Duration.ofSeconds(20), Duration.ofMinutes(2));
 
-    /** For a server that really stalls: where it does not, a busy machine would look the same. */
+    /** Only for tests in which the server really stalls. In others, a busy machine could trigger this timeout. */
     private static final HttpLimits HASTY = limits(Duration.ofMillis(400), Duration.ofMinutes(2));
 
     private final byte[] content = new byte[123_456];
@@ -96,7 +96,7 @@ class HttpSourceTest {
     }
 
     @Test
-    void triesAgainWhatStalls() throws Exception {
+    void retriesStalledRequest() throws Exception {
         server.next(
                 new Misdeed.StallAfter(10), new Misdeed.None(), new Misdeed.StallAfter(5_000), new Misdeed.Silence());
 
@@ -104,7 +104,7 @@ class HttpSourceTest {
     }
 
     @Test
-    void refusesARangeThatWasNotAskedFor() throws Exception {
+    void rejectsRangeThatWasNotAskedFor() throws Exception {
         server.next(new Misdeed.ShiftedRange(1), new Misdeed.None(), new Misdeed.ShiftedRange(512));
 
         assertThat(mismatch(read(server), content)).isEqualTo(NO_MISMATCH);
@@ -112,14 +112,14 @@ class HttpSourceTest {
 
     @ParameterizedTest
     @ValueSource(ints = {408, 429, 500, 502, 503, 504})
-    void triesAgainWhenTheServerIsBusy(int status) throws Exception {
+    void retriesWhenServerIsBusy(int status) throws Exception {
         server.next(new Misdeed.Status(status), new Misdeed.None(), new Misdeed.Status(status));
 
         assertThat(mismatch(read(server), content)).isEqualTo(NO_MISMATCH);
     }
 
     @Test
-    void waitsAsLongAsTheServerAsks() throws Exception {
+    void honorsRetryAfter() throws Exception {
         server.next(new Misdeed.Status(503, "Retry-After", "1", ""));
         long start = System.nanoTime();
 
@@ -129,7 +129,7 @@ class HttpSourceTest {
     }
 
     @Test
-    void givesUpWhenTheServerAsksForMorePatienceThanThereIs() {
+    void failsIfRetryAfterExceedsTimeout() {
         server.next(new Misdeed.Status(503, "Retry-After", "3600", ""));
 
         assertThatExceptionOfType(EnvironmentException.class)
@@ -146,7 +146,7 @@ class HttpSourceTest {
         "410, SOURCE_NOT_FOUND",
         "400, DOWNLOAD_FAILED"
     })
-    void givesUpAtOnceWhatWillNotPass(int status, Reason reason) {
+    void doesNotRetryPermanentFailure(int status, Reason reason) {
         server.next(new Misdeed.Status(
                 status,
                 "Content-Type",
@@ -163,7 +163,7 @@ class HttpSourceTest {
     }
 
     @Test
-    void givesUpWhenThePermissionEndsMidway() {
+    void failsIfAccessIsRevokedMidway() {
         server.next(new Misdeed.None(), new Misdeed.None(), new Misdeed.Status(403));
 
         assertThatExceptionOfType(EnvironmentException.class)
@@ -172,7 +172,7 @@ class HttpSourceTest {
     }
 
     @Test
-    void goesOnFromWhereItWasWithTheNextTicketOfADirectory(@TempDir Path ticket) throws Exception {
+    void resumesWithRenewedTicket(@TempDir Path ticket) throws Exception {
         Files.writeString(ticket.resolve("url"), server.url().toString());
         var source = (HttpSource) Ticket.read(ticket).source().orElseThrow();
 
@@ -186,7 +186,7 @@ class HttpSourceTest {
     }
 
     @Test
-    void takesNoTicketOfAnotherObjectAndGivesUp() throws Exception {
+    void ignoresRenewedTicketForAnotherObject() throws Exception {
         HttpSource other = HttpSource.of(server.url().resolve("other.db?signed"), Map.of());
         var renewal = new Renewal(() -> Optional.of(other), Duration.ofSeconds(1));
 
@@ -200,7 +200,7 @@ class HttpSourceTest {
     }
 
     @Test
-    void saysThatAPresignedUrlHasExpired() {
+    void reportsExpiredPresignedUrl() {
         URI expired = URI.create(server.url() + "&X-Amz-Date=20200101T000000Z&X-Amz-Expires=60");
         server.next(
                 new Misdeed.Status(403, "Content-Type", "application/xml", "<Error><Code>AccessDenied</Code></Error>"));
@@ -266,14 +266,14 @@ class HttpSourceTest {
     }
 
     @Test
-    void readsFromAServerThatTellsNoLength() throws Exception {
+    void readsWithoutContentLength() throws Exception {
         server.ranges(Ranges.IGNORED_WITHOUT_LENGTH).next(new Misdeed.None(), new Misdeed.StallAfter(50_001));
 
         assertThat(mismatch(read(server, HASTY), content)).isEqualTo(NO_MISMATCH);
     }
 
     @Test
-    void noticesThatTheObjectWasReplacedBetweenTwoReadsOfEverything() {
+    void detectsReplacedObjectBetweenFullReads() {
         server.ranges(Ranges.IGNORED)
                 .next(
                         new Misdeed.None(),
@@ -316,14 +316,14 @@ class HttpSourceTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"ftp://host/x", "file:///etc/passwd", "http:///x", "https://user:secret@host/x", "host/x"})
-    void refusesUrlsOfOtherKinds(String url) {
+    void rejectsUrlsOfOtherKinds(String url) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> HttpSource.of(URI.create(url), Map.of()))
                 .withMessageNotContaining("secret");
     }
 
     @Test
-    void refusesHeadersThatCannotBeSent() {
+    void rejectsHeadersThatCannotBeSent() {
         URI url = URI.create("https://host/x");
 
         assertThatIllegalArgumentException().isThrownBy(() -> HttpSource.of(url, Map.of("Range", "bytes=0-1")));
@@ -342,7 +342,7 @@ class HttpSourceTest {
                 .contains("/bucket/snapshot.db");
     }
 
-    /** The first offset that differs: arrays themselves would fill pages of a report. */
+    /** Returns the first differing offset, because printing the arrays would flood the report. */
     private static int mismatch(byte[] one, byte[] other) {
         return Arrays.mismatch(one, other);
     }

@@ -17,7 +17,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** One object behind HTTP, served as an object store does, but for the misdeeds it is told to do to the next requests, one each. */
+/** Serves one object over HTTP like an object store. Queued faults are injected into the next requests, one each. */
 final class ObjectServer implements AutoCloseable {
     static final String SIGNATURE = "X-Signature=do-not-print";
     static final String ENTITY_TAG = "\"v1\"";
@@ -32,14 +32,14 @@ final class ObjectServer implements AutoCloseable {
     private Ranges ranges = Ranges.SERVED;
     private boolean expired;
 
-    /** Whether the server knows ranges. */
+    /** Whether the server supports ranges. */
     enum Ranges {
         SERVED,
         IGNORED,
         IGNORED_WITHOUT_LENGTH
     }
 
-    /** What may go wrong with one request. */
+    /** A fault to inject into one request. */
     sealed interface Misdeed {
         /** Answers with a status and some headers. */
         record Status(int code, String header, String value, String body) implements Misdeed {
@@ -54,7 +54,7 @@ final class ObjectServer implements AutoCloseable {
         /** Sends that many bytes of the body and then nothing more. */
         record StallAfter(int bytes) implements Misdeed {}
 
-        /** Answers with a range that is that many bytes further. */
+        /** Responds with a range shifted by that many bytes. */
         record ShiftedRange(int by) implements Misdeed {}
 
         /** The object has another content and entity tag from now on. */
@@ -63,7 +63,7 @@ final class ObjectServer implements AutoCloseable {
         /** Accepts the request and never answers. */
         record Silence() implements Misdeed {}
 
-        /** Nothing. */
+        /** No fault. */
         record None() implements Misdeed {}
     }
 
@@ -89,7 +89,7 @@ final class ObjectServer implements AutoCloseable {
         return this;
     }
 
-    /** From now on {@link #url} is refused, and the same URL with a longer query is not. */
+    /** Rejects {@link #url} from now on, but accepts the same URL with a longer query. */
     synchronized void expire() {
         expired = true;
     }
@@ -98,7 +98,7 @@ final class ObjectServer implements AutoCloseable {
         return URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/bucket/snapshot.db?" + SIGNATURE);
     }
 
-    /** The headers {@code Range} of the requests so far. */
+    /** Returns the {@code Range} headers of the requests so far. */
     synchronized List<String> requests() {
         return List.copyOf(requests);
     }

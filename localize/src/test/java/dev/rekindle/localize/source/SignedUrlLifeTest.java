@@ -18,7 +18,7 @@ class SignedUrlLifeTest {
         "X-Amz-Date=20261126T120000Z&X-Amz-Expires=3600&X-Amz-Signature=00, 2026-11-26T13:00:00Z",
         "x=1&X-Goog-Expires=60&X-Goog-Date=20261126T120000Z,               2026-11-26T12:01:00Z"
     })
-    void readsWhenAUrlEnds(String query, Instant end) {
+    void readsExpiry(String query, Instant end) {
         assertThat(SignedUrlLife.of(URI.create("https://store/b/k?" + query))).contains(new SignedUrlLife(end));
     }
 
@@ -33,12 +33,12 @@ class SignedUrlLifeTest {
                 "https://store/b/k?X-Amz-Date=20261126T120000Z&X-Amz-Expires=99999999999",
                 "https://store/b/k?=&&&="
             })
-    void knowsNothingOfOtherUrls(String url) {
+    void ignoresOtherUrls(String url) {
         assertThat(SignedUrlLife.of(URI.create(url))).isEmpty();
     }
 
     @Test
-    void goesByTheClockOfTheServer() {
+    void usesServerClock() {
         var life = new SignedUrlLife(Instant.parse("2026-11-26T13:00:00Z"));
 
         assertThat(life.endedBefore(answeredAt("Thu, 26 Nov 2026 13:00:01 GMT")))

@@ -14,7 +14,7 @@ class RestoredWalTest {
     private static final String THREE = "b=http://127.0.0.1:2,a=http://127.0.0.1:1,c=http://127.0.0.1:3";
 
     @Test
-    void beginsWithTheChecksumRecordThatEverySegmentBeginsWith() throws UsageException {
+    void startsWithChecksumRecord() throws UsageException {
         byte[] segment = RestoredWal.segment(cluster("a"));
 
         // 4 bytes of record and 4 of padding; type 4, checksum 0, no data.

@@ -41,7 +41,7 @@ public record WalRecord(WalRecordType type, ByteBuffer data) {
         return bytes;
     }
 
-    /** The bytes of a segment without the zeros that were preallocated behind the last record. */
+    /** Returns a segment without the preallocated zeros after its last record. */
     public static byte[] withoutPreallocation(byte[] segment) {
         ByteBuffer buffer = ByteBuffer.wrap(segment).order(ByteOrder.LITTLE_ENDIAN);
         int end = 0;
