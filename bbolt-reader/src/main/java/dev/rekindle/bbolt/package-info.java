@@ -1,8 +1,8 @@
 /**
  * Reads bbolt files of on-disk format 2 and treats them as untrusted input. Independent of etcd, and read-only.
  *
- * <p>The format as a grammar; all integers are little-endian here, {@code bytes} have the length given by a preceding size, and {@code pgid} is a u64
- * page number (bbolt {@code internal/common}, {@code freelist.go}, {@code node.go}):
+ * <p>The format as a grammar; all integers are little-endian here, {@code bytes} have the length given by a preceding
+ * size, and {@code pgid} is a u64 page number (bbolt {@code internal/common}, {@code freelist.go}, {@code node.go}):
  *
  * <pre>
  *   file       = meta(0) meta(1) page*                       page n at byte n · pageSize; the high-water mark is their count
@@ -19,8 +19,9 @@
  *   freelist   = header ( pgid{count} | n:u64 pgid{n} )      the second form when count is 65,535
  * </pre>
  *
- * <p>Start at {@link dev.rekindle.bbolt.BboltFile}. Invalid input causes a {@link dev.rekindle.bbolt.SnapshotCorruptException}; memory is bounded for any input:
- * 8 MiB of cached pages, one path of pages of at most a mebibyte each, and one entry of at most 64 MiB at a time.
+ * <p>Start at {@link dev.rekindle.bbolt.BboltFile}. Invalid input causes a
+ * {@link dev.rekindle.bbolt.SnapshotCorruptException}; memory is bounded for any input: 8 MiB of cached pages, one path
+ * of pages of at most a mebibyte each, and one entry of at most 64 MiB at a time.
  */
 @NullMarked
 package dev.rekindle.bbolt;

@@ -7,11 +7,11 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 
 /**
- * The value of a row in bucket {@code key}: {@code mvccpb.KeyValue} (etcd {@code api/mvccpb/kv.proto}). For a deletion it has only the key;
- * for a revision bump it is empty.
+ * The value of a row in bucket {@code key}: {@code mvccpb.KeyValue} (etcd {@code api/mvccpb/kv.proto}). For a deletion
+ * it has only the key; for a revision bump it is empty.
  *
- * <p>{@code key} and {@code value} are slices of the bytes it was read from, and live as long as those do. {@link #toString} shows their sizes
- * only: a value may be a Secret.
+ * <p>{@code key} and {@code value} are slices of the bytes it was read from, and live as long as those do.
+ * {@link #toString} shows their sizes only: a value may be a Secret.
  *
  * @param key the user's key
  * @param createRevision main revision of the write that created the key

@@ -12,9 +12,10 @@ import java.util.Comparator;
 import java.util.HexFormat;
 
 /**
- * A point in etcd's history: {@code main} counts the transactions that wrote, {@code sub} the writes inside one. The key of a row in bucket
- * {@code key} is a revision in 17 bytes, u64 main, {@code '_'}, u64 sub, both big-endian; a deletion has {@code 't'} as its 18th byte (etcd
- * {@code server/storage/mvcc/revision.go}). Neither number is ever negative.
+ * A point in etcd's history: {@code main} counts the transactions that wrote, {@code sub} the writes inside one. The
+ * key of a row in bucket {@code key} is a revision in 17 bytes, u64 main, {@code '_'}, u64 sub, both big-endian; a
+ * deletion has {@code 't'} as its 18th byte (etcd {@code server/storage/mvcc/revision.go}). Neither number is ever
+ * negative.
  */
 public record Revision(long main, long sub) implements Comparable<Revision> {
     /** Bytes of a row key. */

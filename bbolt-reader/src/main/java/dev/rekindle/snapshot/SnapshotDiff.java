@@ -9,9 +9,10 @@ import java.util.List;
 /**
  * How the live keys of two snapshots differ, each at its own current revision. All lists are sorted by key.
  *
- * <p>A key is unchanged only if its revisions, version and lease are equal <em>and</em> its value is: two snapshots may come from different lines of
- * history, where equal revisions do not imply equal values. So a diff reads every value of an otherwise equal key, in the order of revisions, which is roughly the
- * order in the file. Memory grows with the number of live keys.
+ * <p>A key is unchanged only if its revisions, version and lease are equal <em>and</em> its value is: two snapshots may
+ * come from different lines of history, where equal revisions do not imply equal values. So a diff reads every value of
+ * an otherwise equal key, in the order of revisions, which is roughly the order in the file. Memory grows with the
+ * number of live keys.
  *
  * @param added keys that only the second snapshot has
  * @param removed keys that only the first one has

@@ -17,14 +17,18 @@ import java.util.OptionalLong;
  * @param pages number of pages: the high-water mark
  * @param transaction bbolt's transaction number
  * @param statusHash the {@code hash} of {@code etcdutl snapshot status}: CRC-32C over all buckets, unsigned 32 bit
- * @param revision main revision of the last row, 0 if there is none: the {@code revision} of {@code etcdutl snapshot status}
- * @param bootRevision the revision that etcd has when it boots from this: the greatest of the last row's and both compactions', at least 1
+ * @param revision main revision of the last row, 0 if there is none: the {@code revision} of {@code etcdutl snapshot
+ *     status}
+ * @param bootRevision the revision that etcd has when it boots from this: the greatest of the last row's and both
+ *     compactions', at least 1
  * @param compactRevision the last finished compaction
- * @param scheduledCompactRevision the last compaction scheduled; etcd finishes it at boot if it is later than {@code compactRevision}
+ * @param scheduledCompactRevision the last compaction scheduled; etcd finishes it at boot if it is later than
+ *     {@code compactRevision}
  * @param totalKeys entries of all buckets: what etcd 3.4 and 3.5 count
  * @param liveKeys keys that a read at the current revision returns; absent if rows were not collected
- * @param statusKeys the number of keys that {@code etcdutl snapshot status} 3.6 and later prints: one more than a read returns if a restore has
- *     raised the revision, since that leaves a row with an empty key; absent if rows were not collected
+ * @param statusKeys the number of keys that {@code etcdutl snapshot status} 3.6 and later prints: one more than a read
+ *     returns if a restore has raised the revision, since that leaves a row with an empty key; absent if rows were not
+ *     collected
  * @param consistentIndex index of the last raft entry applied, unsigned 64 bit; absent if nothing was ever applied
  * @param term raft term of that entry; absent before etcd 3.5
  * @param storageVersion version of the schema; absent before etcd 3.6

@@ -21,13 +21,13 @@
  *   auth      { authEnabled → u8; authRevision → u64 big-endian }      authUsers, authRoles { name → authpb }
  * </pre>
  *
- * <p>How {@link dev.rekindle.snapshot.SnapshotScanner} verifies all this in one pass, although pages are in any order: {@code PageFeed} cuts the stream
- * into pages; {@code PageScanner} checks each position separately, and for any page with the header of a branch or leaf with this page's number,
- * live or stale, {@code LeafScan} and {@code BranchScan} verify the page's content, and about twenty bytes are stored
- * in {@code PageLog} and
- * {@code BranchLog}: first and last key, CRC-32C, length, count, children. At the end {@code TreeWalk} follows the trees from the root through those
- * records, and {@code ContentsWalk} checks every leaf against the schema of its bucket
- * and combines the CRCs in key order.
+ * <p>How {@link dev.rekindle.snapshot.SnapshotScanner} verifies all this in one pass, although pages are in any order:
+ * {@code PageFeed} cuts the stream into pages; {@code PageScanner} checks each position separately, and for any page
+ * with the header of a branch or leaf with this page's number, live or stale, {@code LeafScan} and {@code BranchScan}
+ * verify the page's content, and about twenty bytes are stored in {@code PageIndex} and {@code BranchIndex}: first and
+ * last key, CRC-32C, length, count, children. At the end {@code TreeWalk} follows the trees from the root through those
+ * records, and {@code ContentsWalk} checks every leaf against the schema of its bucket and combines the CRCs in key
+ * order.
  */
 @NullMarked
 package dev.rekindle.snapshot;

@@ -44,16 +44,16 @@ import java.util.OptionalLong;
  *  data-key          64 hexadecimal digits        associated-data   that the object is bound to
  * </pre>
  *
- * Only {@code url} is required, and a {@link Role#JOINER} does not need that either. Unknown files are rejected, because
- * a misspelled expectation would go unchecked. No message quotes the content
- * of {@code url},
- * of a header, of {@code data-key} or of {@code login-hash}.
+ * Only {@code url} is required, and a {@link Role#JOINER} does not need that either. Unknown files are rejected,
+ * because a misspelled expectation would go unchecked. No message quotes the content of {@code url}, of a header, of
+ * {@code data-key} or of {@code login-hash}.
  *
  * <p>If the store refuses {@code url} in the middle of a download, it and the headers are read again until they change.
  *
- * <p>{@code login-user} and {@code login-hash} must be set together. The user must be in the snapshot, and keeps its roles; all other users keep their
- * passwords, and authentication stays on or off as it was. Every member of the cluster has to get the same two values: etcd does not copy users
- * between members, and each checks passwords by itself.
+ * <p>{@code login-user} and {@code login-hash} must be set together. The user must be in the snapshot, and keeps its
+ * roles; all other users keep their passwords, and authentication stays on or off as it was. Every member of the
+ * cluster has to get the same two values: etcd does not copy users between members, and each checks passwords by
+ * itself.
  *
  * @param source the snapshot
  * @param expectations what is known about it

@@ -2,8 +2,8 @@
  * The restore engine. It turns a request into a member directory that etcd can start from, or fails with a reason and
  * leaves the directory unchanged.
  *
- * <p>{@link dev.rekindle.localize.Restore} is the whole flow; {@link dev.rekindle.localize.RestoreLocalize} is its entry point in an init
- * container. Rekindle's working files are stored under {@code <data-dir>/.rekindle/}:
+ * <p>{@link dev.rekindle.localize.Restore} is the whole flow; {@link dev.rekindle.localize.RestoreLocalize} is its
+ * entry point in an init container. Rekindle's working files are stored under {@code <data-dir>/.rekindle/}:
  *
  * <pre>
  *  data-dir/

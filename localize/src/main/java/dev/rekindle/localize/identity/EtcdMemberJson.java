@@ -14,7 +14,7 @@ public final class EtcdMemberJson {
     private EtcdMemberJson() {}
 
     /**
-     * Returns the row for bucket {@code members}, which is also the context of the ConfChange that adds the member:
+     * Returns the row for the members bucket, which is also the context of the ConfChange that adds the member:
      * {@code {"id":N,"peerURLs":[...],"name":"..."}}.
      */
     public static byte[] member(MemberIdentity member) {
