@@ -19,9 +19,11 @@ import java.util.Set;
 import java.util.zip.CRC32C;
 
 /**
- * Goes through a scanned snapshot from its root in key order: proves every tree, demands of each of etcd's buckets what etcd puts there, and adds up
- * the status hash (etcd {@code etcdutl/snapshot/v3_snapshot.go}, {@code Status}: root buckets in order; of each its name, then key and value of
- * every entry, of a bucket inside a bucket only the name).
+ * Walks a scanned snapshot from its root in key order. Verifies every tree, checks etcd's buckets against etcd's
+ * schema, and computes the status hash.
+ *
+ * <p>The hash follows etcd {@code etcdutl/snapshot/v3_snapshot.go}, {@code Status}: for each root bucket in order, its
+ * name and then the key and value of every entry. A nested bucket contributes only its name.
  */
 final class ContentsWalk {
     private static final Set<EtcdBucket> NEEDED = EnumSet.of(EtcdBucket.KEY, EtcdBucket.META);
@@ -43,7 +45,7 @@ final class ContentsWalk {
                 scanned.rows().log().map(log -> new LiveKeys(log, scanned.rows().emptyKey()));
     }
 
-    /** Proves everything that the root leads to. */
+    /** Verifies everything that is reachable from the root. */
     static ContentsWalk of(PageScanner scanned) throws SnapshotCorruptException {
         var walk = new ContentsWalk(scanned);
         walk.trees.tree(scanned.meta().root(), 0, 0, walk::rootLeaf);
@@ -52,38 +54,38 @@ final class ContentsWalk {
             if (!walk.seen.contains(needed)) {
                 throw corrupt(BUCKET, "root bucket")
                         .expected("etcd's bucket " + needed)
-                        .found("none of that name: no etcd wrote this");
+                        .found("no such bucket: etcd did not write this file");
             }
         }
         return walk;
     }
 
-    /** CRC-32C over all buckets, unsigned 32 bit. */
+    /** Returns the CRC-32C over all buckets, unsigned 32 bit. */
     long statusHash() {
         return Integer.toUnsignedLong(hash);
     }
 
-    /** Entries of all buckets. */
+    /** Returns the number of entries in all buckets. */
     long entries() {
         return entries;
     }
 
-    /** Main revision of the last row, or 0. */
+    /** Returns the main revision of the last row, or 0. */
     long revision() {
         return revision;
     }
 
-    /** Number of leases. */
+    /** Returns the number of leases. */
     long leases() {
         return leases;
     }
 
-    /** What the small buckets say. */
+    /** Returns the content of the small buckets. */
     SchemaRows schema() {
         return schema;
     }
 
-    /** The rows, if they were all remembered. */
+    /** Returns the rows, if all of them were collected. */
     Optional<LiveKeys> liveKeys() {
         return liveKeys.filter(
                 rows -> scanned.rows().log().filter(log -> !log.isOver()).isPresent());
@@ -114,14 +116,14 @@ final class ContentsWalk {
         }
     }
 
-    /** Proves the page of an inline bucket. */
+    /** Verifies the page of an inline bucket. */
     private Leaf inline(PageImage image) throws SnapshotCorruptException {
         var log = new PageLog();
         log.leaf(scanned.leaves().scan(image));
         return (Leaf) log.read(0);
     }
 
-    /** A leaf of a root bucket. */
+    /** Visits a leaf of a top-level bucket. */
     private void leaf(Optional<EtcdBucket> bucket, long page, Leaf leaf, int depth) throws SnapshotCorruptException {
         entries += leaf.count();
         boolean buckets = leaf.content() == LeafContent.KEPT && hasBuckets(kept(page, leaf));
@@ -143,7 +145,7 @@ final class ContentsWalk {
                 leases += leaf.count();
             }
             case META, CLUSTER, AUTH -> {
-                // A leaf that is not kept has no key whose value is known.
+                // Only kept leaves can contain keys that the schema defines.
                 if (leaf.content() == LeafContent.KEPT) {
                     values(bucket, kept(page, leaf));
                 }
@@ -192,11 +194,11 @@ final class ContentsWalk {
                         .filter(finding -> finding.kind() == KEY_VALUE)
                         .orElseGet(() -> damage(KEY_VALUE, "value of a row in bucket key", page)
                                 .expected("a protobuf message mvccpb.KeyValue")
-                                .found("bytes that are none"));
+                                .found("malformed bytes"));
             case LEASES, PLAIN, KEPT, NESTED ->
                 throw damage(REVISION_KEY, "row keys in bucket key", page)
                         .expected("revisions of 17 or 18 bytes")
-                        .found("others, between " + leaf.first() + " and " + leaf.last());
+                        .found("other keys, between " + leaf.first() + " and " + leaf.last());
         }
     }
 
@@ -204,7 +206,7 @@ final class ContentsWalk {
         if (bucket.isPresent() || leaf.content() == LeafContent.NESTED) {
             throw damage(BUCKET, "entry of a bucket", page)
                     .expected("a plain value, as in all buckets of etcd")
-                    .found("a bucket inside it");
+                    .found("a nested bucket");
         }
         LeafEntries inside = kept(page, leaf);
         for (int i = 0; i < inside.count(); i++) {
@@ -217,7 +219,7 @@ final class ContentsWalk {
         }
     }
 
-    /** A leaf of a bucket inside a bucket that is not etcd's: proved, but not part of the hash. */
+    /** Verifies a leaf of a bucket nested in a non-etcd bucket. It is not part of the hash. */
     private void nestedLeaf(long page, Leaf leaf, int depth) throws SnapshotCorruptException {
         if (leaf.content() == LeafContent.KEPT) {
             LeafEntries inside = kept(page, leaf);
@@ -233,7 +235,7 @@ final class ContentsWalk {
         if (leaf.content() != LeafContent.KEPT) {
             throw damage(BUCKET, "leaf of the root bucket", page)
                     .expected("entries that are buckets")
-                    .found("others, between " + leaf.first() + " and " + leaf.last());
+                    .found("other keys, between " + leaf.first() + " and " + leaf.last());
         }
         byte[] bytes = scanned.kept().read(leaf.pointer());
         return new LeafEntries(new PageImage(
@@ -258,7 +260,7 @@ final class ContentsWalk {
     private void require(LeafContent content, Leaf leaf, EtcdBucket bucket, long page) throws SnapshotCorruptException {
         if (leaf.content() != content) {
             throw damage(SCHEMA_VALUE, "entry of bucket " + bucket, page)
-                    .expected("what etcd puts there")
+                    .expected("an entry in etcd's format")
                     .found("another kind of key or value, between " + leaf.first() + " and " + leaf.last());
         }
     }

@@ -24,7 +24,7 @@ public record Expectations(
         OptionalLong clusterId) {
     private static final Pattern SHA256 = Pattern.compile("[0-9a-fA-F]{64}");
 
-    /** Nothing is known. */
+    /** Expects nothing. */
     public static final Expectations NONE = new Expectations(
             OptionalLong.empty(),
             Optional.empty(),
@@ -33,7 +33,7 @@ public record Expectations(
             OptionalLong.empty(),
             OptionalLong.empty());
 
-    /** Refuses values that no snapshot can have. */
+    /** Rejects values that no snapshot can have. */
     public Expectations {
         refuseUnless(size.isEmpty() || size.getAsLong() >= 0, "size: must not be negative");
         refuseUnless(
@@ -47,7 +47,7 @@ public record Expectations(
                 "compact-revision: must be at least -1");
         refuseUnless(
                 hashKv.isEmpty() || (revision.isPresent() && compactRevision.isPresent()),
-                "hash-kv: means nothing without revision and compact-revision");
+                "hash-kv: requires revision and compact-revision");
         sha256 = sha256.map(digits -> digits.toLowerCase(Locale.ROOT));
     }
 

@@ -10,7 +10,7 @@ import dev.rekindle.snapshot.VersionRules;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Compares what a snapshot is with what it was said to be. Only called with a report, so the snapshot is sound in itself. */
+/** Compares a snapshot with its expected values. A report exists only for a snapshot that is itself valid. */
 final class Proof {
     private final Acceptance acceptance;
     private final String source;
@@ -20,7 +20,7 @@ final class Proof {
         this.source = source;
     }
 
-    /** Before the first byte: the length that the source announces. */
+    /** Checks the length that the source announces, before any byte is read. */
     void announced(OptionalLong size) throws SnapshotRefusedException {
         if (size.isPresent()) {
             compare(
@@ -31,14 +31,14 @@ final class Proof {
         }
     }
 
-    /** After the last byte: everything but HashKV. */
+    /** Checks everything except HashKV, after the last byte. */
     void report(SnapshotReport report) throws SnapshotRefusedException, TargetRefusedException {
         Expectations expected = acceptance.expectations();
         compare(Reason.SIZE_MISMATCH, "size in bytes", expected.size(), report.size());
         if (expected.sha256().isPresent() && !expected.sha256().get().equals(report.sha256())) {
             throw mismatch(Reason.DIGEST_MISMATCH, "SHA-256", expected.sha256().get(), report.sha256());
         }
-        // They differ only where the last writes were compacted away; a manifest may hold either.
+        // The two revisions differ only if the last writes were compacted away. A manifest may contain either.
         if (expected.revision().isEmpty() || expected.revision().getAsLong() != report.revision()) {
             compare(Reason.REVISION_MISMATCH, "revision", expected.revision(), report.bootRevision());
         }
@@ -55,7 +55,6 @@ final class Proof {
         version(report);
     }
 
-    /** The hash to compare, where one is expected. */
     Optional<HashKv> expectedHash() {
         Expectations expected = acceptance.expectations();
         return expected.hashKv().isPresent()
@@ -66,7 +65,7 @@ final class Proof {
                 : Optional.empty();
     }
 
-    /** HashKV at the expected revisions. */
+    /** Checks HashKV at the expected revisions. */
     void hash(HashKv expected, HashKv found) throws SnapshotRefusedException {
         if (!expected.equals(found)) {
             throw mismatch(Reason.HASH_KV_MISMATCH, "HashKV", text(expected), text(found));
@@ -90,20 +89,20 @@ final class Proof {
             EtcdMinor newest = versions.newest().orElseThrow();
             throw new TargetRefusedException(
                     Reason.VERSION_TOO_NEW,
-                    source + ": it is of etcd " + newest + ", and the target's etcd " + target.get()
+                    source + ": the snapshot is from etcd " + newest + ", and the target's etcd " + target.get()
                             + " refuses to start from it; restore with etcd " + newest + " or newer",
                     "at most " + target.get(),
                     newest.toString());
         }
     }
 
-    /** Something to know before etcd starts from it; empty where there is nothing. */
+    /** Returns a warning if the target's etcd is older than the snapshot but still starts from it. */
     Optional<String> warning(SnapshotReport report) {
         Optional<EtcdMinor> target = acceptance.targetVersion();
         var versions = VersionRules.of(report.storageVersion(), report.clusterVersion());
         return target.filter(etcd -> versions.in(etcd) == VersionRules.Fit.GOES_BACK)
-                .map(etcd -> "the snapshot is of etcd " + versions.newest().orElseThrow() + ", which is newer than "
-                        + etcd + "; this etcd starts from it, though etcd's makers do not promise that");
+                .map(etcd -> "the snapshot is from etcd " + versions.newest().orElseThrow() + ", which is newer than "
+                        + etcd + "; this etcd starts from it, but the etcd project does not guarantee that");
     }
 
     private void compare(Reason reason, String what, OptionalLong expected, long found)

@@ -12,8 +12,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Takes one restore of one member back: the data that it had moved aside has its place again, and what it had made lies aside. Deletes nothing.
- * Killed at any instant it leaves the one or the other in place, or a file from which no etcd starts, and the next run completes.
+ * Rolls back one restore of one member: moves the archived data back into place and the restored data aside. Deletes
+ * nothing. If killed at any point, it leaves one of the two in place, or a file that keeps etcd from starting, and the
+ * next run completes.
  */
 public final class Rollback {
     private final Layout layout;
@@ -31,18 +32,19 @@ public final class Rollback {
     }
 
     /**
-     * Runs a rollback to its end. Whether the restore may be taken back at all is the caller's to know: what etcd has written since is moved aside
-     * with the rest.
+     * Runs a rollback to completion. The caller decides whether a rollback is safe: anything that etcd has written
+     * since the restore is moved aside too.
      *
-     * @param token of the restore that is to be taken back
-     * @throws TargetRefusedException when there is no old data to go back to, or what is in place is neither the restore's nor the old data
-     * @throws RestoreException for another reason of the closed list
-     * @throws IOException when the disk fails
+     * @param token identifies the restore to roll back
+     * @throws TargetRefusedException if there is no old data, or the current member is neither the restored nor the old
+     *     one
+     * @throws RestoreException for any other known reason
+     * @throws IOException if the disk fails
      */
     public static RollbackResult run(String token, Target target, Disk disk, Progress progress)
             throws RestoreException, IOException, InterruptedException {
         if (!RestoreRequest.isToken(token)) {
-            throw new UsageException("token: not one of a restore: \"" + token + "\"");
+            throw new UsageException("token: not a valid restore token: \"" + token + "\"");
         }
         return new Rollback(new Layout(target.dataDir(), target.walDir(), token), disk, progress, Restore.Options.USUAL)
                 .run();
@@ -59,7 +61,7 @@ public final class Rollback {
         try (DiskLock _ = lock.take(options.lockPatience())) {
             new Settlement(steps, layout).settle();
             if (isToBeReversed(lock)) {
-                // From here on a failure leaves everything as it is: the next run knows what to make of it.
+                // From here on a failure is not undone: the next run recovers from it.
                 new Reversal(steps, layout, new Publication(steps, layout)).run();
             }
             Optional<Path> aside = rolledBack();
@@ -79,7 +81,7 @@ public final class Rollback {
         }
     }
 
-    /** Whether there is something to move; throws where it must not be. */
+    /** Returns whether there is data to move back, and throws if moving it is not allowed. */
     private boolean admit() throws RestoreException, IOException {
         boolean restored = state.bearsToken();
         Optional<Path> archived = archived();
@@ -89,19 +91,19 @@ public final class Rollback {
         if (archived.isEmpty()) {
             throw new TargetRefusedException(
                     Reason.TARGET_NOT_EMPTY,
-                    layout.dataDir() + ": held no member before restore " + layout.token()
-                            + ", so that there is none to go back to; what the restore put there stays, and its etcd does not"
-                            + " start. To have this member in the old cluster again, remove it there, clear its volume, and"
-                            + " add it as a new one",
+                    layout.dataDir() + ": had no member before restore " + layout.token()
+                            + ", so there is nothing to roll back to; the restored data stays, and its etcd does not"
+                            + " start. To rejoin the old cluster, remove this member from it, clear its volume, and"
+                            + " add it as a new member",
                     layout.archivedMember().toString(),
                     "no archive of this restore");
         }
         if (!restored && steps.disk().stat(layout.member()).isPresent()) {
             throw new TargetRefusedException(
                     Reason.TARGET_NOT_EMPTY,
-                    layout.member() + ": was not put there by restore " + layout.token()
-                            + ", and is not what that had moved to " + archived.get()
-                            + ", which stays there; move one of the two away",
+                    layout.member() + ": was not created by restore " + layout.token()
+                            + ", and is not the old data, which is still in " + archived.get()
+                            + "; move one of the two away",
                     "the member of restore " + layout.token(),
                     state.describe());
         }
@@ -109,10 +111,10 @@ public final class Rollback {
             throw new TargetRefusedException(
                     Reason.TARGET_NOT_EMPTY,
                     layout.dataDir() + ": restore " + layout.token()
-                            + " was rolled back before, and has data here again;" + " move " + layout.rolledBack()
-                            + " away to roll it back once more",
+                            + " was already rolled back, but has data here again;" + " move " + layout.rolledBack()
+                            + " away to roll it back again",
                     "no " + layout.rolledBack(),
-                    "what an earlier rollback has moved there");
+                    "data from an earlier rollback");
         }
         state.refuseIfInUse();
         return true;
@@ -131,7 +133,10 @@ public final class Rollback {
         return steps.disk().stat(layout.rolledBack()).map(_ -> layout.rolledBack());
     }
 
-    /** The old member, where this restore has moved it aside. New data that was never published may lie there too, until it is settled. */
+    /**
+     * Returns the old member if this restore archived it. Until recovery has run, the same path may contain new data
+     * that was never published.
+     */
     private Optional<Path> archived() throws IOException {
         Path archived = layout.archivedMember();
         boolean old = steps.disk().stat(archived).filter(DiskEntry::isDirectory).isPresent()
@@ -141,7 +146,7 @@ public final class Rollback {
         return old ? Optional.of(archived) : Optional.empty();
     }
 
-    /** Whether a file stands where the member belongs. */
+    /** Returns whether {@code member} is a file. */
     private boolean isBarred() throws IOException {
         return steps.disk()
                 .stat(layout.member())
@@ -149,7 +154,7 @@ public final class Rollback {
                 .isPresent();
     }
 
-    /** The data is back; what cannot be tidied up is left to the next run. */
+    /** Cleans up after a completed rollback. The next run retries whatever fails here. */
     private void tidyUp(TargetLock lock) {
         try {
             Optional<Layout.Wal> wal = layout.wal();
@@ -161,7 +166,7 @@ public final class Rollback {
             lock.remove();
         } catch (IOException e) {
             progress.notice(
-                    layout.work().path() + ": could not be tidied up (" + e.getMessage() + "); it does no harm");
+                    layout.work().path() + ": could not be cleaned up (" + e.getMessage() + "); this is harmless");
         }
     }
 }

@@ -15,16 +15,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The last line of a run: one JSON object for the termination log, from which the controller reads how it ended. Kubernetes cuts a termination
- * message at 4096 bytes, so texts are kept short.
- *
- * @param exitCode how the process ends
- * @param json the line
+ * The last line of a run: one JSON object for the termination log, from which the controller reads the result.
+ * Kubernetes truncates a termination message at 4096 bytes, so texts are kept short.
  */
 record TerminationLine(ExitCode exitCode, String json) {
     private static final int LONGEST_TEXT = 1000;
 
-    /** Each takes up to 110 bytes. */
+    /** Each entry takes up to 110 bytes. */
     private static final int MOST_KEPT = 16;
 
     static TerminationLine of(RestoreResult result, LocalizeOptions options, long elapsedMillis) {
@@ -32,7 +29,7 @@ record TerminationLine(ExitCode exitCode, String json) {
         switch (result) {
             case RestoreResult.AlreadyDone done -> {
                 line.put("reason", "AlreadyDone")
-                        .put("message", "this restore was completed before; nothing was changed");
+                        .put("message", "this restore was already completed; nothing was changed");
                 done.restoredHashKv().ifPresent(hash -> restoredHashKv(line, hash));
                 done.archived().ifPresent(path -> archived(line, path));
             }
@@ -51,17 +48,15 @@ record TerminationLine(ExitCode exitCode, String json) {
         switch (result) {
             case RollbackResult.MovedBack(Path aside) ->
                 line.put("reason", "RolledBack")
-                        .put(
-                                "message",
-                                "the old data has its place again; what the restore had made is kept in " + aside)
+                        .put("message", "the old data is back in place; the restored data is kept in " + aside)
                         .put("aside", aside.toString());
             case RollbackResult.Unchanged(Optional<Path> aside) -> {
                 line.put("reason", "AlreadyDone")
                         .put(
                                 "message",
                                 aside.isPresent()
-                                        ? "this restore was rolled back before; nothing was changed"
-                                        : "this restore has changed nothing here, and nothing was changed now");
+                                        ? "this restore was already rolled back; nothing was changed"
+                                        : "this restore did not change this member, so there is nothing to roll back");
                 aside.ifPresent(path -> line.put("aside", path.toString()));
             }
         }
@@ -75,8 +70,8 @@ record TerminationLine(ExitCode exitCode, String json) {
                 .put(
                         "message",
                         trial.whole()
-                                ? "the whole snapshot was read here and is sound; nothing was written"
-                                : "the snapshot can be read here, and begins as expected; nothing was written")
+                                ? "the whole snapshot was read here and is valid; nothing was written"
+                                : "the snapshot can be read here and starts as expected; nothing was written")
                 .put("bytes", trial.bytes());
         line.put("exitCode", ExitCode.DONE.status()).put("elapsedMs", elapsedMillis);
         return new TerminationLine(ExitCode.DONE, JsonWriter.write(line.build()));
@@ -119,7 +114,7 @@ record TerminationLine(ExitCode exitCode, String json) {
         line.put("timingsMs", timings.build());
     }
 
-    /** What the restored members can be compared with where no manifest says it. */
+    /** Adds values to verify the restored members against if there is no manifest. */
     private static void contents(JsonObject.Builder line, SnapshotReport report) {
         line.put("totalKeys", report.totalKeys());
         report.liveKeys().ifPresent(keys -> line.put("liveKeys", keys));
@@ -128,7 +123,7 @@ record TerminationLine(ExitCode exitCode, String json) {
                         .put("compactRevision", hash.compactRevision()));
     }
 
-    /** What the restored members have to answer, whatever was done to the revision. */
+    /** Adds the HashKV that the restored members must return, with any revision bump applied. */
     private static void restoredHashKv(JsonObject.Builder line, HashKv hash) {
         line.put(
                 "restoredHashKv",

@@ -19,13 +19,13 @@ import java.util.zip.ZipException;
 import java.util.zip.ZipInputStream;
 
 /**
- * The one file in a packed stream. Bytes are let through only as far as the pages reach that the file itself announces, since a few bytes may unpack to more
- * than any volume holds. Its end is reached only when the packed stream was read to its own end.
+ * The single file in a packed stream. Output is limited by the length that the file's meta pages declare, because a few
+ * bytes can unpack to more than any volume holds. The stream ends only after the packed input has been read completely.
  */
 public final class UnpackedStream extends InputStream {
     private static final int BUFFER_BYTES = 256 << 10;
 
-    /** By so much a member's db may be longer than its pages: etcd lets the file grow ahead of them. */
+    /** How much longer than its pages a member's db may be, because etcd grows the file in advance. */
     private static final long SPARE = 64L << 20;
 
     private final FileKind kind;
@@ -44,15 +44,15 @@ public final class UnpackedStream extends InputStream {
     }
 
     /**
-     * Reads as far as shows that a snapshot may be inside.
+     * Opens the stream and reads enough to check that it may contain a snapshot.
      *
-     * @param packed from its first byte on; closed with what this returns
-     * @param kind of those that are unpacked
-     * @throws PackedFileException where the stream is damaged, or holds something else
+     * @param packed positioned at its first byte; closed with the result
+     * @param kind one that can be unpacked
+     * @throws PackedFileException if the stream is damaged or contains something else
      */
     public static UnpackedStream open(InputStream packed, FileKind kind) throws IOException {
         if (!kind.isUnpacked()) {
-            throw new IllegalArgumentException(kind + " is not unpacked");
+            throw new IllegalArgumentException(kind + " cannot be unpacked");
         }
         // GZIPInputStream asks how much is available to find out whether another member follows.
         var whole = new BufferedInputStream(new Hopeful(packed), BUFFER_BYTES);
@@ -72,15 +72,14 @@ public final class UnpackedStream extends InputStream {
 
     private void begin() throws IOException {
         if (unpacked instanceof ZipInputStream zip && nextFile(zip).isEmpty()) {
-            throw new PackedFileException(
-                    "is a zip archive without a file in it, or was not fetched whole", "an etcd snapshot", "no file");
+            throw new PackedFileException("is an empty or incomplete zip archive", "an etcd snapshot", "no file");
         }
         byte[] first = unpacked.readNBytes(MetaPages.HEAD_BYTES);
         Optional<FileKind> inner = FileKind.of(Arrays.copyOf(first, Math.min(first.length, FileKind.BYTES)));
         if (inner.isPresent()) {
             throw new PackedFileException(
-                    "is " + kind.what() + ", and in it is something that is "
-                            + inner.get().what() + "; " + inner.get().advice(),
+                    "is " + kind.what() + ", and its content is " + inner.get().what() + "; "
+                            + inner.get().advice(),
                     "an etcd snapshot",
                     inner.get().toString());
         }
@@ -88,7 +87,7 @@ public final class UnpackedStream extends InputStream {
         head = new ByteArrayInputStream(first);
     }
 
-    /** What is no snapshot is refused by whoever reads its pages, right after these. */
+    /** Returns the declared length. If the metas are invalid, the consumer rejects the file right after these bytes. */
     private static long pages(byte[] head) {
         try {
             return MetaPages.read(MemorySegment.ofArray(head)).chosen().length();
@@ -127,7 +126,7 @@ public final class UnpackedStream extends InputStream {
             passed += count;
             if (passed > most) {
                 throw new PackedFileException(
-                        "unpacks to more than its first pages announce; it is no snapshot, and nothing more was read",
+                        "unpacks to more than its meta pages declare; it is not a snapshot, so reading stopped",
                         "at most " + most + " bytes",
                         "more");
             }
@@ -137,14 +136,14 @@ public final class UnpackedStream extends InputStream {
         }
     }
 
-    /** Reads what is stored behind the file, so that whoever digests the packed stream has seen all of it. */
+    /** Drains the rest of the packed stream, so that a digest over it covers all bytes. */
     private void end() throws IOException {
         ended = true;
         if (unpacked instanceof ZipInputStream zip) {
             Optional<ZipEntry> second = nextFile(zip);
             if (second.isPresent()) {
                 throw new PackedFileException(
-                        "is a zip archive of several files; unpack it, and name the snapshot that was in it",
+                        "is a zip archive of several files; unpack it and specify the extracted snapshot",
                         "one file",
                         "another one: " + second.get().getName());
             }
@@ -155,8 +154,7 @@ public final class UnpackedStream extends InputStream {
     private static PackedFileException damaged(FileKind kind, IOException e) {
         String why = e instanceof EOFException ? "it ends too early" : String.valueOf(e.getMessage());
         return new PackedFileException(
-                "is " + kind.what() + ", and cannot be unpacked: " + why + "; it is damaged, or was not fetched whole",
-                e);
+                "is " + kind.what() + ", and cannot be unpacked: " + why + "; it is damaged or incomplete", e);
     }
 
     @Override
@@ -164,7 +162,7 @@ public final class UnpackedStream extends InputStream {
         unpacked.close();
     }
 
-    /** Says that more may come until the end was seen. */
+    /** Reports available data until the end of the stream is reached. */
     private static final class Hopeful extends FilterInputStream {
         private boolean ended;
 

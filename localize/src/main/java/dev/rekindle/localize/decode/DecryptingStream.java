@@ -16,7 +16,7 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.HKDFParameterSpec;
 import org.jspecify.annotations.Nullable;
 
-/** Opens the segments of an object that Tink encrypted, one at a time; the format stands in {@code package-info}. */
+/** Decrypts an object that Tink encrypted, one segment at a time. See {@code package-info} for the format. */
 final class DecryptingStream implements SnapshotStream {
     private static final int SEGMENT_BYTES = 1 << 20;
     private static final int SALT_BYTES = 32;
@@ -36,12 +36,13 @@ final class DecryptingStream implements SnapshotStream {
     private final Cipher cipher;
     private final byte[] prefix = new byte[PREFIX_BYTES];
 
-    /** A segment, and the byte behind it: only that one tells that the segment is not the last. */
+    /** One segment plus the next byte, which is the only way to know that the segment is not the last. */
     private final ByteBuffer cipherText = ByteBuffer.allocate(SEGMENT_BYTES + 1);
 
     /**
-     * Outside the heap for a reason: between two arrays the JDK decrypts a segment in one call, which stays interpreted for gigabytes; to such
-     * a buffer it goes in small steps, which are soon compiled to the processor's AES. Measured: 58 MB/s and 1,000 to 1,900.
+     * Direct on purpose. Between two arrays the JDK decrypts a segment in one call, which stays interpreted for
+     * gigabytes. Into a direct buffer it decrypts in small steps, which are soon compiled to the CPU's AES
+     * instructions. Measured: 58 MB/s versus 1,000 to 1,900 MB/s.
      */
     private final ByteBuffer plain =
             ByteBuffer.allocateDirect(SEGMENT_BYTES - TAG_BYTES).limit(0);
@@ -107,7 +108,7 @@ final class DecryptingStream implements SnapshotStream {
         fill();
         if (cipherText.hasRemaining() || cipherText.get(0) != HEADER_BYTES) {
             throw refused(
-                    "it does not begin as an encrypted object does; it is another object, or damaged",
+                    "it has no valid encryption header; it is a different object, or damaged",
                     "a header of " + HEADER_BYTES + " bytes",
                     cipherText.position() + " bytes");
         }
@@ -129,7 +130,7 @@ final class DecryptingStream implements SnapshotStream {
 
     private void fill() throws RestoreException, IOException, InterruptedException {
         while (cipherText.hasRemaining() && stored.read(cipherText) >= 0) {
-            // read() waits; the buffer is full or the object has ended
+            // read() blocks; loop until the buffer is full or the object ends.
         }
     }
 
@@ -142,19 +143,22 @@ final class DecryptingStream implements SnapshotStream {
         throw refused(meaning(place, elsewhere), "segment " + index + " authentic", "not authentic");
     }
 
-    /** Key and associated data are right once a segment was opened; before that, an authenticated cipher cannot tell them from damage. */
+    /**
+     * Explains a failure. One decrypted segment confirms the key and associated data; before that, an authenticated
+     * cipher cannot distinguish wrong ones from damage.
+     */
     private String meaning(Place place, boolean elsewhere) {
         if (elsewhere) {
             return place == Place.LAST
-                    ? "it ends behind segment " + index + ", but more belongs to it: it was cut short"
+                    ? "it ends after segment " + index + ", which is not the last one: it is truncated"
                     : "it should end with segment " + index + ", but bytes follow: something was appended";
         }
         return index == 0
-                ? "not even its first segment can be opened: the data key or the associated data are those of another "
-                        + "object, or its bytes are damaged; which of them, no one can tell from here. Compare the "
-                        + "object's SHA-256 with its manifest first"
-                : "segment " + index + " is not authentic though " + index
-                        + " before it were, so the key is right: bytes were changed, cut off, appended or moved";
+                ? "its first segment fails authentication: either the data key or associated data belong to another "
+                        + "object, or its bytes are damaged. To find out which, compare the "
+                        + "object's SHA-256 with its manifest"
+                : "segment " + index + " fails authentication, but the " + index
+                        + " before it passed, so the key is right: bytes were changed, cut off, appended or moved";
     }
 
     private boolean decrypts(SecretKey derived, int length, Place place) {

@@ -13,14 +13,14 @@ import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
 
 /**
- * The content of gzip members, one behind the other. Stricter than {@link java.util.zip.GZIPInputStream}, which takes whatever it does not
- * understand behind a member for the end.
+ * Decompresses concatenated gzip members. Stricter than {@link java.util.zip.GZIPInputStream}, which treats
+ * unrecognized bytes after a member as the end.
  */
 final class InflatingStream implements SnapshotStream {
     private static final int INPUT_BYTES = 256 << 10;
     private static final int HEADER_BYTES = 10;
     private static final int TRAILER_BYTES = 8;
-    /** Magic number, deflate, and no flag: no name, no comment, nothing else that would have to be skipped. */
+    /** Magic number, deflate, and no flags, so there is no name, comment or other field to skip. */
     private static final int BEGINNING = 0x00_08_8b_1f;
 
     private enum State {
@@ -61,9 +61,9 @@ final class InflatingStream implements SnapshotStream {
             if (inflater.finished()) {
                 endMember();
             } else if (inflater.needsDictionary()) {
-                throw refused("it needs a dictionary, which gzip does not have");
+                throw refused("it needs a dictionary, which gzip does not support");
             } else if (!more()) {
-                throw refused("it ends inside a member");
+                throw refused("it ends inside a gzip member");
             }
         }
         return -1;
@@ -78,7 +78,7 @@ final class InflatingStream implements SnapshotStream {
         }
     }
 
-    /** False at the end of the object, which lies between two members. */
+    /** Reads the next member header. Returns false if the object ends after the previous member. */
     private boolean beginMember() throws RestoreException, IOException, InterruptedException {
         if (!input.hasRemaining() && !more()) {
             if (state == State.BEFORE_FIRST) {
@@ -90,8 +90,8 @@ final class InflatingStream implements SnapshotStream {
         if (input.getInt(input.position()) != BEGINNING) {
             throw refused(
                     state == State.BEFORE_FIRST
-                            ? "it does not begin as our gzip objects do"
-                            : "behind its last member lie bytes that are not one");
+                            ? "it does not start with the gzip header that Rekindle writes"
+                            : "unexpected bytes follow its last gzip member");
         }
         input.position(input.position() + HEADER_BYTES);
         inflater.reset();
@@ -104,7 +104,7 @@ final class InflatingStream implements SnapshotStream {
     private void endMember() throws RestoreException, IOException, InterruptedException {
         require(TRAILER_BYTES);
         if (input.getInt() != (int) crc.getValue() || input.getInt() != (int) memberBytes) {
-            throw refused("a member's checksum or length is not that of its content");
+            throw refused("the checksum or length of a gzip member does not match its content");
         }
         state = State.BETWEEN;
     }
@@ -112,12 +112,12 @@ final class InflatingStream implements SnapshotStream {
     private void require(int bytes) throws RestoreException, IOException, InterruptedException {
         while (input.remaining() < bytes) {
             if (!more()) {
-                throw refused("it ends inside a member");
+                throw refused("it ends inside a gzip member");
             }
         }
     }
 
-    /** False at the end of the object. */
+    /** Reads more input. Returns false at the end of the object. */
     private boolean more() throws RestoreException, IOException, InterruptedException {
         input.compact();
         int count = stored.read(input);

@@ -20,7 +20,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 
-/** One object behind a URL: makes single GETs, watches them, and tells passing failures from lasting ones. For several threads. */
+/**
+ * One object at a URL. Sends single GETs, detects stalls, and separates transient from permanent failures. Thread-safe.
+ */
 final class HttpObject implements AutoCloseable {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
@@ -55,10 +57,10 @@ final class HttpObject implements AutoCloseable {
     }
 
     /**
-     * GETs bytes {@code first} to {@code last}, both included. An answer with exactly that range goes to the sink; one with everything
-     * instead is told by its head and not read.
+     * GETs bytes {@code first} to {@code last}, inclusive. Passes a response with exactly that range to the sink. If
+     * the server sends the whole object instead, the result reports that and the body is not read.
      *
-     * @param pinned what an earlier answer said; this one must be about the same object
+     * @param pinned metadata from an earlier response; this response must be for the same object
      */
     ObjectHead range(long first, long last, Optional<ObjectHead> pinned, ByteSink sink)
             throws PassingFailure, RestoreException, InterruptedException {
@@ -69,7 +71,7 @@ final class HttpObject implements AutoCloseable {
                 source.limits().patience());
     }
 
-    /** GETs everything; all of it goes to the sink. */
+    /** GETs the whole object into the sink. */
     ObjectHead whole(Optional<ObjectHead> pinned, ByteSink sink)
             throws PassingFailure, RestoreException, InterruptedException {
         return exchange(used -> request(used, pinned), new WholeAnswer(source.describe(), pinned), sink, UNLIMITED);
@@ -83,7 +85,7 @@ final class HttpObject implements AutoCloseable {
         return request;
     }
 
-    /** A refusal has no bytes for the sink, so the same request can be sent again with the next ticket. */
+    /** Sends a request. A rejection writes nothing to the sink, so the request can be repeated with the next ticket. */
     private ObjectHead exchange(
             Function<HttpSource, HttpRequest.Builder> request, Answer answer, ByteSink sink, Duration allowed)
             throws PassingFailure, RestoreException, InterruptedException {
@@ -124,10 +126,10 @@ final class HttpObject implements AutoCloseable {
         if (life.isPresent() && life.get().endedBefore(response.headers())) {
             throw new EnvironmentException(
                     Reason.SOURCE_EXPIRED,
-                    source.describe() + ": this presigned URL ended at "
-                            + life.get().end() + " (HTTP status " + status + "); ask for a fresh URL",
+                    source.describe() + ": this presigned URL expired at "
+                            + life.get().end() + " (HTTP status " + status + "); request a new URL",
                     "a URL that is still valid",
-                    "one that ended at " + life.get().end());
+                    "one that expired at " + life.get().end());
         }
     }
 
@@ -150,7 +152,7 @@ final class HttpObject implements AutoCloseable {
             } catch (TimeoutException _) {
                 if (receiver.silence() > stall) {
                     throw new PassingFailure(
-                            "nothing came for " + source.limits().stall().toSeconds() + " s");
+                            "no data received for " + source.limits().stall().toSeconds() + " s");
                 }
                 if (System.nanoTime() - start > allowed.toNanos()) {
                     throw new PassingFailure("too slow: not done after " + allowed.toSeconds() + " s");
@@ -168,10 +170,10 @@ final class HttpObject implements AutoCloseable {
                 throw new EnvironmentException(
                         Reason.DOWNLOAD_FAILED,
                         source.describe() + ": the server's certificate is not trusted: " + deeper.getMessage()
-                                + "; give this program the right CA, or correct the host name");
+                                + "; configure the right CA, or correct the host name");
             }
         }
-        // The client's messages speak of hosts, ports and lengths; the request line is in none of them.
+        // Safe to report: the client's messages mention hosts, ports and lengths, but never the request line.
         String message = cause.getMessage() == null ? "" : ": " + cause.getMessage();
         return new PassingFailure(cause.getClass().getSimpleName() + message);
     }

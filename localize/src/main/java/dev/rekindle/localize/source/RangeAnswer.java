@@ -5,7 +5,7 @@ import java.net.http.HttpHeaders;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** The answer to a GET of bytes {@code first} to {@code last}. */
+/** Interprets the response to a GET of bytes {@code first} to {@code last}. */
 record RangeAnswer(String object, long first, long last, Optional<ObjectHead> pinned) implements Answer {
     private static final int PARTIAL = 206;
     private static final int OK = 200;
@@ -29,7 +29,7 @@ record RangeAnswer(String object, long first, long last, Optional<ObjectHead> pi
             Optional<ContentRange> range = ContentRange.of(headers);
             if (range.isEmpty() || !range.get().answers(first, last)) {
                 throw new PassingFailure("asked for bytes " + first + "-" + last + ", the server sent "
-                        + range.map(ContentRange::toString).orElse("an unnamed range"));
+                        + range.map(ContentRange::toString).orElse("no valid Content-Range"));
             }
             ObjectHead head = head(range.get(), headers);
             if (pinned.isPresent() && !pinned.get().sameObject(head)) {

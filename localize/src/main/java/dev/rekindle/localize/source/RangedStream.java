@@ -13,8 +13,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An object read by several ranged GETs at once, put back in order within a window of as many buffers as there are readers. A reader takes a
- * buffer first and the next range second, so the range that is wanted next always has a buffer.
+ * Reads an object with concurrent ranged GETs and reorders them, using one buffer per reader. A reader takes a buffer
+ * before it claims a range, so the next range needed always has a buffer.
  */
 final class RangedStream implements SnapshotStream {
     private final HttpObject object;
@@ -37,7 +37,7 @@ final class RangedStream implements SnapshotStream {
         this.retry = retry;
     }
 
-    /** Fetches the first range, which tells length and entity tag, and starts the readers. */
+    /** Fetches the first range, which provides length and ETag, and starts the readers. */
     static SnapshotStream open(HttpObject object, HttpLimits limits) throws RestoreException, InterruptedException {
         Retry retry = new Retry(object.describe(), limits.patience());
         ByteBuffer first = ByteBuffer.allocateDirect(limits.rangeBytes());
@@ -73,7 +73,7 @@ final class RangedStream implements SnapshotStream {
                     retry.succeeded();
                     return head;
                 }
-                retry.pause(failures, new PassingFailure("the answer ended early"));
+                retry.pause(failures, new PassingFailure("the response ended early"));
             } catch (PassingFailure e) {
                 retry.pause(failures, e);
             }
@@ -118,7 +118,7 @@ final class RangedStream implements SnapshotStream {
             try {
                 object.range(first + sink.received(), last, Optional.of(head), sink);
                 if (!sink.isComplete()) {
-                    throw new PassingFailure("the answer ended early");
+                    throw new PassingFailure("the response ended early");
                 }
             } catch (PassingFailure e) {
                 retry.pause(failures, e);

@@ -10,11 +10,11 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Optional;
 
-/** What an HTTP status says about trying again. */
+/** Maps HTTP statuses to transient or permanent failures. */
 final class StatusMeaning {
     private StatusMeaning() {}
 
-    /** The failure that a status other than success stands for: thrown where it is lasting, returned where it may pass. */
+    /** Returns the failure for an error status if it is transient, and throws it if it is permanent. */
     static PassingFailure failure(String object, int status, HttpHeaders headers, Optional<String> code)
             throws EnvironmentException {
         String answer =
@@ -25,8 +25,8 @@ final class StatusMeaning {
                 throw new EnvironmentException(
                         Reason.SOURCE_FORBIDDEN,
                         object + ": " + answer
-                                + ": the object store refuses this URL; it may not be signed or have expired, or "
-                                + "the clock of who signed it may be wrong: ask for a fresh URL",
+                                + ": the object store refuses this URL; it may be unsigned or expired, or "
+                                + "the signer's clock may be wrong: request a new URL",
                         "200 or 206",
                         answer);
             case 404, 410 ->
@@ -41,28 +41,30 @@ final class StatusMeaning {
                     yield new PassingFailure(answer, retryAfter(headers));
                 }
                 String redirect =
-                        status >= 300 && status < 400 ? ": redirects are not followed; give the final URL" : "";
+                        status >= 300 && status < 400 ? ": redirects are not followed; use the final URL" : "";
                 throw new EnvironmentException(
                         Reason.DOWNLOAD_FAILED, object + ": " + answer + redirect, "200 or 206", answer);
             }
         };
     }
 
-    /** The object is no longer the one whose first bytes were read. */
+    /** Creates the error for an object that changed after its first bytes were read. */
     static EnvironmentException changed(String object) {
         return new EnvironmentException(
                 Reason.SOURCE_CHANGED,
                 object
-                        + ": the object is another one than was named or read before; something writes to a key that should never "
-                        + "change: run again to restore what is there now, if that is the snapshot you want");
+                        + ": the object changed since it was selected or first read; something overwrites a key that should never "
+                        + "change. Run again to restore the current object, if that is the snapshot you want");
     }
 
-    /** An entity tag that may be used with {@code If-Match}: a strong one (RFC 9110, section 13.1.1). */
+    /** Returns the ETag if it is strong, as {@code If-Match} requires (RFC 9110, section 13.1.1). */
     static Optional<String> entityTag(HttpHeaders headers) {
         return headers.firstValue("ETag").filter(tag -> tag.startsWith("\"") && tag.endsWith("\"") && tag.length() > 2);
     }
 
-    /** Seconds, or a date: taken relative to the answer's own {@code Date}, so that no clock needs to be right. */
+    /**
+     * Parses seconds or a date. A date is taken relative to the response's {@code Date}, so clock skew does not matter.
+     */
     private static Optional<Duration> retryAfter(HttpHeaders headers) {
         String value = headers.firstValue("Retry-After").orElse("").strip();
         if (!value.isEmpty() && value.length() < 8 && value.chars().allMatch(unit -> unit >= '0' && unit <= '9')) {
