@@ -25,8 +25,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * A restore until the moment when nothing stands in its way: then snapshot, token and roles are settled, in one write of the status, and nothing was
- * touched before it.
+ * Runs the preflight until it passes, then pins snapshot, token and roles in one status write. The target is not
+ * touched before that.
  */
 final class FirstLook {
     private static final Duration AGAIN = Duration.ofSeconds(5);
@@ -49,17 +49,20 @@ final class FirstLook {
         this.clock = clock;
     }
 
-    /** Looks once, and writes what came of it. */
+    /**
+     * Runs the preflight once and writes the status. Returns the delay until the next reconcile, or empty if the
+     * restore has ended.
+     */
     Next take(EtcdRestore restore) {
         StatusDraft draft = StatusDraft.of(restore, clock);
         draft.name(Targets.reference(restore).text(), source(restore));
         if (Boolean.TRUE.equals(restore.getSpec().cancel())) {
-            draft.end(RestorePhase.CANCELLED, Reason.CANCELLED, "a person ended it; nothing was touched");
+            draft.end(RestorePhase.CANCELLED, Reason.CANCELLED, "cancelled by the user; nothing was touched");
         } else if (isTooLate(restore)) {
             draft.end(
                     RestorePhase.FAILED,
                     Reason.DEADLINE_EXCEEDED,
-                    "nothing was touched within " + restore.getSpec().timeout() + "; at last: "
+                    "nothing was touched within " + restore.getSpec().timeout() + "; last status: "
                             + draft.build().message());
         } else {
             look(restore, draft);
@@ -107,7 +110,7 @@ final class FirstLook {
                     draft.end(
                             RestorePhase.COMPLETED,
                             Reason.DRY_RUN_CLEAR,
-                            "nothing stands in the way of restoring "
+                            "preflight passed for "
                                     + Targets.reference(restore).text()
                                     + Optional.ofNullable(clear.report().keys())
                                             .map(KeyDifference::message)
@@ -117,8 +120,8 @@ final class FirstLook {
                     draft.say(
                             RestorePhase.RESTORING,
                             Reason.RUNNING,
-                            "nothing stands in the way; "
-                                    + Targets.reference(restore).text() + " is being taken");
+                            "preflight passed; locking "
+                                    + Targets.reference(restore).text());
                 }
             }
         }

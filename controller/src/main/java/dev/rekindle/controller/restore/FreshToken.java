@@ -17,7 +17,11 @@ final class FreshToken {
         this.random = random;
     }
 
-    /** A new one, with the name of what is restored behind it, for people: {@code 7f3k2m9qxw4h-prod}. */
+    /**
+     * Generates a unique cluster token that ends with the target's name: {@code 7f3k2m9qxw4h-prod}. Reusing the owner's
+     * token can mix old and new data without an error, and only a new cluster ID keeps a terminating old leader away
+     * from restored members.
+     */
     String next(String target) {
         var token = new StringBuilder();
         for (int i = 0; i < RANDOM; i++) {

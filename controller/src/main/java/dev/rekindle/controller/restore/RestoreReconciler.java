@@ -21,20 +21,17 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Leads each {@link EtcdRestore} from its creation to its end, and out of the way when it is deleted. The finalizer sees to it that no lock, order or
- * ticket stays behind.
- */
+/** Reconciles {@link EtcdRestore} objects. The finalizer ensures that no lock, injection or ticket is left behind. */
 public final class RestoreReconciler implements Reconciler<EtcdRestore>, Cleaner<EtcdRestore> {
     /** The finalizer's name. */
     public static final String FINALIZER = "rekindle.dev/restore";
 
-    /** Until a restore that is left to a later release is looked at again. */
+    /** The reconcile interval for a restore that a later release started. */
     private static final Duration LEFT = Duration.ofMinutes(5);
 
     private static final Duration NEXT_TURN = Duration.ofSeconds(1);
 
-    /** Restores that have begun have a limit of their own, so that no crowd of dry runs keeps an etcd down. */
+    /** Started restores have their own limit, so that many dry runs cannot keep an etcd down. */
     private final NamespaceLimit preflights = new NamespaceLimit(6);
 
     private final NamespaceLimit begun = new NamespaceLimit(10);
@@ -81,7 +78,8 @@ public final class RestoreReconciler implements Reconciler<EtcdRestore>, Cleaner
             return begun.tryRun(cached, () -> leave(cached))
                     .orElseGet(() -> DeleteControl.noFinalizerRemoval().rescheduleAfter(NEXT_TURN));
         } catch (KubernetesClientException e) {
-            // With a namespace go the rights in it, perhaps before this. All that a restore may have left goes as well.
+            // Deleting a namespace may remove the controller's permissions first. It also deletes everything the
+            // restore left.
             if (e.getCode() == HttpURLConnection.HTTP_FORBIDDEN
                     && isGoing(context.getClient(), cached.getMetadata().getNamespace())) {
                 return DeleteControl.defaultDelete();
@@ -127,8 +125,8 @@ public final class RestoreReconciler implements Reconciler<EtcdRestore>, Cleaner
     }
 
     /**
-     * Whether a later release has begun it in a way that this one does not know. To go on in another way might harm the etcd. Who cancels it wants it ended all
-     * the same.
+     * Returns whether a later release started the restore with values unknown to this one. Continuing differently could
+     * harm the etcd, but a cancel is still honoured.
      */
     private static boolean isOfALaterRelease(EtcdRestore restore) {
         boolean hasUnknownRole = Optional.ofNullable(restore.getStatus().preflight()).stream()
@@ -140,7 +138,7 @@ public final class RestoreReconciler implements Reconciler<EtcdRestore>, Cleaner
                         || !restore.unknownInSpec().isEmpty());
     }
 
-    /** What JOSDK hands out may be older than what this very controller has written. */
+    /** Reads the restore live, because JOSDK's cache may lag behind this controller's own writes. */
     private Optional<EtcdRestore> live(EtcdRestore cached) {
         return statuses.read(
                         cached.getMetadata().getNamespace(),

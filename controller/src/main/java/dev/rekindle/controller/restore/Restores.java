@@ -20,7 +20,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** The reconciler of restores with all that it needs. Closed after the operator has stopped. */
+/** Wires up the restore reconciler. Close it after the operator has stopped. */
 public final class Restores implements AutoCloseable {
     private static final int FIRST_RETRY_MILLIS = 1_000;
     private static final double LONGER = 1.5;
@@ -31,13 +31,9 @@ public final class Restores implements AutoCloseable {
     private final RestoreReconciler reconciler;
 
     /**
-     * Puts it together.
+     * Creates the reconciler. The caller keeps ownership of the client.
      *
-     * @param client stays the caller's
-     * @param images of the init container, for templates of StatefulSets and for trials; empty where the install names none
-     * @param preflight names what stands in a restore's way
-     * @param tickets what its pods are to read
-     * @param etcd the way to its members
+     * @param images the init container images for templates and trial pods; empty if none are configured
      */
     public Restores(
             KubernetesClient client,
@@ -60,12 +56,12 @@ public final class Restores implements AutoCloseable {
                 wake);
     }
 
-    /** To be registered with {@link #configure}. */
+    /** Returns the reconciler, to be registered with {@link #configure}. */
     public RestoreReconciler reconciler() {
         return reconciler;
     }
 
-    /** Names, and retries that never end: a restore is there when the API server is sick. */
+    /** Sets the names and unlimited retries, because restores often run while the API server is unhealthy. */
     public static void configure(ControllerConfigurationOverrider<EtcdRestore> overrider) {
         overrider
                 .withName("etcdrestore")

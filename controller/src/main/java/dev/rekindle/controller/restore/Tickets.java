@@ -10,16 +10,16 @@ import dev.rekindle.controller.status.ProblemException;
 import java.time.Duration;
 import java.util.Map;
 
-/** What the pods of a restore are to read: the snapshot, and which etcd will start from it, where that is known. */
+/** Issues tickets for a restore's snapshot and adds the target's etcd version, if known. */
 public final class Tickets implements TicketValues {
     private final SnapshotSources sources;
     private final Restoration.Observation targets;
     private final LivingEtcd living;
 
     /**
-     * Makes tickets so.
+     * Creates the issuer.
      *
-     * @param living says which etcd runs where its image does not tell
+     * @param living finds the etcd version if the image does not show it
      */
     public Tickets(SnapshotSources sources, Restoration.Observation targets, LivingEtcd living) {
         this.sources = sources;

@@ -1,4 +1,4 @@
-/** {@code EtcdRestore}, from the first look to the end: preflight, run, ending. */
+/** Reconciles {@code EtcdRestore}: preflight, restore steps and cleanup. */
 @NullMarked
 package dev.rekindle.controller.restore;
 

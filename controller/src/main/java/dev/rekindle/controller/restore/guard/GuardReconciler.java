@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes into each guard who the members of its cluster are now, as etcd itself lists them. Only a cluster at rest is believed: every member votes and has
- * its pod. What cannot be asked stays as it was, since a guard with an old list still lets nobody found a new cluster.
+ * Keeps each guard's member list equal to etcd's. It only trusts a stable cluster, in which every member votes and has
+ * a pod. If etcd is unreachable, the old list stays, which still prevents a new bootstrap.
  */
 public final class GuardReconciler implements Reconciler<BootstrapGuard> {
     private static final Logger LOG = LoggerFactory.getLogger(GuardReconciler.class);
@@ -41,9 +41,8 @@ public final class GuardReconciler implements Reconciler<BootstrapGuard> {
     private final Path work;
 
     /**
-     * Asks so.
-     *
-     * @param work private, for keys and certificates while they are used
+     * Creates a reconciler that keeps keys and certificates in the private directory {@code work} while they are in
+     * use.
      */
     public GuardReconciler(KubernetesClient client, PodMember members, Path work) {
         this.client = client;
@@ -51,7 +50,7 @@ public final class GuardReconciler implements Reconciler<BootstrapGuard> {
         this.work = work;
     }
 
-    /** Its name. It has no finalizer: a guard goes with its cluster. */
+    /** Sets the name. No finalizer is needed, because a guard is garbage-collected with its cluster. */
     public static void configure(ControllerConfigurationOverrider<BootstrapGuard> overrider) {
         overrider.withName("bootstrapguard");
     }
@@ -70,7 +69,9 @@ public final class GuardReconciler implements Reconciler<BootstrapGuard> {
         return UpdateControl.<BootstrapGuard>noUpdate().rescheduleAfter(next);
     }
 
-    /** Asks one member after the other until one answers. While the cluster is restored its guard is the restore's to write. */
+    /**
+     * Updates the guard from the first member that responds. Skips it during a restore, which writes the guard itself.
+     */
     void refresh(BootstrapGuard guard) {
         if (isRestored(guard)) {
             return;
@@ -88,7 +89,7 @@ public final class GuardReconciler implements Reconciler<BootstrapGuard> {
         }
     }
 
-    /** As {@code --initial-cluster} has it; empty while members come or go. */
+    /** Formats the members for {@code --initial-cluster}. Empty while the membership is changing. */
     static Optional<String> initialCluster(MemberList list, List<Pod> pods) {
         boolean rests = list.members().stream()
                 .allMatch(member -> member.role() == EtcdMember.Role.VOTER
@@ -104,7 +105,7 @@ public final class GuardReconciler implements Reconciler<BootstrapGuard> {
                 new BootstrapGuardSpec(guard.getSpec().owner(), guard.getSpec().container(), initialCluster));
         client.resource(guard).update();
         LOG.info(
-                "guard {}/{} names {}",
+                "guard {}/{} now lists {}",
                 guard.getMetadata().getNamespace(),
                 guard.getMetadata().getName(),
                 initialCluster);

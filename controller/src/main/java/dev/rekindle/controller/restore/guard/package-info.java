@@ -1,4 +1,4 @@
-/** Keeps bootstrap guards true after their restores have ended: who the members are changes with the size of a cluster. */
+/** Keeps the member lists of bootstrap guards up to date when a cluster is resized after its restore. */
 @NullMarked
 package dev.rekindle.controller.restore.guard;
 

@@ -12,11 +12,14 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** What a person has to know, as it becomes known: what is lost already when the snapshot is chosen, the rest when it is in service. */
+/**
+ * Builds {@code status.aftermath} as the facts become known: data loss when the snapshot is chosen, the rest once the
+ * restored cluster serves.
+ */
 public final class Aftermath {
     private Aftermath() {}
 
-    /** What the choice of a snapshot settles. */
+    /** Returns what follows from the choice of a snapshot. */
     public static AftermathReport chosen(ChosenSnapshot chosen) {
         SnapshotReport snapshot = chosen.snapshot();
         return new AftermathReport(
@@ -39,14 +42,14 @@ public final class Aftermath {
         return value.isPresent() ? value.getAsLong() : null;
     }
 
-    /** The same, once an init container has told which cluster it made. */
+    /** Adds the cluster ID that an init container reported. */
     static @Nullable AftermathReport made(@Nullable AftermathReport before, String clusterId) {
         return before == null || before.clusterId() != null
                 ? before
                 : copy(before, clusterId, before.revision(), before.guarded(), before.restart());
     }
 
-    /** The same, once a member has been asked. */
+    /** Adds what a verified member reported. */
     static AftermathReport restored(@Nullable AftermathReport before, ProofResult.Proved proof) {
         AftermathReport report = before == null
                 ? new AftermathReport(null, null, null, null, null, null, null, List.of(), null, List.of())
@@ -54,7 +57,7 @@ public final class Aftermath {
         return copy(report, Long.toHexString(proof.clusterId()), proof.revision(), report.guarded(), report.restart());
     }
 
-    /** The same at the end. */
+    /** Adds the state of the guard and the clients to restart. */
     static @Nullable AftermathReport completed(@Nullable AftermathReport before, boolean guarded) {
         if (before == null) {
             return null;
@@ -64,13 +67,13 @@ public final class Aftermath {
         restart.add(new Restart(
                 "clients that watch this etcd",
                 raised
-                        ? "what they remember of later writes was never written; their watches end with 'compacted' and"
-                                + " they list again, and those that do not are to be restarted"
-                        : "the revision was not raised, so that they would wait for events that come no more, or miss"
+                        ? "they may have cached writes that the restore discarded; their watches fail with 'compacted' and"
+                                + " they relist; restart any that do not"
+                        : "the revision was not bumped, so they would wait for events that never arrive, or miss"
                                 + " new ones"));
         restart.add(new Restart(
-                "kube-apiserver, kube-controller-manager and kube-scheduler, where this is a Kubernetes cluster's etcd",
-                "their caches hold objects and revisions that are no longer so"));
+                "kube-apiserver, kube-controller-manager and kube-scheduler, if this etcd backs a Kubernetes cluster",
+                "their caches hold stale objects and revisions"));
         return copy(before, before.clusterId(), before.revision(), guarded, restart);
     }
 

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Ways to each API server. What one of them acts on another may not have heard of yet, and nobody says which of them will be asked to create a pod.
+ * Opens clients to the individual API servers. Their caches can differ, and any of them may be asked to create a pod.
  */
 final class ApiServers {
     private static final String LABEL = "kubernetes.io/service-name";
@@ -26,12 +26,12 @@ final class ApiServers {
         this.client = client;
     }
 
-    /** A new client over connections of its own, to wherever the usual address leads. The caller closes it. */
+    /** Opens a client with its own connections to the default address. The caller closes it. */
     KubernetesClient anyOfThem() {
         return to(client.getConfiguration().getMasterUrl());
     }
 
-    /** The addresses that the API servers publish for themselves, such as {@code https://10.0.0.1:6443/}; empty where none does. */
+    /** Returns the addresses that the API servers publish, such as {@code https://10.0.0.1:6443/}. May be empty. */
     List<String> addresses() {
         try {
             return client
@@ -51,7 +51,7 @@ final class ApiServers {
         }
     }
 
-    /** A new client of one address. The caller closes it. */
+    /** Opens a client to one address. The caller closes it. */
     KubernetesClient to(String url) {
         Config config = new ConfigBuilder(client.getConfiguration())
                 .withMasterUrl(url)

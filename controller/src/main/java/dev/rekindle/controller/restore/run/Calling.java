@@ -11,12 +11,14 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 
 /**
- * Third step: pods come, and none of them without our init container. Before the first one may come the API servers have to act on the order. Then every
- * pod of the target that does not bear this restore's token has to go, which the owner answers with a new one: those that were there before, and
- * those that slipped through.
+ * Replaces the target's pods with injected ones. Once the API servers apply the injection, it deletes every pod without
+ * this restore's token, both old pods and pods that slipped through, and the owner recreates them.
  */
 final class Calling {
-    /** The race is lost now and then; against a webhook that takes the init container away there is no winning. */
+    /**
+     * A pod occasionally wins the race against the injection. Retrying cannot beat a webhook that removes the init
+     * container.
+     */
     private static final int MOST_ATTEMPTS = 6;
 
     private final Injecting injecting;
@@ -31,7 +33,6 @@ final class Calling {
         this.creation = creation;
     }
 
-    /** Lets pods come, once the order is acted on. */
     StepResult take(Run run, RestoreInjection order) throws InterruptedException {
         List<Pod> strangers = strangers(run, run.roles());
         if (run.attempts() == 0) {
@@ -66,13 +67,14 @@ final class Calling {
                 yield new StepResult.Again();
             }
             case Answer.Not(String why) ->
-                new StepResult.Wait(Reason.WAITING_FOR_POLICY, "nothing was touched yet: the API server says: " + why);
+                new StepResult.Wait(
+                        Reason.WAITING_FOR_POLICY, "nothing was touched yet: the API server reports: " + why);
         };
     }
 
     /**
-     * A template has not been given it yet, or somebody has taken it away since: members are only reported of while it stands. There may be no pod to see that by, as
-     * the gate refuses those without it.
+     * Adds the init container to a template that lacks it. Members are only reported while it is there, so reported
+     * members mean that another writer removed it. Pods cannot show this, because the gate rejects those without it.
      */
     private StepResult again(Run run, RestoreInjection order) {
         if (!run.draft().build().members().isEmpty()) {
@@ -81,9 +83,9 @@ final class Calling {
         if (run.attempts() > MOST_ATTEMPTS) {
             return new StepResult.Failed(
                     Reason.POD_SLIPPED_THROUGH,
-                    "somebody took " + InjectedPod.LOCALIZE + " out of the template of "
+                    "another writer removed " + InjectedPod.LOCALIZE + " from the template of "
                             + run.target().reference().text() + " " + (run.attempts() - 1)
-                            + " times; let what writes that object (metadata.managedFields) leave it alone while a restore runs");
+                            + " times; pause the tool that manages this object (see metadata.managedFields) during a restore");
         }
         injecting.apply(run, order, OrderedRole.MEMBER);
         return new StepResult.Again();
@@ -95,15 +97,16 @@ final class Calling {
                 ? new StepResult.Again()
                 : new StepResult.Failed(
                         Reason.POD_SLIPPED_THROUGH,
-                        "pods of " + run.target().reference().text() + " came without " + InjectedPod.LOCALIZE + " "
+                        "pods of " + run.target().reference().text() + " were created without " + InjectedPod.LOCALIZE
+                                + " "
                                 + (run.attempts() - 1)
-                                + " times, and were deleted before their etcd started; look for a webhook or policy that"
+                                + " times, and were deleted before their etcd started; check for a webhook or policy that"
                                 + " changes init containers");
     }
 
     /**
-     * Deletes what was there before. Where one member restores and the others join it, the others go first: as long as one of them lives, a first one
-     * that is new and one that is old could be taken for the same.
+     * Deletes the old pods, joiners before the seed. A joiner that still runs could mistake the new seed for the old
+     * one.
      */
     private void dismiss(Run run, List<Pod> strangers) {
         List<Pod> others = strangers.stream().filter(pod -> !isSeed(run, pod)).toList();
@@ -119,7 +122,7 @@ final class Calling {
                         && role.pod().equals(pod.getMetadata().getName()));
     }
 
-    /** Pods of these roles without this restore's init container, those that are being deleted included. */
+    /** Returns the pods of these roles that lack this restore's init container, including terminating ones. */
     static List<Pod> strangers(Run run, List<PodRole> roles) {
         return roles.stream()
                 .flatMap(role -> run.pod(role.pod()).stream())
@@ -127,7 +130,7 @@ final class Calling {
                 .toList();
     }
 
-    /** Times of Kubernetes have whole seconds: a pod of the same second is one that was before, and goes all the same. */
+    /** Kubernetes timestamps have whole seconds. A pod from the same second counts as old; it is deleted either way. */
     private static boolean wasBefore(Pod pod, RestoreInjection order) {
         return pod.getMetadata()
                         .getCreationTimestamp()

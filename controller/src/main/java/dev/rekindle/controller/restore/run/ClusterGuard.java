@@ -11,8 +11,8 @@ import io.fabric8.kubernetes.client.dsl.Resource;
 import java.util.Optional;
 
 /**
- * The guard of a cluster whose operator would start a member without data as a new cluster of itself. It is named like the target, whose it is and with
- * which it goes, and stays when the restore has ended.
+ * Manages the BootstrapGuard of a cluster whose operator would start an empty member as a new cluster. The guard has
+ * the target's name, is owned by the target and outlives the restore.
  */
 final class ClusterGuard {
     private final KubernetesClient client;
@@ -21,7 +21,6 @@ final class ClusterGuard {
         this.client = client;
     }
 
-    /** Whether a restore of this target gets one. */
     static boolean isWanted(Run run) {
         return run.restore().getSpec().bootstrapGuard() == GuardChoice.AUTO
                 && switch (run.target().layout()) {
@@ -30,15 +29,15 @@ final class ClusterGuard {
                 };
     }
 
-    /** Whether this very cluster has one already. */
+    /** Returns whether the guard exists and belongs to this cluster, not to an earlier one of the same name. */
     boolean stands(TargetFacts target) {
         BootstrapGuard found = resource(target).get();
         return found != null && found.getSpec().owner().equals(target.podOwner());
     }
 
     /**
-     * Has a guard from earlier name no members, as it must before a cluster grows anew: a first joiner that was told of members yet to come would end with
-     * "member count is unequal". It still lets nobody found a cluster.
+     * Clears the member list of an existing guard before the cluster scales out again. A joiner whose list names future
+     * members exits with "member count is unequal". The guard still prevents a new bootstrap.
      */
     void forgetMembers(TargetFacts target) {
         BootstrapGuard found = resource(target).get();
@@ -50,10 +49,11 @@ final class ClusterGuard {
     }
 
     /**
-     * Writes it, or corrects the members that it names. While the cluster grows it names none: each new pod's list has one member more.
+     * Creates the guard or updates its member list. The list stays empty during scale-out, because each new pod needs a
+     * longer one.
      *
-     * @param initialCluster all members as etcd lists them; empty for what the owner says
-     * @return whether it stands
+     * @param initialCluster all members as etcd lists them; empty to use the owner's value
+     * @return whether the guard exists now
      */
     boolean ensure(TargetFacts target, Optional<String> initialCluster) {
         PodOwner owner = target.podOwner();
@@ -63,7 +63,7 @@ final class ClusterGuard {
         BootstrapGuard found = resource(target).get();
         var wanted = new BootstrapGuardSpec(owner, target.container(), initialCluster.orElse(null));
         if (found != null && !found.getSpec().owner().equals(owner)) {
-            // Of an earlier cluster of this name; the collector has not come to it yet.
+            // Left by an earlier cluster of the same name and not yet garbage-collected.
             resource(target)
                     .lockResourceVersion(found.getMetadata().getResourceVersion())
                     .delete();

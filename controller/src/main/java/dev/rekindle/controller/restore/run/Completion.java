@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Last step, when the restored members are proved: the guard stands, then the order ends, then the owner makes the cluster whole, then the target is let
- * go. From here on no volume that is lost brings the old data back.
+ * Finishes a restore whose members are verified: creates the guard, deletes the injection, waits for the cluster to
+ * reach its full size, and unlocks the target. From here on, a lost volume cannot bring the old data back.
  */
 final class Completion {
     private final Wholeness wholeness;
@@ -35,7 +35,9 @@ final class Completion {
         this.release = release;
     }
 
-    /** Done when the cluster is whole, its pods are what their owner declares, and nothing of ours is left but its guard. */
+    /**
+     * Returns {@code Done} when the cluster is complete, its pods match their owner's spec, and only the guard is left.
+     */
     StepResult take(Run run) throws ProblemException {
         boolean guarded = ClusterGuard.isWanted(run) && guard.stands(run.target());
         if (ClusterGuard.isWanted(run) && !guarded) {
@@ -54,7 +56,10 @@ final class Completion {
         };
     }
 
-    /** While pods are made anew, hashes are not asked for: all were equal before the first went, and are asked for again after the last has come. */
+    /**
+     * Skips the hashes during a rollout. They are compared before the first pod is deleted and after the last one is
+     * back.
+     */
     private Wholeness.Found look(Run run) throws ProblemException {
         Wholeness.Found found = wholeness.members(run);
         boolean between =
@@ -66,8 +71,7 @@ final class Completion {
         release.injection(run.restore());
         List<Pod> due = Renewing.due(run);
         if (!due.isEmpty()) {
-            return new StepResult.Wait(
-                    Reason.RUNNING, "the restored members are proved; now " + renewing.take(run, due));
+            return new StepResult.Wait(Reason.RUNNING, "the restored members are verified; " + renewing.take(run, due));
         }
         release.lock(run.restore(), run.target().reference());
         conclude(run, guarded);
@@ -83,7 +87,7 @@ final class Completion {
                 .ifPresent(report -> run.draft().aftermath(report));
     }
 
-    /** The last one to join may have told of its archive since the status was written. */
+    /** The last joiner may have reported its archive since the status was written. */
     private static RestoredMember latest(Run run, RestoredMember member) {
         return run.news().stream()
                 .filter(news -> news.role().pod().equals(member.pod()))

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The way out of a restore that does not come to its end: orders, ticket and lock go, and the target is left in a state that can be told. Where no
- * member's volume was changed, in place, the pods are made anew without our init container, and the old data is in service as before.
+ * Cleans up after a failed or cancelled restore and reports the state of the target. If an in-place restore changed no
+ * volume, the pods are recreated without the init container and serve the old data again.
  */
 final class Ending {
     private final ClusterGuard guard;
@@ -25,7 +25,7 @@ final class Ending {
         this.release = release;
     }
 
-    /** What the target is left in, in a sentence; empty while it is still on the way there. */
+    /** Returns a description of the target's final state, or empty while the cleanup has to wait. */
     Optional<String> take(Run run) {
         List<MemberNews> news = run.news();
         boolean restored = news.stream().anyMatch(one -> one.isRestored() && one.isDone());
@@ -69,17 +69,17 @@ final class Ending {
                     .collect(Collectors.joining(", "));
             return target + ": " + (done.isEmpty() ? "none" : done) + " of "
                     + run.roles().size()
-                    + " members have left the init container with what it made; the others were not restored"
+                    + " members finished the init container; the others were not restored"
                     + archives
                     + Renewing.left(run);
         }
         if (isInPlace(run)) {
-            return target + ": no pod told of a change to its volume; " + ReturnInstructions.unchanged(run);
+            return target + ": no pod reported a change to its volume; " + ReturnInstructions.unchanged(run);
         }
         return injected.isEmpty()
-                ? target + ": no pod of it had come"
+                ? target + ": none of its pods had been created"
                 : target
-                        + ": its pods start no etcd, and none told of a change to its volume; delete them to let it start"
+                        + ": its pods do not start etcd, and none reported a change to its volume; delete them to let it start"
                         + " empty, or create another EtcdRestore";
     }
 

@@ -9,17 +9,17 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What each restored member has to hold. The init container computes it from the database that it has written, a raised revision included. A manifest
- * cannot say it: that of an older backup may count a key that no client can read.
+ * The data that each restored member must have. The init container computes it from the database it wrote, including
+ * any revision bump. The manifest is not used, because that of an older backup may count a key that no client can read.
  *
- * @param revision at which a restored member begins
- * @param hashKv what it answers for HashKV; empty where nobody computed it
- * @param keys how many keys a client can read at that revision; empty where nobody counted
+ * @param revision the revision at which a restored member starts
+ * @param hashKv empty if it was not computed
+ * @param keys the number of keys readable at that revision; empty if they were not counted
  */
 record ExpectedData(long revision, Optional<Hash> hashKv, OptionalLong keys) {
     private static final int HEX = 16;
 
-    /** As the last run of a pod's init container says; empty for an older one, and for one that restored nothing. */
+    /** Reads the init container's last result. Empty for an older image and for a run that restored nothing. */
     static Optional<ExpectedData> of(Pod pod) {
         return InjectedPod.lastEnd(pod)
                 .map(ContainerStateTerminated::getMessage)
@@ -28,7 +28,7 @@ record ExpectedData(long revision, Optional<Hash> hashKv, OptionalLong keys) {
                         .map(hash -> new ExpectedData(hash.revision(), Optional.of(hash), keys(line))));
     }
 
-    /** What is known without an init container that says it: the snapshot's own hash holds as long as the revision is not raised. */
+    /** Falls back to the recorded snapshot. Its hash is only valid if the revision is not bumped. */
     static ExpectedData recorded(SnapshotReport snapshot, long bump) {
         Long compacted = snapshot.compactRevision();
         long compactRevision = compacted == null || compacted <= 0 ? -1 : compacted;

@@ -20,9 +20,9 @@ final class Growth {
     }
 
     /**
-     * Lets members join.
+     * Keeps injecting the joiners, but no longer the restored members, while the owner scales out.
      *
-     * @param message what is missing
+     * @param message what the cluster still lacks
      */
     StepResult take(Run run, String message) throws ProblemException {
         if (!run.joiners().isEmpty()) {
@@ -47,10 +47,11 @@ final class Growth {
                 .findFirst()
                 .orElseGet(() -> new StepResult.Wait(
                         Reason.WAITING_FOR_PODS,
-                        "the restored members are proved; now the owner makes the cluster whole: " + message));
+                        "the restored members are verified; waiting for the cluster to reach its full size: "
+                                + message));
     }
 
-    /** A joiner that comes with the data of the old cluster would wait for it for ever. */
+    /** A joiner that starts with its old data would wait for the old cluster forever. */
     private void removeStrangers(Run run) {
         List<Pod> strangers = Calling.strangers(run, run.joiners());
         watches.ensure(run, run.joiners(), List.of());

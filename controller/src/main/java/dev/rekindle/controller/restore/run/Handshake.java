@@ -15,17 +15,17 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Asks the API servers what would become of a pod of the target, without making one: the only way to know that they act on an order, or no longer do.
- * Without it up to one pod in twenty came before its order.
+ * Creates a pod of the target in dry-run mode on every API server. This is the only way to know that they have started
+ * or stopped applying an injection. Without it, up to one pod in twenty misses its injection.
  */
 final class Handshake {
-    /** Connections to an address behind which several API servers may be. */
+    /** How often to connect to an address that may balance over several API servers. */
     private static final int FRESH_CONNECTIONS = 5;
 
-    /** The policy that refuses pods without the init container while an order stands. */
+    /** The policy that rejects pods without the init container while an injection exists. */
     private static final String GATE = "restore-gate.rekindle.dev";
 
-    /** For servers that nobody could ask one by one. */
+    /** Extra time for API servers that cannot be checked individually. */
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
     private final ApiServers servers;
@@ -44,10 +44,11 @@ final class Handshake {
     }
 
     /**
-     * Whether each API server that can be asked adds the init container of an order.
+     * Checks that every reachable API server adds the init container.
      *
-     * @param probe a name that the order has, and no pod
-     * @param injected tells a pod that the order has changed
+     * @param probe a pod name that the injection lists and no real pod has
+     * @param injected recognizes an injected pod
+     * @return the problem, or empty if there is none
      */
     Answer ask(Pod shape, String probe, Predicate<Pod> injected) throws InterruptedException {
         Pod pod = probe(shape, probe);
@@ -55,9 +56,11 @@ final class Handshake {
     }
 
     /**
-     * The same where nothing is added: whether each API server refuses a pod without the init container, and takes one with it.
+     * Checks, for template injection, that every API server rejects a pod without the init container and admits one
+     * with it.
      *
-     * @param templated a pod as the template makes it, with the init container
+     * @param templated a pod from the template, with the init container
+     * @return the problem, or empty if there is none
      */
     Answer askGate(Pod shape, Pod templated, String probe, Predicate<Pod> injected) throws InterruptedException {
         Pod plain = probe(shape, probe);
@@ -66,12 +69,12 @@ final class Handshake {
             Optional<String> without = refusal(server, plain, _ -> true);
             return without.filter(said -> said.contains(GATE)).isPresent()
                     ? refusal(server, pod, injected)
-                    : Optional.of(without.orElse(
-                            "a pod of the target would come without " + InjectedPod.LOCALIZE + ", and not be refused"));
+                    : Optional.of(without.orElse("a pod of the target would be created without " + InjectedPod.LOCALIZE
+                            + " instead of being rejected"));
         });
     }
 
-    /** Asks one API server; why it does not act on the order, or nothing. */
+    /** Returns why one API server does not apply the injection, or empty if it does. */
     private interface Question {
         Optional<String> ask(KubernetesClient server) throws Unreachable;
     }
@@ -106,7 +109,10 @@ final class Handshake {
         return new Answer.Acts();
     }
 
-    /** Whether no API server that answers acts on the order any longer, so that a pod that is made anew is its owner's alone. */
+    /**
+     * Returns whether every API server has stopped applying the injection, so that a recreated pod matches its owner's
+     * spec.
+     */
     boolean isForgotten(Pod shape, String probe, String token) {
         Pod pod = probe(shape, probe);
         List<String> addresses = servers.addresses();
@@ -123,7 +129,7 @@ final class Handshake {
         return true;
     }
 
-    /** Why a pod would not come with the init container; empty where it would. */
+    /** Returns why the pod would not get the init container, or empty if it would. */
     private static Optional<String> refusal(KubernetesClient server, Pod pod, Predicate<Pod> injected)
             throws Unreachable {
         try {
@@ -134,7 +140,7 @@ final class Handshake {
                     .create();
             return injected.test(tried)
                     ? Optional.empty()
-                    : Optional.of("a pod of the target would come without " + InjectedPod.LOCALIZE
+                    : Optional.of("a pod of the target would be created without " + InjectedPod.LOCALIZE
                             + "; is the policy of config/policy installed, and is the namespace labelled?");
         } catch (KubernetesClientException e) {
             if (NoAnswer.is(e)) {
@@ -142,12 +148,12 @@ final class Handshake {
             }
             return Optional.of(
                     e.getStatus() == null
-                            ? "answer " + e.getCode()
+                            ? "HTTP status " + e.getCode()
                             : e.getStatus().getMessage());
         }
     }
 
-    /** The shape under another name, on no node, without what an earlier restore has left in it. */
+    /** Copies the pod under another name, without its node and without what an earlier restore added. */
     private static Pod probe(Pod shape, String name) {
         return new PodBuilder(named(shape, name))
                 .editSpec()
@@ -175,12 +181,15 @@ final class Handshake {
                 .build();
     }
 
-    /** Where OwnerReferencesPermissionEnforcement is on, as in OpenShift, holding up its owner's deletion would take a right on that owner. */
+    /**
+     * With OwnerReferencesPermissionEnforcement, as on OpenShift, blockOwnerDeletion requires a permission on the
+     * owner.
+     */
     private static OwnerReference unblocking(OwnerReference owner) {
         return new OwnerReferenceBuilder(owner).withBlockOwnerDeletion(null).build();
     }
 
-    /** No answer, which says nothing of what the server would do. */
+    /** The server did not respond, so its behaviour is unknown. */
     private static final class Unreachable extends Exception {
         private static final long serialVersionUID = 1L;
 

@@ -9,23 +9,23 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What a pod shows of our init container. */
+/** Reads the spec and status of the restore init container from a pod. */
 final class InjectedPod {
-    /** Its name in every pod. */
+    /** The name of the init container. */
     static final String LOCALIZE = "restore-localize";
 
     private static final String WAY_BACK = "--role=Rollback";
 
     private InjectedPod() {}
 
-    /** Whether a pod waits for, runs or ran the init container of this restore, and of no other. */
+    /** Returns whether the pod has the init container of the restore with this token. */
     static boolean bears(Pod pod, String token) {
         return localize(pod)
                 .filter(container -> container.getArgs().contains("--token=" + token))
                 .isPresent();
     }
 
-    /** The same, where it takes the restore back. */
+    /** Returns whether the pod has this restore's init container in the rollback role. */
     static boolean isForWayBack(Pod pod, String token) {
         return bears(pod, token)
                 && localize(pod)
@@ -33,17 +33,16 @@ final class InjectedPod {
                         .isPresent();
     }
 
-    /** The status of the init container, once a kubelet has one. */
+    /** Returns the init container's status, once the kubelet reports one. */
     static Optional<ContainerStatus> status(Pod pod) {
         return statuses(pod.getStatus() == null ? null : pod.getStatus().getInitContainerStatuses(), LOCALIZE);
     }
 
-    /** The status of a container, once a kubelet has one. */
+    /** Returns a regular container's status, once the kubelet reports one. */
     static Optional<ContainerStatus> status(Pod pod, String container) {
         return statuses(pod.getStatus() == null ? null : pod.getStatus().getContainerStatuses(), container);
     }
 
-    /** How the init container last ended, where it has. */
     static Optional<ContainerStateTerminated> lastEnd(Pod pod) {
         return status(pod)
                 .flatMap(status -> Optional.ofNullable(status.getState())
@@ -51,7 +50,6 @@ final class InjectedPod {
                         .or(() -> Optional.ofNullable(status.getLastState()).map(ContainerState::getTerminated)));
     }
 
-    /** Whether the init container runs just now. */
     static boolean isRunning(Pod pod) {
         return status(pod)
                 .map(ContainerStatus::getState)
@@ -59,7 +57,7 @@ final class InjectedPod {
                 .isPresent();
     }
 
-    /** Whether the init container has ended well, so that the member is as it should be. */
+    /** Returns whether the init container exited with 0. */
     static boolean isDone(Pod pod) {
         return status(pod)
                 .map(ContainerStatus::getState)

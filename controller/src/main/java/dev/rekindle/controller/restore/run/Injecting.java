@@ -10,7 +10,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
 import java.util.function.Predicate;
 
-/** The way of an order into the pods, whichever the preflight has found. */
+/** Gets the init container into the pods by the method that the preflight chose: admission policy or pod template. */
 final class Injecting {
     private static final int UNPROCESSABLE = 422;
 
@@ -23,9 +23,10 @@ final class Injecting {
     }
 
     /**
-     * Whether every pod that comes from now on would come as the order says. Writes nothing.
+     * Checks that every new pod would be injected. Writes nothing.
      *
-     * @param role of all pods, where the template is the way
+     * @param role the role of all pods under template injection
+     * @return the problem, or empty if there is none
      */
     Answer ask(Run run, RestoreInjection order, OrderedRole role) throws InterruptedException {
         Predicate<Pod> injected = role == OrderedRole.ROLLBACK
@@ -48,12 +49,12 @@ final class Injecting {
         };
     }
 
-    /** Whether nothing but the order is needed, or what is needed is there. */
+    /** Returns whether the template is up to date. Admission injection needs no template change. */
     boolean stands(Run run, RestoreInjection order, OrderedRole role) {
         return run.way() == InjectionWay.ADMISSION || template.stands(run.target(), order, role);
     }
 
-    /** Puts there what is needed besides the order. */
+    /** Patches the template if the restore uses template injection. */
     void apply(Run run, RestoreInjection order, OrderedRole role) {
         if (run.way() == InjectionWay.TEMPLATE) {
             template.apply(run.target(), order, role);

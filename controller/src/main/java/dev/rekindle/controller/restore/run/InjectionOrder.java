@@ -20,9 +20,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The orders by which the API server injects the pods of a restore. The first is named like the restore and has all pods. Where members join a seed,
- * a second one follows for them alone, so that the first can end as soon as the seed is proved. The API server hears of both by one watch, so
- * whoever knows that the first has gone knows that the second has come. A third, by itself, is for the way back.
+ * Manages the RestoreInjections from which the API server injects a restore's pods.
+ *
+ * <p>The first has the restore's name and lists all pods. If members join a seed, a second lists only the joiners, so
+ * that the first can be deleted once the seed is verified. An API server sees both through one watch, so it never sees
+ * that deletion before the creation of the second. A third is used for a rollback.
  */
 final class InjectionOrder {
     private static final String PROBE = "-rekindle-probe";
@@ -35,12 +37,11 @@ final class InjectionOrder {
         this.client = client;
     }
 
-    /** The name of the pod that is only ever created in a dry run. */
+    /** Returns the name of the pod that is only created in dry runs. */
     static String probe(TargetFacts target) {
         return target.podOwner().name() + PROBE;
     }
 
-    /** The first order of a restore. */
     static RestoreInjection first(Run run) {
         long members =
                 run.roles().stream().filter(role -> role.role() == Role.MEMBER).count();
@@ -53,8 +54,8 @@ final class InjectionOrder {
     }
 
     /**
-     * Where no rollback could make their pods again, members that join keep their old data until the restored data is proved. A StatefulSet makes all of its
-     * pods again, so there nobody has to wait.
+     * Returns the joiners that keep their old data until the seed is verified, because a rollback could not recreate
+     * their pods. A StatefulSet recreates all its pods, so it needs none.
      */
     private static List<String> held(Run run) {
         return run.target().layout() == OwnerLayout.OPERATOR_BARE_PODS
@@ -62,12 +63,10 @@ final class InjectionOrder {
                 : List.of();
     }
 
-    /** The order for those that join. */
     static RestoreInjection joiners(Run run) {
         return of(run, run.restore().getMetadata().getName() + JOINERS, ordered(run.joiners()), List.of(), List.of());
     }
 
-    /** The order to take back what the others have done. */
     static RestoreInjection wayBack(Run run) {
         Stream<String> pods = Stream.concat(run.roles().stream().map(PodRole::pod), Stream.of(probe(run.target())));
         return of(
@@ -112,17 +111,16 @@ final class InjectionOrder {
         return order;
     }
 
-    /** The first order of this very restore, where it stands. */
+    /** Returns the restore's first injection, if it exists. */
     Optional<RestoreInjection> find(EtcdRestore restore) {
         return find(restore, restore.getMetadata().getName());
     }
 
-    /** The order for the way back, where it stands. */
     Optional<RestoreInjection> findWayBack(EtcdRestore restore) {
         return find(restore, restore.getMetadata().getName() + WAY_BACK);
     }
 
-    /** Writes one where it is missing. */
+    /** Creates the injection if it is missing. */
     RestoreInjection ensure(EtcdRestore restore, RestoreInjection order) throws ProblemException {
         String name = order.getMetadata().getName();
         RestoreInjection found = resource(restore, name).get();
@@ -131,23 +129,21 @@ final class InjectionOrder {
                     Reason.BAD_REQUEST,
                     "RestoreInjection " + name + " belongs to EtcdRestore "
                             + found.getSpec().restore()
-                            + "; wait until that has ended, or create an EtcdRestore of another name");
+                            + "; wait until that has ended, or create an EtcdRestore with another name");
         }
         return found == null ? client.resource(order).create() : found;
     }
 
-    /** Takes the first one away. */
     void withdrawFirst(EtcdRestore restore) {
         withdraw(restore, restore.getMetadata().getName());
     }
 
-    /** Takes away those by which pods restore. */
+    /** Deletes all injections except that of the rollback. */
     void withdrawWayForth(EtcdRestore restore) {
         withdrawFirst(restore);
         withdraw(restore, restore.getMetadata().getName() + JOINERS);
     }
 
-    /** Takes all away. */
     void withdrawAll(EtcdRestore restore) {
         withdrawWayForth(restore);
         withdraw(restore, restore.getMetadata().getName() + WAY_BACK);
@@ -164,7 +160,7 @@ final class InjectionOrder {
         return Optional.ofNullable(resource(restore, name).get()).filter(found -> Owned.isOf(restore, found));
     }
 
-    /** Whether the pods' owner is still the one that an order names. */
+    /** Returns whether the pods still have the owner that the injection names. */
     static boolean fits(RestoreInjection order, TargetFacts target) {
         PodOwner named = order.getSpec().owner();
         PodOwner found = target.podOwner();

@@ -14,11 +14,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What {@code config/policy/restore-injection.yaml} adds to a pod, for a template where no policy can: a test holds the two equal. A pure function of the
- * order and of the etcd container.
+ * What {@code config/policy/restore-injection.yaml} adds to a pod, built in Java for template injection. A test keeps
+ * the two equal.
  *
  * @param container the init container
- * @param ticket its volume
+ * @param ticket the volume with the ticket
  */
 record LocalizeContainer(Container container, Volume ticket) {
     private static final String TICKET = "rekindle-ticket";
@@ -26,9 +26,7 @@ record LocalizeContainer(Container container, Volume ticket) {
     private static final int READABLE_BY_ALL = 0444;
 
     /**
-     * For all pods of a template alike.
-     *
-     * @param spec of the pods, with the etcd container that the order names; empty where it has none
+     * Builds the container for a pod template. Empty if the template lacks the etcd container that the injection names.
      */
     static Optional<LocalizeContainer> of(
             PodSpec spec, RestoreInjectionSpec order, OrderedRole role, LocalizeImages images) {
@@ -78,7 +76,9 @@ record LocalizeContainer(Container container, Volume ticket) {
                 "--");
     }
 
-    /** Its Secret goes when the restore ends, and a node that starts again mounts the volume anew. */
+    /**
+     * The volume is optional: the Secret is deleted when the restore ends, and a rebooted node mounts the volume again.
+     */
     private static Volume ticket(RestoreInjectionSpec order) {
         return new VolumeBuilder()
                 .withName(TICKET)
@@ -90,7 +90,10 @@ record LocalizeContainer(Container container, Volume ticket) {
                 .build();
     }
 
-    /** docs/decisions/0008: the image that is root only where nothing in the pod keeps etcd from being root. */
+    /**
+     * Returns whether nothing in the pod prevents etcd from running as root. Only then is the root image used
+     * (docs/decisions/0008).
+     */
     static boolean mayBeRoot(PodSpec spec, Container etcd) {
         Optional<SecurityContext> own = Optional.ofNullable(etcd.getSecurityContext());
         Optional<PodSecurityContext> common = Optional.ofNullable(spec.getSecurityContext());

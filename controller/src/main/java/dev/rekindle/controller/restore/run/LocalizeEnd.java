@@ -11,12 +11,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * How a run of the init container ended: its termination message, one JSON object ({@code dev.rekindle.localize.TerminationLine}). Written by a pod
- * of a tenant, so it is shown and never obeyed beyond what the exit code says.
+ * The init container's termination message, one JSON object ({@code dev.rekindle.localize.TerminationLine}). A tenant's
+ * pod writes it, so it is displayed, but only the exit code decides what happens next.
  *
- * @param reason of the closed list; {@code Internal} for one that is not in it
- * @param memberId and clusterId: hex, where a member was restored by this very run
- * @param archive where old data lies now
+ * @param reason derived from the exit code if the message has no known reason
+ * @param memberId hex, like {@code clusterId}; present if this run restored the member
+ * @param archive where the old data is stored now
  */
 record LocalizeEnd(
         int exitCode,
@@ -32,7 +32,7 @@ record LocalizeEnd(
     private static final int TARGET = 30;
     private static final int USAGE = 40;
 
-    /** What a container's end says; of one that says nothing readable, what its exit code means. */
+    /** Parses the termination message, and falls back to the exit code if it is unreadable. */
     static LocalizeEnd of(ContainerStateTerminated end) {
         JsonNode line = line(Optional.ofNullable(end.getMessage()).orElse(""));
         int exitCode = Optional.ofNullable(end.getExitCode()).orElse(-1);
@@ -40,8 +40,8 @@ record LocalizeEnd(
                 exitCode,
                 reason(line.path("reason").asText()).orElse(exitCode == 0 ? Reason.RESTORED : Reason.INTERRUPTED),
                 line.isMissingNode()
-                        ? "it ended with " + exitCode + " ("
-                                + Optional.ofNullable(end.getReason()).orElse("no reason") + ") and said nothing"
+                        ? "it exited with " + exitCode + " ("
+                                + Optional.ofNullable(end.getReason()).orElse("no reason") + ") and left no message"
                         : shortened(line),
                 text(line, "memberId"),
                 text(line, "clusterId"),
@@ -51,12 +51,14 @@ record LocalizeEnd(
                         : OptionalLong.empty());
     }
 
-    /** Whether trying again cannot help: the snapshot is bad, the target refuses, or the request is wrong. */
+    /**
+     * Returns whether a retry cannot help: the snapshot is bad, the target is unsuitable, or the request is invalid.
+     */
     boolean isFinal() {
         return exitCode == SNAPSHOT || exitCode == TARGET || exitCode == USAGE;
     }
 
-    /** The last line of a termination message, where that is an object of JSON. */
+    /** Parses the last line of a termination message. Returns a missing node unless it is a JSON object. */
     static JsonNode line(String message) {
         List<String> lines = Arrays.asList(message.strip().split("\n", -1));
         try {

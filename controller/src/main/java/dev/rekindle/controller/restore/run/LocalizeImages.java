@@ -1,9 +1,9 @@
 package dev.rekindle.controller.restore.run;
 
 /**
- * The images of {@code restore-localize}, as the install says and nobody else: those of {@code config/policy/values.yaml}.
+ * The {@code restore-localize} images. Only the installation chooses them, in {@code config/policy/values.yaml}.
  *
- * @param usual runs as 65532, or as the user that the pod names
- * @param root the same as root, where etcd is root
+ * @param usual runs as 65532, or as the pod's user
+ * @param root runs as root, for an etcd that does
  */
 public record LocalizeImages(String usual, String root) {}

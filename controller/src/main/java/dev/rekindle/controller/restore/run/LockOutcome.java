@@ -1,18 +1,14 @@
 package dev.rekindle.controller.restore.run;
 
-/** What came of asking for a target's lock. */
+/** The result of trying to lock a target. */
 sealed interface LockOutcome {
 
-    /** It is ours. */
+    /** This restore holds the lock. */
     record Held() implements LockOutcome {}
 
-    /**
-     * Another restore has it.
-     *
-     * @param holder the annotation as it stands
-     */
+    /** Another restore holds the lock; {@code holder} is the annotation's value. */
     record Busy(String holder) implements LockOutcome {}
 
-    /** There is no target to lock. */
+    /** The target does not exist or is being deleted. */
     record Absent() implements LockOutcome {}
 }

@@ -6,7 +6,7 @@ import dev.rekindle.api.restore.RestoreTarget;
 import dev.rekindle.api.restore.TargetMode;
 import java.util.Optional;
 
-/** First step: nobody else restores into this target. */
+/** Locks the target against other restores. A target that does not exist yet is locked as soon as it appears. */
 final class Locking {
     private final TargetLock locks;
 
@@ -14,14 +14,13 @@ final class Locking {
         this.locks = locks;
     }
 
-    /** Takes the lock; of a target that is still to come it is taken as soon as that is there. */
     StepResult take(Run run) {
         return switch (locks.acquire(run.target().reference(), run.lock())) {
             case LockOutcome.Held() -> new StepResult.Done();
             case LockOutcome.Busy(String holder) ->
                 new StepResult.Wait(
                         Reason.TARGET_BUSY,
-                        run.target().reference().text() + " is held by restore " + holder
+                        run.target().reference().text() + " is locked by restore " + holder
                                 + "; wait for it, or cancel it");
             case LockOutcome.Absent() ->
                 comesLater(run.restore())
@@ -29,7 +28,7 @@ final class Locking {
                         : new StepResult.Failed(
                                 Reason.TARGET_CHANGED,
                                 run.target().reference().text()
-                                        + " is gone or being deleted; create another EtcdRestore when it is there");
+                                        + " is gone or being deleted; create another EtcdRestore once it exists");
         };
     }
 

@@ -7,21 +7,21 @@ import dev.rekindle.controller.restore.target.TargetFacts;
 import dev.rekindle.controller.status.ProblemException;
 import io.fabric8.kubernetes.api.model.Pod;
 
-/** The way to the etcd in a pod, and in no other. */
+/** Connects to the etcd member in one specific pod. */
 public interface MemberEtcd {
 
-    /** What is asked of a member. */
+    /** A request to a member. */
     @FunctionalInterface
     interface Question<T> {
-        /** Asks. */
+        /** Sends the request. */
         T ask(EtcdConnection etcd) throws EtcdException;
     }
 
     /**
-     * Asks the member in a pod over a connection that is closed afterwards.
+     * Sends a request to the member in a pod, then closes the connection.
      *
-     * @throws EtcdException where it does not answer, or not as it should
-     * @throws ProblemException where TLS or login cannot be found
+     * @throws EtcdException if the member is unreachable or returns an error
+     * @throws ProblemException if the TLS files or credentials cannot be found
      */
     <T> T ask(EtcdRestore restore, TargetFacts target, Pod pod, Question<T> question)
             throws EtcdException, ProblemException;

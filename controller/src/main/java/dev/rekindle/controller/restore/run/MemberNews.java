@@ -11,19 +11,17 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Optional;
 
 /**
- * What the pod of one member shows just now. Only looks.
+ * The current state of one member's pod.
  *
- * @param role what the pod gets
- * @param pod as it is; empty where it is not there, or is not injected
- * @param end how the init container last ended, where it has
- * @param trouble what keeps the pod from starting
+ * @param pod empty if the pod is missing or not injected
+ * @param end the init container's last result, if any
+ * @param trouble what prevents the pod from starting
  */
 record MemberNews(
         PodRole role, Optional<Pod> pod, MemberState state, Optional<LocalizeEnd> end, Optional<PodTrouble> trouble) {
-    /** So often etcd may end before its data counts as unfit; peers whose names do not resolve yet take one or two. */
+    /** After this many restarts the data counts as unbootable. Peer names that do not resolve yet cause one or two. */
     private static final int MOST_RESTARTS = 3;
 
-    /** Looks at a pod. */
     static MemberNews of(PodRole role, Optional<Pod> found, String token) {
         Optional<Pod> pod = found.filter(one -> InjectedPod.bears(one, token));
         Optional<LocalizeEnd> end = pod.flatMap(InjectedPod::lastEnd).map(LocalizeEnd::of);
@@ -46,22 +44,24 @@ record MemberNews(
         return end.isPresent() || InjectedPod.isRunning(pod) ? MemberState.RESTORING : MemberState.INJECTED;
     }
 
-    /** Whether the snapshot goes into this member. */
+    /** Returns whether this member gets the snapshot, as opposed to joining empty. */
     boolean isRestored() {
         return role.role() != Role.JOINER;
     }
 
-    /** Whether our init container has ended well. */
+    /** Returns whether the init container succeeded. */
     boolean isDone() {
         return state == MemberState.BOOTING;
     }
 
-    /** Why it cannot be restored, whatever is tried. */
+    /** Returns the init container's result if it failed permanently. */
     Optional<LocalizeEnd> refusal() {
         return state == MemberState.FAILED ? end : Optional.empty();
     }
 
-    /** Whether etcd itself ended again and again on restored data. One that joins may have to wait for others, so it never counts. */
+    /**
+     * Returns whether etcd keeps crashing on restored data. Never true for a joiner, which may have to wait for others.
+     */
     boolean doesNotBoot(String container) {
         return isDone()
                 && isRestored()
@@ -71,7 +71,7 @@ record MemberNews(
                         .isPresent();
     }
 
-    /** The same for the status; what an earlier run of the init container told, and this one does not, is kept. */
+    /** Builds the status entry. Keeps the member ID and archive from an earlier run if this run reports none. */
     RestoredMember report(Optional<RestoredMember> before) {
         Optional<String> reason = trouble.map(PodTrouble::reason)
                 .or(() -> end.map(LocalizeEnd::reason))

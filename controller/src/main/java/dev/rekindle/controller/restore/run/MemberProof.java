@@ -12,27 +12,27 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Asks one restored member whether it is what it should be. A pod that is ready proves nothing: a half-restored etcd is healthy, shows every key, and
- * takes no write.
+ * Verifies one restored member. Pod readiness is not enough: a half-restored etcd is healthy and serves every key, but
+ * accepts no writes.
  *
- * @param expected what it has to hold
- * @param clusterId of the restored cluster, as the init container computed it; empty where it no longer says
+ * @param clusterId the ID that the init container computed; empty if it is no longer reported
  */
 record MemberProof(ExpectedData expected, Optional<String> clusterId) {
     private static final Duration LEASE = Duration.ofMinutes(1);
 
-    /** It reads the whole database. */
+    /** HashKV reads the whole database. */
     private static final Duration HASHING = Duration.ofMinutes(5);
 
-    /** Asks the first member, or the only one. */
+    /** Verifies the first or only member. */
     ProofResult of(EtcdConnection etcd) throws EtcdException {
         return of(etcd, expected.revision());
     }
 
     /**
-     * Asks.
+     * Verifies a member at a given revision.
      *
-     * @param hashed the revision that another member was hashed at: while clients write, hashes of the newest revision are never of the same one
+     * @param hashed the revision at which another member was hashed; the latest revision keeps changing while clients
+     *     write
      */
     ProofResult of(EtcdConnection etcd, long hashed) throws EtcdException {
         MemberStatus status = etcd.maintenance().status();
@@ -40,24 +40,24 @@ record MemberProof(ExpectedData expected, Optional<String> clusterId) {
         if (clusterId.isPresent() && !clusterId.get().equals(found)) {
             return new ProofResult.Broken(
                     Reason.PROOF_FAILED,
-                    etcd.endpoint() + ": is a member of cluster " + found + ", and the restored one is "
-                            + clusterId.get() + "; look at what started there");
+                    etcd.endpoint() + ": is a member of cluster " + found + ", but the restored cluster is "
+                            + clusterId.get() + "; check what is running in this pod");
         }
         if (status.leader() == 0) {
             return new ProofResult.NotYet(
-                    Reason.NO_LEADER, etcd.endpoint() + ": has no leader yet; it waits for other members");
+                    Reason.NO_LEADER, etcd.endpoint() + ": has no leader yet; waiting for other members");
         }
         if (status.revision() < expected.revision()) {
             return new ProofResult.Broken(
                     Reason.PROOF_FAILED,
-                    etcd.endpoint() + ": is at revision " + status.revision() + ", and a restored member begins with "
+                    etcd.endpoint() + ": is at revision " + status.revision() + ", but a restored member starts at "
                             + expected.revision() + "; do not use it");
         }
         Optional<ProofResult> failure = write(etcd);
         return failure.isPresent() ? failure.get() : contents(etcd, status, hashed);
     }
 
-    /** A write that leaves the revision as it is. */
+    /** Tests a write that does not change the revision. */
     private static Optional<ProofResult> write(EtcdConnection etcd) throws EtcdException {
         try {
             etcd.leases().revoke(etcd.leases().grant(LEASE));
@@ -66,7 +66,7 @@ record MemberProof(ExpectedData expected, Optional<String> clusterId) {
             return switch (e.kind()) {
                 case NO_SPACE, CORRUPT ->
                     Optional.of(new ProofResult.Broken(
-                            Reason.WRITE_PROBE_FAILED, e.getMessage() + "; look at the alarms of the restored etcd"));
+                            Reason.WRITE_PROBE_FAILED, e.getMessage() + "; check the alarms of the restored etcd"));
                 case UNREACHABLE,
                         TIMEOUT,
                         TLS,
@@ -93,7 +93,7 @@ record MemberProof(ExpectedData expected, Optional<String> clusterId) {
             return new ProofResult.Broken(
                     Reason.PROOF_FAILED,
                     etcd.endpoint() + ": HashKV at revision " + hash.revision() + " is " + hash.hex()
-                            + ", and that of the restored data is "
+                            + ", but that of the restored data is "
                             + restored.get().hex() + "; do not use it");
         }
         if (expected.keys().isPresent()) {
@@ -103,13 +103,13 @@ record MemberProof(ExpectedData expected, Optional<String> clusterId) {
                 return new ProofResult.Broken(
                         Reason.PROOF_FAILED,
                         etcd.endpoint() + ": has " + found.get() + " keys at revision " + expected.revision()
-                                + ", and the restored data has " + keys + "; do not use it");
+                                + ", but the restored data has " + keys + "; do not use it");
             }
         }
         return new ProofResult.Proved(status.memberId(), status.clusterId(), status.revision(), hash);
     }
 
-    /** How many keys there were; empty where a client has compacted that revision away meanwhile. */
+    /** Counts the keys at a revision. Empty if a client has compacted it. */
     private static Optional<Long> count(EtcdConnection etcd, long revision) throws EtcdException {
         try {
             return Optional.of(etcd.kv()
@@ -124,8 +124,8 @@ record MemberProof(ExpectedData expected, Optional<String> clusterId) {
     }
 
     /**
-     * The hash of a revision, or of the newest where that one is compacted away. Before 3.5 etcd has none of the very revision that it was compacted at, which is
-     * the newest of a restored one with a raised revision until somebody writes.
+     * Returns the hash at a revision, or at the latest one if it is compacted. Before 3.5, etcd cannot hash the
+     * compaction revision itself, which after a revision bump is the latest until the first write.
      */
     static Hash hash(EtcdConnection etcd, long revision) throws EtcdException {
         try {

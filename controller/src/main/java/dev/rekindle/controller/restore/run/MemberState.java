@@ -3,21 +3,21 @@ package dev.rekindle.controller.restore.run;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Where one member of a restore is; the words of {@code status.members[].state}. */
+/** The values of {@code status.members[].state}. */
 enum MemberState {
-    /** No injected pod of it is there. */
+    /** No injected pod exists. */
     AWAITED("Awaited"),
-    /** Its pod is there, and our init container has not run in it. */
+    /** The pod exists, but the init container has not started. */
     INJECTED("Injected"),
-    /** Our init container runs, or will run again. */
+    /** The init container is running or will be retried. */
     RESTORING("Restoring"),
-    /** Our init container is done, and etcd starts. */
+    /** The init container succeeded and etcd is starting. */
     BOOTING("Booting"),
-    /** etcd itself was asked, and told what it should. */
+    /** The running member passed verification. */
     PROVED("Proved"),
-    /** Its old data has its place again. */
+    /** The old data is back in place. */
     ROLLED_BACK("RolledBack"),
-    /** It cannot be restored, or not be rolled back. */
+    /** The restore or rollback of this member failed permanently. */
     FAILED("Failed");
 
     private final String text;
@@ -26,7 +26,6 @@ enum MemberState {
         this.text = text;
     }
 
-    /** The one with this name. */
     static Optional<MemberState> of(String text) {
         return Arrays.stream(values()).filter(state -> state.text.equals(text)).findFirst();
     }

@@ -8,16 +8,15 @@ import io.fabric8.kubernetes.api.model.VolumeMount;
 import java.util.Optional;
 
 /**
- * The claim that holds the data of a member that runs.
+ * The PersistentVolumeClaim with a running member's data.
  *
- * @param claim its name
- * @param directory etcd's data directory, as the member's container sees it
- * @param path the same from the root of the volume: empty, or with a slash before each name
- * @param exclusive whether no second pod can use it
+ * @param directory etcd's data directory inside its container
+ * @param path that directory relative to the volume root: empty, or with a leading slash
+ * @param exclusive whether only one pod at a time can use the claim
  */
 record MemberVolume(String claim, String directory, String path, boolean exclusive) {
 
-    /** Empty where the data lies on no claim, and so goes with the pod, or where nobody can tell from outside where it lies. */
+    /** Returns empty if the data is not on a claim, or if the pod spec does not show where it is. */
     static Optional<MemberVolume> of(TargetFacts target, Pod member) {
         String pod = member.getMetadata().getName();
         boolean exclusive = target.volumes().stream()
@@ -34,7 +33,7 @@ record MemberVolume(String claim, String directory, String path, boolean exclusi
 
     private static String path(VolumeMount mount, String directory) {
         if (mount.getSubPathExpr() != null) {
-            // Only the pod itself knows it. The root tells at least how much is free.
+            // Only the pod can expand the expression. The volume root still shows the free space.
             return "";
         }
         String above = mount.getSubPath() == null ? "" : "/" + mount.getSubPath();

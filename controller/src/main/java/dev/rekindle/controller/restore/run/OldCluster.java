@@ -11,29 +11,20 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Second half of the way back: whether the members with their old data are one cluster in service again. Nothing is known of that data, so that it is
- * not asked for: a leader that more than half of the members follow can only be theirs, and the id of the cluster tells it from the restored one.
+ * Checks that the rolled-back members serve as one cluster again. The old data is unknown, so it is not compared. It is
+ * enough that a majority follows one leader under a cluster ID other than the restored one.
  */
 final class OldCluster {
     private final MemberEtcd etcd;
 
-    /**
-     * What a member said.
-     *
-     * @param leader 0 where it knows none
-     */
+    /** A member's status; {@code leader} is 0 if it knows none. */
     record Answer(String pod, long clusterId, long leader) {}
 
-    /** What was found. */
     sealed interface Found {
-        /**
-         * More than half of its members follow one leader.
-         *
-         * @param silent pods of members that do not, or not yet
-         */
+        /** A majority follows one leader; {@code silent} names the pods that do not. */
         record Serves(String clusterId, List<String> silent) implements Found {}
 
-        /** It has no quorum, yet. */
+        /** There is no quorum yet. */
         record NotYet(String message) implements Found {}
     }
 
@@ -42,10 +33,10 @@ final class OldCluster {
     }
 
     /**
-     * Asks each of these pods.
+     * Queries each pod.
      *
-     * @param size of the whole cluster
-     * @param restored id of the restored cluster, in hexadecimal, where it is known
+     * @param size the size of the whole cluster
+     * @param restored the restored cluster's ID in hex, if known
      */
     Found look(Run run, List<Pod> pods, int size, Optional<String> restored) throws ProblemException {
         var answers = new ArrayList<Answer>();
@@ -74,7 +65,6 @@ final class OldCluster {
                 : found;
     }
 
-    /** The same, of what was answered. */
     static Found verdict(List<String> pods, List<Answer> answers, int size, Optional<String> restored) {
         Map<List<Long>, List<Answer>> following = answers.stream()
                 .filter(answer -> answer.leader() != 0)
@@ -95,7 +85,6 @@ final class OldCluster {
                         + " follow one leader"));
     }
 
-    /** So many of a cluster's members decide. */
     static int quorum(int size) {
         return size / 2 + 1;
     }

@@ -5,11 +5,11 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 
-/** Metadata of what goes with a restore. */
+/** Owner references to an EtcdRestore. */
 final class Owned {
     private Owned() {}
 
-    /** Of an object that is removed with the restore, whatever becomes of this controller. */
+    /** Builds metadata for an object that is garbage-collected with the restore, even without this controller. */
     static ObjectMeta by(EtcdRestore restore, String name) {
         return new ObjectMetaBuilder()
                 .withName(name)
@@ -24,7 +24,6 @@ final class Owned {
                 .build();
     }
 
-    /** Whether an object is this very restore's. */
     static boolean isOf(EtcdRestore restore, HasMetadata object) {
         return object.getMetadata().getOwnerReferences().stream()
                 .anyMatch(owner -> owner.getUid().equals(restore.getMetadata().getUid()));

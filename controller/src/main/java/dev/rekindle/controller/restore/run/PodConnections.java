@@ -11,15 +11,13 @@ import dev.rekindle.controller.status.ProblemException;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.nio.file.Path;
 
-/** Asks members at the addresses of their pods, with TLS and login as the restore names them or the pods show them. */
+/** Connects to members by pod IP, with the TLS files and credentials that the restore names or the pod uses. */
 public final class PodConnections implements MemberEtcd {
     private final PodMember members;
     private final Path work;
 
     /**
-     * Finds members so.
-     *
-     * @param work private, for keys and certificates while they are used
+     * Creates a connector that keeps keys and certificates in the private directory {@code work} while they are in use.
      */
     public PodConnections(PodMember members, Path work) {
         this.members = members;

@@ -13,7 +13,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads the last lines that containers printed. A log that cannot be read is an empty one: it only tells people more. */
+/** Reads the tail of container logs. Logs are only informational, so an unreadable log counts as empty. */
 final class PodLogs {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int LAST_LINES = 20;
@@ -28,7 +28,7 @@ final class PodLogs {
         this.clock = clock;
     }
 
-    /** What a container that ended had printed at last, on one line. */
+    /** Returns the last output of a terminated container as one line. */
     String lastWords(Pod pod, String container) {
         try {
             String log = resource(pod)
@@ -44,7 +44,7 @@ final class PodLogs {
         }
     }
 
-    /** How far the init container is, as it last said. */
+    /** Returns the progress that the init container last logged. */
     Optional<Progress> progress(Pod pod) {
         try {
             String log = resource(pod)
@@ -57,7 +57,7 @@ final class PodLogs {
         }
     }
 
-    /** The last step and the last count of bytes among these lines ({@code dev.rekindle.localize.JsonLines}). */
+    /** Finds the last step and byte count in these lines ({@code dev.rekindle.localize.JsonLines}). */
     Optional<Progress> progress(List<String> lines) {
         Optional<String> step = Optional.empty();
         Optional<Long> bytes = Optional.empty();

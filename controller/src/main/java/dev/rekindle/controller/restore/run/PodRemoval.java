@@ -9,15 +9,14 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** Deletes one very pod, never another that has its name by now. */
+/** Deletes pods by UID, so that a replacement with the same name is never hit. */
 final class PodRemoval {
     private final KubernetesClient client;
 
-    /** How much time its containers get to end. */
     enum Haste {
-        /** As the pod says, for an etcd that runs. */
+        /** The pod's own grace period, for a running etcd. */
         ORDERLY(null),
-        /** A second. Not none: then the name would be free while a container may still run on the same volume. */
+        /** One second. Zero would free the name while a container may still run on the same volume. */
         AT_ONCE(1L);
 
         private final @Nullable Long grace;
@@ -31,7 +30,9 @@ final class PodRemoval {
         this.client = client;
     }
 
-    /** Deletes it; whether this call has. fabric8's own delete has no precondition on a uid. */
+    /**
+     * Returns whether this call deleted the pod. Uses a raw request, because fabric8's delete has no UID precondition.
+     */
     boolean remove(Pod pod, Haste haste) {
         var options = new DeleteOptionsBuilder()
                 .withGracePeriodSeconds(haste.grace)

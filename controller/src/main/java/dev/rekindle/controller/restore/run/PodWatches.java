@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks at the pods of those namespaces where a restore is under way, and of no other. A pod of a target that came without our init container is
- * deleted before a kubelet has started its etcd; every other change of one makes the restore be looked at. Safe for several threads.
+ * Watches pods, only in namespaces with a running restore. A target's pod that is created without the init container is
+ * deleted before the kubelet starts its etcd. Every change triggers a reconcile. Thread-safe.
  */
 public final class PodWatches implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PodWatches.class);
@@ -34,10 +34,14 @@ public final class PodWatches implements AutoCloseable {
     private final BiConsumer<String, String> changed;
     private final Map<String, Watched> watched = new ConcurrentHashMap<>();
     private final Map<Watched, Watch> handles = new ConcurrentHashMap<>();
-    /** Callbacks of a watch share the threads of the HTTP client, which must not wait. */
+    /** Watch callbacks run on the HTTP client's threads, which must not block. */
     private final ExecutorService removals = Executors.newVirtualThreadPerTaskExecutor();
 
-    /** Watches with this client, which stays the caller's; {@code changed} hears namespace and name of a restore whose pods changed, and must not wait. */
+    /**
+     * Creates the watcher. The caller keeps ownership of the client.
+     *
+     * @param changed receives the namespace and name of a restore whose pods changed; must not block
+     */
     public PodWatches(KubernetesClient client, BiConsumer<String, String> changed) {
         this.client = client;
         this.removal = new PodRemoval(client);
@@ -47,8 +51,8 @@ public final class PodWatches implements AutoCloseable {
     /**
      * One watched target.
      *
-     * @param pods names that are for injected pods now
-     * @param old uids of pods that were there before any was let come; they are not this watch's to delete
+     * @param pods the names of the pods that must be injected
+     * @param old the UIDs of pods that predate the injection, which the watch does not delete
      */
     private record Watched(Run run, Set<String> pods, Set<String> old, AtomicInteger slipped) {
 
@@ -56,7 +60,7 @@ public final class PodWatches implements AutoCloseable {
             return run.restore();
         }
 
-        /** Whether a pod should have been injected, and was not. */
+        /** Returns whether the pod should have been injected but was not. */
         boolean hasSlipped(Pod pod) {
             return pod.getMetadata().getDeletionTimestamp() == null
                     && !old.contains(pod.getMetadata().getUid())
@@ -72,7 +76,7 @@ public final class PodWatches implements AutoCloseable {
         }
     }
 
-    /** Begins to watch, or goes on. */
+    /** Starts a watch unless one is running for the same pods. */
     void ensure(Run run, List<PodRole> roles, List<Pod> old) {
         Set<String> names = roles.stream().map(PodRole::pod).collect(Collectors.toSet());
         String uid = run.restore().getMetadata().getUid();
@@ -94,19 +98,18 @@ public final class PodWatches implements AutoCloseable {
                         .watch(new Look(one)));
     }
 
-    /** Whether a pod was there before any was let come. */
+    /** Returns whether the pod predates the injection. */
     boolean isOld(EtcdRestore restore, HasMetadata pod) {
         Watched one = watched.get(restore.getMetadata().getUid());
         return one != null && one.old().contains(pod.getMetadata().getUid());
     }
 
-    /** How many pods were deleted since this was last asked. */
+    /** Returns the number of pods deleted since the last call. */
     int slipped(EtcdRestore restore) {
         Watched one = watched.get(restore.getMetadata().getUid());
         return one == null ? 0 : one.slipped().getAndSet(0);
     }
 
-    /** Watches this restore's target no longer. */
     void end(EtcdRestore restore) {
         Watched one = watched.remove(restore.getMetadata().getUid());
         Watch handle = one == null ? null : handles.remove(one);
@@ -121,7 +124,6 @@ public final class PodWatches implements AutoCloseable {
         removals.close();
     }
 
-    /** What happens at each change. */
     private final class Look implements Watcher<Pod> {
         private final Watched one;
 
@@ -146,14 +148,14 @@ public final class PodWatches implements AutoCloseable {
             if (removal.remove(pod, Haste.AT_ONCE)) {
                 one.slipped().incrementAndGet();
                 LOG.warn(
-                        "deleted pod {}/{} which came without the init container of restore {}",
+                        "deleted pod {}/{}, which was created without the init container of restore {}",
                         pod.getMetadata().getNamespace(),
                         pod.getMetadata().getName(),
                         one.restore().getMetadata().getName());
             }
         }
 
-        /** It is watched again at the next look, which is soon. */
+        /** The next reconcile, which is due soon, starts a new watch. */
         @Override
         public void onClose(WatcherException cause) {
             watched.remove(one.restore().getMetadata().getUid(), one);

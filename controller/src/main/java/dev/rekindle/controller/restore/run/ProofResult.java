@@ -2,25 +2,19 @@ package dev.rekindle.controller.restore.run;
 
 import dev.rekindle.api.Reason;
 
-/** What a restored member's own etcd said. */
+/** The result of verifying one member. */
 sealed interface ProofResult {
 
-    /**
-     * It is the restored one, takes writes, and has the snapshot's data.
-     *
-     * @param clusterId as it is now
-     * @param revision of its store
-     * @param hash its HashKV, and the revisions that it is of
-     */
+    /** The member belongs to the restored cluster, accepts writes and has the snapshot's data. */
     record Proved(long memberId, long clusterId, long revision, Hash hash) implements ProofResult {}
 
-    /** It does not answer yet, or has no leader. */
+    /** The member is unreachable or has no leader yet. */
     record NotYet(Reason reason, String message) implements ProofResult {}
 
-    /** It says something that a restored member cannot say. */
+    /** The member does not match the restored data. */
     record Broken(Reason reason, String message) implements ProofResult {}
 
-    /** A HashKV; two are to be compared only where both revisions are the same. */
+    /** A HashKV result. Two are comparable only if both revisions are equal. */
     record Hash(long value, long revision, long compactRevision) {
         String hex() {
             return "%08x".formatted(value);

@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Fifth step: each member that the snapshot went into is asked itself, and all say the same. */
+/**
+ * Verifies each restored member, checks that all agree, and records their IDs and hashes. The phase {@code Proving}
+ * starts after this step has succeeded.
+ */
 final class Proving {
     private final MemberEtcd etcd;
 
@@ -22,7 +25,6 @@ final class Proving {
         this.etcd = etcd;
     }
 
-    /** Done when all are proved; the status has their ids and hashes then. */
     StepResult take(Run run) throws ProblemException {
         var proofs = new ArrayList<ProofResult.Proved>();
         var members = new ArrayList<RestoredMember>();
@@ -63,7 +65,7 @@ final class Proving {
                                 + first.hash().hex() + " and " + hash.hex() + "); do not use them");
             }
             if (!hash.comparesTo(first.hash())) {
-                return new StepResult.Wait(Reason.RUNNING, "members are asked for their hashes again");
+                return new StepResult.Wait(Reason.RUNNING, "the members were hashed at different revisions; retrying");
             }
         }
         run.draft().members(members);
@@ -80,14 +82,14 @@ final class Proving {
         return new StepResult.Done();
     }
 
-    /** As it was recorded with the backup; where nobody has, as the init container found it. */
+    /** Returns the snapshot as recorded with the backup, or else as the init container found it. */
     private static SnapshotReport contents(Run run, Pod pod) {
         return RestoredBytes.of(pod)
                 .map(bytes -> bytes.complete(run.snapshot()))
                 .orElse(run.snapshot());
     }
 
-    /** All members were restored from the same bytes, so that what one init container computed holds for each. */
+    /** All members are restored from the same bytes, so the result of one init container is valid for all. */
     private static ExpectedData expected(Run run, Pod pod) {
         return run.news().stream()
                 .filter(MemberNews::isRestored)

@@ -29,22 +29,28 @@ final class Recalling {
         this.removal = removal;
     }
 
-    /** When it began; empty before, and once its order is gone again. */
+    /** Returns when the rollback injection was created, or empty if it does not exist. */
     Optional<Instant> began(EtcdRestore restore) {
         return orders.findWayBack(restore)
                 .map(order -> Instant.parse(order.getMetadata().getCreationTimestamp()));
     }
 
-    /** What is waited for; empty once no other pod is left. */
+    /**
+     * Swaps the restore's injections for the rollback injection and deletes all other pods. The owner recreates them
+     * with an init container that reverts the volume.
+     *
+     * @return what to wait for, or empty once only rollback pods are left
+     */
     Optional<String> take(Run run) throws ProblemException, InterruptedException {
-        // The old one goes afterwards: while both stand no pod comes at all, since the gate wants it to be injected by
-        // each of them, and without one a pod would come for nothing.
+        // Create before deleting. While both injections exist, the gate rejects every pod. With neither, a pod would
+        // start uninjected.
         RestoreInjection order = orders.ensure(run.restore(), InjectionOrder.wayBack(run));
         orders.withdrawWayForth(run.restore());
         tickets.remove(run.restore());
         if (!injecting.stands(run, order, OrderedRole.ROLLBACK)) {
             injecting.apply(run, order, OrderedRole.ROLLBACK);
-            return Optional.of("the template of " + run.target().reference().text() + " is given the way back");
+            return Optional.of(
+                    "updating the template of " + run.target().reference().text() + " for the rollback");
         }
         List<Pod> others = run.roles().stream()
                 .flatMap(role -> run.pod(role.pod()).stream())
@@ -60,12 +66,12 @@ final class Recalling {
                         others.stream()
                                 .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
                                 .forEach(pod -> removal.remove(pod, Haste.ORDERLY));
-                        yield "end before they are made anew: "
+                        yield "waiting for pods to terminate: "
                                 + others.stream()
                                         .map(pod -> pod.getMetadata().getName())
                                         .collect(Collectors.joining(", "));
                     }
-                    case Answer.Not(String why) -> "the API server says: " + why;
+                    case Answer.Not(String why) -> "the API server reports: " + why;
                 });
     }
 }

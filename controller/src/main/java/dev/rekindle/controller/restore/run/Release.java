@@ -3,7 +3,10 @@ package dev.rekindle.controller.restore.run;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.controller.restore.target.TargetReference;
 
-/** Takes away what a restore has put beside and on its target: template, orders, trials, ticket, lock, in this order. Each only if it is this restore's. */
+/**
+ * Removes what a restore added, in this order: template patch, injections, trial pods, ticket, lock. Objects of other
+ * restores are left alone.
+ */
 final class Release {
     private final InjectionOrder orders;
     private final TrialPods trials;
@@ -27,15 +30,14 @@ final class Release {
         this.watches = watches;
     }
 
-    /** All of it. */
     void everything(EtcdRestore restore, TargetReference target) {
         injection(restore);
         lock(restore, target);
     }
 
-    /** What makes pods of the target restore. */
+    /** Removes everything except the lock. */
     void injection(EtcdRestore restore) {
-        // First: as long as the orders stand, a pod without the init container is refused, and comes when all is gone.
+        // The template goes first: while the injections exist, the gate holds back pods without the init container.
         template.withdraw(restore);
         orders.withdrawAll(restore);
         trials.remove(restore);
@@ -43,7 +45,6 @@ final class Release {
         watches.end(restore);
     }
 
-    /** What keeps others from the target. */
     void lock(EtcdRestore restore, TargetReference target) {
         locks.release(target, Run.lock(restore));
     }

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Gives the pods that are not what their owner declares back to it: they are made anew, one after the other, once no order stands any more. They had to
- * come without a probe, or have the init container from their template. Which of them are still to go is seen from the pods.
+ * Recreates, one at a time, the pods that differ from their owner's spec once the injections are deleted. These pods
+ * had a probe removed or got the init container from their template. Progress is read from the pods.
  */
 final class Renewing {
     private final Handshake handshake;
@@ -19,7 +19,7 @@ final class Renewing {
         this.removal = removal;
     }
 
-    /** Pods of this restore that their owner would make otherwise now, by ordinal. */
+    /** Returns this restore's pods that differ from their owner's spec, by ordinal. */
     static List<Pod> due(Run run) {
         return run.roles().stream()
                 .flatMap(role -> run.pod(role.pod()).stream())
@@ -29,23 +29,23 @@ final class Renewing {
                 .toList();
     }
 
-    /** What a restore that ends has to say of them; empty where there are none. */
+    /** Describes the outdated pods for the final message. Empty if there are none. */
     static String left(Run run) {
         String names = names(due(run));
         if (names.isEmpty()) {
             return "";
         }
         return rolls(run)
-                ? "; since its template is as before, its owner makes anew: " + names
-                : "; not as their owner declares them until they are made anew: " + names
-                        + "; delete one after the other, each once all members serve";
+                ? "; its template is reverted, so its owner recreates: " + names
+                : "; these pods differ from their owner's spec until they are recreated: " + names
+                        + "; delete them one at a time, each once all members serve";
     }
 
     /**
-     * Lets the next one go: the last, as their owner itself would begin.
+     * Deletes the next pod, highest ordinal first as the owner would. All members must be serving.
      *
-     * @param due not empty, each of them a member that serves, as all others of the cluster do
-     * @return what is waited for
+     * @param due the outdated pods; not empty
+     * @return what to wait for
      */
     String take(Run run, List<Pod> due) {
         List<String> going = run.roles().stream()
@@ -54,20 +54,22 @@ final class Renewing {
                 .map(pod -> pod.getMetadata().getName())
                 .toList();
         if (!going.isEmpty()) {
-            return "pods are made anew as their owner declares them, one after the other; now "
-                    + String.join(", ", going);
+            return "recreating pods from their owner's spec, one at a time; now " + String.join(", ", going);
         }
         if (rolls(run)) {
-            return "their owner makes pods anew, one after the other: " + names(due);
+            return "the owner is recreating pods, one at a time: " + names(due);
         }
         if (!handshake.isForgotten(run.target().shape(), InjectionOrder.probe(run.target()), run.token())) {
-            return "pods are to be made anew, and an API server still acts on the order that is gone";
+            return "waiting to recreate pods: an API server still applies the deleted RestoreInjection";
         }
         removal.remove(due.getLast(), Haste.ORDERLY);
-        return "pods are made anew as their owner declares them, one after the other: " + names(due);
+        return "recreating pods from their owner's spec, one at a time: " + names(due);
     }
 
-    /** Whether the owner does it by itself, since its template has changed; {@code RollingUpdate} is what a StatefulSet does where nothing is said. */
+    /**
+     * Returns whether the owner rolls the pods itself after a template change. A StatefulSet defaults to {@code
+     * RollingUpdate}.
+     */
     private static boolean rolls(Run run) {
         return run.way() == InjectionWay.TEMPLATE
                 && run.target()

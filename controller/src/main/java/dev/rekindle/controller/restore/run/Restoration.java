@@ -104,11 +104,11 @@ public final class Restoration {
             draft.end(
                     phase(draft),
                     Ending.reason(draft),
-                    draft.build().message() + ". What its target is left in could not be seen: " + problem.sentence());
+                    draft.build().message() + ". The state of its target could not be read: " + problem.sentence());
             return new StepResult.Done();
         }
         if (isUnwanted(restore)) {
-            draft.say(RestorePhase.CANCELLED, Reason.CANCELLED, "a person ended it");
+            draft.say(RestorePhase.CANCELLED, Reason.CANCELLED, "cancelled by the user");
             return new StepResult.Again();
         }
         if (problem.reason() == Reason.TARGET_NOT_FOUND) {
@@ -123,7 +123,7 @@ public final class Restoration {
             return Optional.empty();
         }
         if (isUnwanted(run.restore())) {
-            run.draft().say(RestorePhase.CANCELLED, Reason.CANCELLED, "a person ended it");
+            run.draft().say(RestorePhase.CANCELLED, Reason.CANCELLED, "cancelled by the user");
             return Optional.of(new StepResult.Again());
         }
         return deadline(run.restore(), run.draft());
@@ -135,7 +135,7 @@ public final class Restoration {
         return began != null && clock.instant().isAfter(began.plus(timeout))
                 ? Optional.of(new StepResult.Failed(
                         Reason.DEADLINE_EXCEEDED,
-                        "it took longer than " + restore.getSpec().timeout() + "; at last: "
+                        "it took longer than " + restore.getSpec().timeout() + "; last status: "
                                 + draft.build().message()))
                 : Optional.empty();
     }
@@ -182,7 +182,7 @@ public final class Restoration {
                     .say(
                             RestorePhase.PROVING,
                             Reason.RUNNING,
-                            "the restored members are proved; now the cluster is made whole");
+                            "the restored members are verified; waiting for the cluster to reach its full size");
         }
         return proved;
     }
@@ -197,7 +197,7 @@ public final class Restoration {
                             "restored " + run.target().reference().text() + " at revision "
                                     + run.snapshot().revision()
                                     + (run.bump() > 0 ? " raised by " + run.bump() : "")
-                                    + "; read status.aftermath for what to do now");
+                                    + "; see status.aftermath for the next steps");
         }
         return completed;
     }

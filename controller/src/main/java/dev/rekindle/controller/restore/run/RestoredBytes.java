@@ -8,12 +8,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the init container computed of the very bytes that it restored. It takes the place of a manifest where there is none; written by a pod of a tenant,
- * it can make a proof fail and nothing else.
+ * What the init container computed from the restored bytes. It substitutes for a missing manifest. A tenant's pod
+ * writes it, so it can only make the verification fail.
  *
- * @param compactRevision that the hash was computed with; -1 for never compacted, and null without a hash
- * @param hashKv eight digits of hex; null where the rows did not fit into its memory
- * @param liveKeys null where the rows did not fit
+ * @param compactRevision used for the hash; -1 if never compacted, null without a hash
+ * @param hashKv eight hex digits; null if the rows did not fit into memory
+ * @param liveKeys null if the rows did not fit into memory
  */
 record RestoredBytes(
         long revision,
@@ -22,7 +22,7 @@ record RestoredBytes(
         @Nullable Long totalKeys,
         @Nullable Long liveKeys) {
 
-    /** As a pod's last run tells it; empty for one that had nothing to do, or says nothing. */
+    /** Reads the init container's last result. Empty if it had nothing to do or reported nothing. */
     static Optional<RestoredBytes> of(Pod pod) {
         return InjectedPod.lastEnd(pod)
                 .map(ContainerStateTerminated::getMessage)
@@ -36,7 +36,7 @@ record RestoredBytes(
                         number(line, "liveKeys")));
     }
 
-    /** A report of an object without manifest, completed; any other as it is. */
+    /** Fills in the report of a snapshot without a manifest. Returns any other report unchanged. */
     SnapshotReport complete(SnapshotReport known) {
         if (known.totalKeys() > 0) {
             return known;

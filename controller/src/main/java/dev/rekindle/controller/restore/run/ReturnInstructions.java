@@ -7,20 +7,17 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** What a person does where nobody else brings old data back into service: texts for messages, on one line and with commands that can be pasted. */
+/** Instructions for bringing the old data back by hand, as one-line messages with commands to paste. */
 final class ReturnInstructions {
     private ReturnInstructions() {}
 
     /**
-     * The command that creates pods like one that is there, each with its own name and claim. An init container of the restore is copied, too, and then
-     * takes back whatever the restore did to that volume, also when the orders have gone. There is neither a backslash nor a single quote in it, which
-     * YAML would change.
-     *
-     * @param existing a pod of the target
-     * @param missing pods of the target that are not there
+     * Returns a command that creates the missing pods from an existing one, each with its own name and claim. The
+     * copied init container reverts the volume even after the injections are deleted. The command has no backslash or
+     * single quote, which YAML output would escape.
      */
     static String command(Run run, String existing, List<String> missing) {
-        // A StatefulSet's pods have their ordinal in a label: better none than that of another pod.
+        // Drop the ordinal label of a StatefulSet's pod instead of copying a wrong one.
         String index = run.target().set().isPresent() ? "/pod-index:/d;" : "";
         return "for pod in " + String.join(" ", missing) + "; do kubectl -n "
                 + run.target().reference().namespace() + " get pod " + existing
@@ -29,17 +26,16 @@ final class ReturnInstructions {
                 + "$/-$pod/\" | kubectl create -f -; done";
     }
 
-    /** Where the old data of these pods lies, as far as pods of the restore told. */
+    /** Describes where the old data of these pods is stored, as far as they reported it. */
     static String places(Run run, List<String> pods) {
         return pods.stream().map(pod -> pod + " " + place(run, pod)).collect(Collectors.joining(", "));
     }
 
-    /** The same for one. */
     static String place(Run run, String pod) {
         String directory = run.member(pod)
                 .map(RestoredMember::archive)
                 .map(archive -> "in " + archive)
-                .orElse("in its place");
+                .orElse("in its original place");
         return run.target().volumes().stream()
                 .filter(volume -> volume.pod().equals(pod))
                 .flatMap(volume -> volume.claim().stream())
@@ -48,7 +44,7 @@ final class ReturnInstructions {
                 .orElse(directory);
     }
 
-    /** How data goes back that lies in archives; empty where no pod told of one. */
+    /** Explains how to put archived data back. Empty if no pod reported an archive. */
     static String archives(Run run, List<String> pods) {
         List<String> archived = pods.stream()
                 .filter(pod -> run.member(pod).map(RestoredMember::archive).isPresent())
@@ -59,9 +55,12 @@ final class ReturnInstructions {
                         + moveBack(run.target().layout());
     }
 
-    /** The way by hand, without {@code restore-localize}. An EtcdCluster that is made smaller would lose members. */
+    /**
+     * Explains a rollback without {@code restore-localize}. An EtcdCluster must not be scaled down, because it would
+     * lose members.
+     */
     static String moveBack(OwnerLayout layout) {
-        return "to go back, "
+        return "to roll back, "
                 + switch (layout) {
                     case OPERATOR_STATEFUL_SET, OPERATOR_BARE_PODS ->
                         "stop etcd-operator, delete the pods of this etcd";
@@ -70,7 +69,7 @@ final class ReturnInstructions {
                 + ", move each archive's member directory back to where it was, and start etcd again";
     }
 
-    /** What becomes of an etcd whose data is as it was, when the restore has ended. */
+    /** Describes what happens next to an etcd whose data the restore did not change. */
     static String unchanged(Run run) {
         List<String> pods = run.roles().stream().map(PodRole::pod).toList();
         List<String> alive = pods.stream()
@@ -87,10 +86,10 @@ final class ReturnInstructions {
         return run.target().layout() != OwnerLayout.OPERATOR_BARE_PODS
                         || missing.isEmpty()
                         || alive.size() >= OldCluster.quorum(run.size())
-                ? "its pods are made anew, and its old data comes back into service"
-                : "its operator makes no pod but " + first
-                        + " before there is a quorum. Create another EtcdRestore, or bring the"
-                        + " old data back: when pod " + first + " is there, run: " + command(run, first, missing);
+                ? "its pods are recreated, and its old data comes back into service"
+                : "its operator creates no pod except " + first
+                        + " until there is a quorum. Create another EtcdRestore, or bring the"
+                        + " old data back: when pod " + first + " exists, run: " + command(run, first, missing);
     }
 
     private static boolean isItsOwners(Run run, Pod pod) {

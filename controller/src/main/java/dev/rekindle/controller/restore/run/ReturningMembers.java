@@ -8,18 +8,17 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * How far the members are in a rollback, and whose pods nobody makes. Decided from what was read at one moment.
+ * The progress of the members in a rollback at one moment, including which pods their owner will not create.
  *
- * @param all what the pods of the rollback show, one entry for each member that the restore is about
+ * @param all one entry for each member of the restore
  */
 record ReturningMembers(Run run, List<MemberNews> all) {
 
-    /** Reads it from the pods that are there now. */
     static ReturningMembers of(Run run) {
         return new ReturningMembers(run, run.wayBackNews());
     }
 
-    /** For the status. A pod of the failed restore that is still there may tell of an archive until it is gone. */
+    /** Builds the status entries. A remaining pod of the failed restore can still report an archive. */
     List<RestoredMember> reports() {
         return all.stream().map(this::report).toList();
     }
@@ -34,13 +33,13 @@ record ReturningMembers(Run run, List<MemberNews> all) {
                 news.isDone() ? MemberState.ROLLED_BACK.toString() : member.state(),
                 null,
                 member.reason(),
-                comesByItself(news) ? member.message() : "its old data lies " + ReturnInstructions.place(run, pod),
+                comesByItself(news) ? member.message() : "its old data is " + ReturnInstructions.place(run, pod),
                 news.isDone() ? null : member.memberId(),
                 null,
                 news.isDone() ? null : member.archive());
     }
 
-    /** Pods whose volumes have their old data in its place. */
+    /** Returns the pods whose old data is back in place. */
     List<Pod> back() {
         return all.stream()
                 .filter(MemberNews::isDone)
@@ -48,12 +47,11 @@ record ReturningMembers(Run run, List<MemberNews> all) {
                 .toList();
     }
 
-    /** Whether so many are back that they can be a cluster. */
     boolean areEnough() {
         return back().size() >= OldCluster.quorum(run.size());
     }
 
-    /** Members that get back without anybody's help, and are not back yet. */
+    /** Returns the members that are not rolled back yet but need no help. */
     List<MemberNews> underWay() {
         return all.stream()
                 .filter(this::comesByItself)
@@ -61,7 +59,7 @@ record ReturningMembers(Run run, List<MemberNews> all) {
                 .toList();
     }
 
-    /** Pods that are not there, and that their owner does not make as things are. */
+    /** Returns the missing pods that their owner will not create in the current state. */
     List<String> missing() {
         return all.stream()
                 .filter(news -> !comesByItself(news))
@@ -80,8 +78,8 @@ record ReturningMembers(Run run, List<MemberNews> all) {
     }
 
     /**
-     * Without any pod the operator makes the first, and without a quorum no other. Once there is one, only those are waited for whose data the restore has
-     * moved: any other needs no rollback.
+     * The operator creates the first pod if there is none, and the others only with a quorum. Of those, only members
+     * with an archive need a rollback.
      */
     private boolean operatorMakes(MemberNews news) {
         return all.stream().noneMatch(other -> other.pod().isPresent())
@@ -93,7 +91,7 @@ record ReturningMembers(Run run, List<MemberNews> all) {
         return run.member(news.role().pod()).map(RestoredMember::archive).isPresent();
     }
 
-    /** Why members stay as they are. */
+    /** Describes the members whose rollback failed permanently. */
     String refusals() {
         return all.stream()
                 .flatMap(news ->
@@ -101,19 +99,22 @@ record ReturningMembers(Run run, List<MemberNews> all) {
                 .collect(Collectors.joining());
     }
 
-    /** Members that are under way when the time of the rollback is up. A pod that is there goes on by itself; where there is none, the data stays as it is. */
+    /**
+     * Describes the members still pending at the rollback's deadline. An existing pod continues on its own; without a
+     * pod the data stays as it is.
+     */
     String late() {
         return underWay().stream()
                 .map(news -> "; " + Watching.words(List.of(news))
                         + (news.pod().isPresent()
                                 ? ""
-                                : ", and its old data lies "
+                                : ", and its old data is "
                                         + ReturnInstructions.place(
                                                 run, news.role().pod())))
                 .collect(Collectors.joining());
     }
 
-    /** What a person can do for a quorum; empty where nothing would help, or nothing has to be done. */
+    /** Explains how the user can reach a quorum. Empty if nothing helps or nothing is needed. */
     String instructions() {
         if (underWay().stream().anyMatch(news -> news.pod().isEmpty() && isArchived(news))) {
             return "; " + ReturnInstructions.moveBack(run.target().layout());
@@ -127,9 +128,9 @@ record ReturningMembers(Run run, List<MemberNews> all) {
             return "";
         }
         return (run.target().layout() == OwnerLayout.OPERATOR_BARE_PODS
-                        ? "; its operator makes no other pod before there is one"
-                        : "; its owner makes no pod before all pods before it are ready")
-                + ". The old data of the others lies, as far as pods told: " + ReturnInstructions.places(run, missing)
+                        ? "; its operator creates no other pod without a quorum"
+                        : "; its owner creates a pod only when all earlier pods are ready")
+                + ". Last reported location of the other members' old data: " + ReturnInstructions.places(run, missing)
                 + ". To bring it back, run: " + ReturnInstructions.command(run, there.getFirst(), missing);
     }
 }

@@ -17,14 +17,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The way back of a restore in place whose new data does not boot, or is not what it should be: the old data gets its place again on each volume, and
- * is in service as before. It has the time of {@code spec.timeout} once more, and nobody's cancelling stops it half-way.
+ * Rolls back an in-place restore whose data does not boot or fails verification: puts the old data back on each volume
+ * and waits until it serves. The rollback gets its own {@code spec.timeout}, and cancelling does not interrupt it.
  */
 final class RollingBack {
-    /** Between why the restore ended and what is waited for now. */
+    /** Separates the cause from the progress in {@code status.message}, and is parsed from there. */
     private static final String SINCE = ". Rolling back: ";
 
-    /** There, back, and the probes: each within the time of the restore. */
+    /** Restore, rollback and pod rollout each get one {@code spec.timeout}. */
     private static final int WAYS = 3;
 
     private static final int SHORTEST_CAUSE = 200;
@@ -51,14 +51,13 @@ final class RollingBack {
         this.clock = clock;
     }
 
-    /** Goes on, and ends the restore where nothing is left to do. */
     StepResult take(Run run) throws ProblemException, InterruptedException {
         switch (locks.acquire(run.target().reference(), run.lock())) {
             case LockOutcome.Held() -> {}
             case LockOutcome.Busy(String holder) -> {
-                // Ours is given back at the very end, and then somebody else may come before the status says so.
+                // The lock is released just before the final status write, so another restore can take it in between.
                 return failed(
-                        run, "restore " + holder + " has the target by now; read status.members" + Renewing.left(run));
+                        run, "restore " + holder + " has locked the target; see status.members" + Renewing.left(run));
             }
             case LockOutcome.Absent() -> {
                 return failed(run, run.target().reference().text() + " is gone or being deleted" + Renewing.left(run));
@@ -92,13 +91,13 @@ final class RollingBack {
         List<Pod> back = members.back();
         return members.areEnough()
                 ? cluster.look(run, back, run.size(), restored(run))
-                : new OldCluster.Found.NotYet("the old data has its place again in " + back.size() + " of " + run.size()
-                        + " members, which is no quorum" + members.refusals());
+                : new OldCluster.Found.NotYet("the old data is back in place on " + back.size() + " of " + run.size()
+                        + " members, which is not a quorum" + members.refusals());
     }
 
     /**
-     * Waits while time or a person can help. Where only a person can, everything else is done: whoever cancels the restore then is not kept waiting, and
-     * the commands work afterwards, too.
+     * Waits while time or the user can help. If only the user can, cancelling ends the restore at once; the commands
+     * still work afterwards.
      */
     private StepResult notInService(Run run, ReturningMembers members, String message) {
         String instructions = members.instructions();
@@ -110,23 +109,27 @@ final class RollingBack {
                 : failed(run, state + Renewing.left(run) + instructions);
     }
 
-    /** A target that cannot be seen just now may be seen later; only one that is gone is never rolled back. */
+    /** Handles an unreadable target: retries unless it is gone. */
     StepResult unseen(EtcdRestore restore, StatusDraft draft, ProblemException problem) {
         return problem.reason() == Reason.TARGET_NOT_FOUND
                 ? end(restore, draft, RestorePhase.FAILED, "It was not rolled back: " + problem.sentence())
                 : goOn(restore, draft, problem.sentence());
     }
 
-    /** All members are back, and some without a probe of their owner: the order goes, once the status tells that it is not to come again. */
+    /**
+     * Deletes the injection so that the pods can get their probes back. The status must first record that all members
+     * are rolled back, or the injection would be created again.
+     */
     private StepResult letGo(Run run) {
         if (!allBack(run.restore())) {
             return new StepResult.Again();
         }
         release.injection(run.restore());
-        return goOn(run.restore(), run.draft(), "the old data is in service again; now its pods get their probes back");
+        return goOn(
+                run.restore(), run.draft(), "the old data is in service again; recreating its pods with their probes");
     }
 
-    /** The order is gone, and every member told that its old data has its place. */
+    /** Returns whether all members are rolled back and the injection is deleted. */
     private boolean isBackInService(Run run) {
         return allBack(run.restore()) && recalling.began(run.restore()).isEmpty();
     }
@@ -140,7 +143,7 @@ final class RollingBack {
                         .allMatch(member -> MemberState.ROLLED_BACK.toString().equals(member.state()));
     }
 
-    /** One pod after the other, each once all members follow one leader. */
+    /** Recreates one pod at a time, each once all members follow one leader. */
     private StepResult renew(Run run) throws ProblemException {
         List<Pod> pods = run.roles().stream()
                 .flatMap(role -> run.pod(role.pod()).stream())
@@ -169,12 +172,12 @@ final class RollingBack {
         return end(
                 run.restore(),
                 run.draft(),
-                // A person who ended it before it changed anything gets what was wanted.
+                // A restore that was cancelled before it changed any data ends as Cancelled.
                 Ending.reason(run.draft()) == Reason.CANCELLED ? RestorePhase.CANCELLED : RestorePhase.ROLLED_BACK,
                 "It was rolled back: the old data is in service again, in cluster " + id
                         + (silent.isEmpty() ? "" : "; not answering yet: " + String.join(", ", silent))
                         + refusals
-                        + "; whatever the restore had made is kept on the volumes, as status.members says"
+                        + "; any restored data is kept on the volumes, see status.members"
                         + Renewing.left(run));
     }
 
@@ -189,11 +192,14 @@ final class RollingBack {
                         draft,
                         RestorePhase.FAILED,
                         "Its rollback took longer than " + restore.getSpec().timeout()
-                                + ", and is left as it is; at last: " + message)
+                                + " and was stopped; last status: " + message)
                 : new StepResult.Wait(Ending.reason(draft), sentence(draft, SINCE + message));
     }
 
-    /** It has the time of {@code spec.timeout} from its order on. Once that is gone, pods get their probes back in as much again. */
+    /**
+     * The rollback has {@code spec.timeout} from the creation of its injection. The pod rollout afterwards gets the
+     * same again.
+     */
     private boolean isLate(EtcdRestore restore, StatusDraft draft) {
         Duration timeout = DurationText.parse(restore.getSpec().timeout());
         return recalling
@@ -206,7 +212,7 @@ final class RollingBack {
     }
 
     private StepResult failed(Run run, String message) {
-        return end(run.restore(), run.draft(), RestorePhase.FAILED, "Its rollback did not come to its end: " + message);
+        return end(run.restore(), run.draft(), RestorePhase.FAILED, "Its rollback did not finish: " + message);
     }
 
     private StepResult end(EtcdRestore restore, StatusDraft draft, RestorePhase how, String sentence) {
@@ -215,12 +221,11 @@ final class RollingBack {
         return new StepResult.Done();
     }
 
-    /** Why the restore ended, and what becomes of it. Where both are too long the cause is cut, since the rest may end with a command. */
+    /** Joins cause and progress. Truncates the cause if needed, because the rest may end with a command. */
     private static String sentence(StatusDraft draft, String rest) {
         return Sentences.fitted(cause(draft), Math.max(SHORTEST_CAUSE, Sentences.LONGEST - rest.length())) + rest;
     }
 
-    /** Why the restore ended without success. */
     private static String cause(StatusDraft draft) {
         String message = String.valueOf(draft.build().message());
         int since = message.indexOf(SINCE);

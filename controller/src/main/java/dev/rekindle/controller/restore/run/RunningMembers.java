@@ -15,19 +15,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/** Asks which members of a target run now: those on a ready node that answer. */
+/** Finds the running members of a target: those that are on a ready node and respond. */
 final class RunningMembers {
-    /** An etcd that was started and finds no quorum accepts connections and never answers. */
+    /** An etcd that starts without a quorum accepts connections but never responds. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private final MemberEtcd etcd;
 
-    /**
-     * What was found.
-     *
-     * @param pods of the members that run
-     * @param hasQuorum whether more than half of all members know a leader
-     */
+    /** The running members, and whether a majority of all members knows a leader. */
     record Found(List<Pod> pods, boolean hasQuorum) {}
 
     private enum Answer {
@@ -40,7 +35,7 @@ final class RunningMembers {
         this.etcd = etcd;
     }
 
-    /** Asks all members at the same time. */
+    /** Queries all members concurrently. */
     Found look(Run run) throws InterruptedException {
         List<Pod> asked = run.roles().stream()
                 .flatMap(role -> run.pod(role.pod()).stream())
@@ -70,7 +65,7 @@ final class RunningMembers {
     private static Answer answer(Future<Answer> question) {
         return switch (question.state()) {
             case SUCCESS -> question.resultNow();
-            case FAILED -> throw new IllegalStateException("a member could not be asked", question.exceptionNow());
+            case FAILED -> throw new IllegalStateException("cannot query a member", question.exceptionNow());
             case CANCELLED, RUNNING -> Answer.SILENCE;
         };
     }
@@ -87,11 +82,12 @@ final class RunningMembers {
             return switch (e.kind()) {
                 case UNREACHABLE, TIMEOUT, CANCELLED -> Answer.SILENCE;
                 case NO_LEADER -> Answer.NO_LEADER;
-                // Whoever refuses the controller may serve everybody else.
+                // A member that rejects the controller may still serve other clients.
                 default -> Answer.LEADER;
             };
         } catch (ProblemException e) {
-            // The controller has no way to ask, such as no certificate, while the kubelet says that the member runs.
+            // The controller cannot connect, for example without a certificate, but the kubelet reports the member as
+            // running.
             return Answer.LEADER;
         }
     }
@@ -106,8 +102,9 @@ final class RunningMembers {
     }
 
     /**
-     * When a node is no longer ready, kube-controller-manager sets the condition Ready of its pods to False and leaves ContainersReady as it is (Kubernetes
-     * pkg/controller/util/node, {@code MarkPodsNotReady}). A readiness gate that is not met looks the same but for its reason.
+     * When a node becomes not ready, kube-controller-manager sets Ready to False on its pods and leaves ContainersReady
+     * unchanged (Kubernetes pkg/controller/util/node, {@code MarkPodsNotReady}). An unmet readiness gate differs only
+     * in its reason.
      */
     private static boolean hasLostItsNode(Pod pod) {
         return condition(pod, "Ready")

@@ -13,22 +13,25 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads restores live, and writes their statuses only onto the version that was read: of two controllers one loses, and looks again. */
+/**
+ * Reads restores live and writes their status with optimistic locking. If two controllers race, one gets a conflict and
+ * retries.
+ */
 public final class StatusStore {
     private static final Logger LOG = LoggerFactory.getLogger(StatusStore.class);
 
     private static final String LEFT =
-            "a later version of Rekindle has begun this restore in a way that this version does not know, so it is left as it is;"
+            "a later version of Rekindle started this restore with settings that this version does not know, so it is left as it is;"
                     + " run that version again, or set spec.cancel: true";
 
     private final KubernetesClient client;
 
-    /** Writes with this client, which stays the caller's. */
+    /** Creates the store. The caller keeps ownership of the client. */
     public StatusStore(KubernetesClient client) {
         this.client = client;
     }
 
-    /** The restore as it is now; empty where it is gone. */
+    /** Reads a restore from the API server. Empty if it does not exist. */
     public Optional<EtcdRestore> read(String namespace, String name) {
         return Optional.ofNullable(client.resources(EtcdRestore.class)
                 .inNamespace(namespace)
@@ -36,7 +39,7 @@ public final class StatusStore {
                 .get());
     }
 
-    /** Writes a status where it says something new; the restore as it is then. Fails with 409 where it was changed meanwhile. */
+    /** Writes the status if it changed and returns the updated restore. Fails with 409 on a concurrent change. */
     public EtcdRestore write(EtcdRestore restore, StatusDraft draft) {
         EtcdRestoreStatus before = restore.getStatus();
         EtcdRestoreStatus status = draft.build();
@@ -52,7 +55,9 @@ public final class StatusStore {
         return written;
     }
 
-    /** Says why a restore of a later release is left as it is. All else of its status stays, also what this release cannot read. */
+    /**
+     * Sets a message on a restore that a later release started. Keeps the rest of the status, including unknown fields.
+     */
     public void leave(EtcdRestore restore) {
         if (LEFT.equals(restore.getStatus().message())) {
             return;
@@ -74,7 +79,7 @@ public final class StatusStore {
         }
     }
 
-    /** One line a step. */
+    /** Logs one line when the phase or reason changes. */
     private static void tell(EtcdRestore restore, EtcdRestoreStatus before, EtcdRestoreStatus status) {
         String reason =
                 status.conditions().stream().findFirst().map(Condition::reason).orElse("");

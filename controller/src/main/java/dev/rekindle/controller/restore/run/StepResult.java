@@ -2,26 +2,18 @@ package dev.rekindle.controller.restore.run;
 
 import dev.rekindle.api.Reason;
 
-/** What a step of a restore came to. */
+/** The outcome of running a step once. */
 sealed interface StepResult {
 
-    /** What it is for is so; the next one may look. */
+    /** The step's goal is reached, and the next step may run. */
     record Done() implements StepResult {}
 
-    /** The status says something now that has to be written before it is acted on; then everything is looked at anew. */
+    /** The status must be written before anything acts on it. The steps then start over from live state. */
     record Again() implements StepResult {}
 
-    /**
-     * It is not so yet, and nothing is wrong that time or a person could not heal.
-     *
-     * @param message for people
-     */
+    /** The goal is not reached yet, but time or the user can change that. */
     record Wait(Reason reason, String message) implements StepResult {}
 
-    /**
-     * It will never be so; the restore ends.
-     *
-     * @param message for people
-     */
+    /** The goal cannot be reached, and the restore ends. */
     record Failed(Reason reason, String message) implements StepResult {}
 }

@@ -21,7 +21,7 @@ final class TargetCreation {
         this.client = client;
     }
 
-    /** Makes it where it is wanted and not there. */
+    /** Creates the EtcdCluster for {@code mode: Created} if it is missing, with the lock already set. */
     void ensure(Run run) {
         EtcdClusterTarget wanted = run.restore().getSpec().target().etcdCluster();
         if (wanted == null
@@ -31,7 +31,7 @@ final class TargetCreation {
         }
         EtcdClusterTemplate template = wanted.template();
         if (template == null) {
-            throw new IllegalStateException("mode: Created without a template, which the definition refuses");
+            throw new IllegalStateException("mode: Created without a template, which the CRD rejects");
         }
         TargetReference target = run.target().reference();
         var cluster = new GenericKubernetesResource();
@@ -48,7 +48,7 @@ final class TargetCreation {
         try {
             client.resource(cluster).create();
         } catch (KubernetesClientException e) {
-            // Somebody was faster; the next look finds it, and whose lock it has.
+            // On a conflict, the next reconcile finds the cluster and checks its lock.
             if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
                 throw e;
             }

@@ -16,11 +16,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes and gives back the mark on a target, by compare-and-swap: a patch of this one annotation that holds only for the version that was read.
- * Whatever else the object has stays as its owner wrote it.
+ * Acquires and releases the lock annotation on a target by compare-and-swap. The patch changes only this annotation and
+ * applies only to the version that was read.
  */
 final class TargetLock {
-    /** The owner of a target writes its status all the time; each time the patch has to be made anew. */
+    /** Conflicts are common, because the target's controller keeps writing its status. */
     private static final int TRIES = 10;
 
     private final KubernetesClient client;
@@ -29,7 +29,7 @@ final class TargetLock {
         this.client = client;
     }
 
-    /** Takes the lock, or finds that it is held already. A lock whose restore is gone or over counts as none. */
+    /** Acquires the lock. A lock whose restore is deleted or finished counts as free. */
     LockOutcome acquire(TargetReference target, RestoreLock lock) {
         for (int i = 0; i < TRIES; i++) {
             GenericKubernetesResource found = resource(target).get();
@@ -47,11 +47,11 @@ final class TargetLock {
                 return new LockOutcome.Held();
             }
         }
-        throw new KubernetesClientException(
-                "the lock on " + target.text() + " was not to be had: it changed " + TRIES + " times meanwhile");
+        throw new KubernetesClientException("the lock on " + target.text()
+                + " could not be acquired: the object changed " + TRIES + " times in a row");
     }
 
-    /** Gives the lock back if it is ours; any other stays. */
+    /** Releases the lock only if this restore holds it. */
     void release(TargetReference target, RestoreLock lock) {
         for (int i = 0; i < TRIES; i++) {
             GenericKubernetesResource found = resource(target).get();
@@ -59,8 +59,8 @@ final class TargetLock {
                 return;
             }
         }
-        throw new KubernetesClientException(
-                "the lock on " + target.text() + " was not given back: it changed " + TRIES + " times meanwhile");
+        throw new KubernetesClientException("the lock on " + target.text()
+                + " could not be released: the object changed " + TRIES + " times in a row");
     }
 
     private boolean isAlive(TargetReference target, String text) {
@@ -78,7 +78,7 @@ final class TargetLock {
                         && Boolean.TRUE.equals(holder.getStatus().terminal()));
     }
 
-    /** Whether it was still the version that was read. */
+    /** Returns false if the object changed since it was read. */
     private boolean swap(TargetReference target, GenericKubernetesResource found, @Nullable String value) {
         var annotations = new TreeMap<String, @Nullable String>();
         annotations.put(RestoreLock.ANNOTATION, value);

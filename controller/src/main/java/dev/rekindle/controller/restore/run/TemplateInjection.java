@@ -19,8 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The init container in the template of a plain StatefulSet, where the API server injects none: put there by server-side apply under a name of our own,
- * and withdrawn by applying nothing under it, so that the set is again what its owner declared.
+ * Adds the init container to the template of a plain StatefulSet if the API server cannot inject it. Uses server-side
+ * apply with its own field manager, so applying an empty object reverts the template exactly.
  */
 final class TemplateInjection {
     private static final String MANAGER = "rekindle-restore";
@@ -34,7 +34,7 @@ final class TemplateInjection {
         this.images = images;
     }
 
-    /** Whether the template has what this order adds, word for word. */
+    /** Returns whether the template has the init container with the expected image and arguments. */
     boolean stands(TargetFacts target, RestoreInjection order, OrderedRole role) {
         Optional<Container> wanted = wanted(target, order, role).map(LocalizeContainer::container);
         Optional<Container> found = target.set()
@@ -48,20 +48,20 @@ final class TemplateInjection {
     }
 
     /**
-     * The set as it would be with that; nothing is written.
+     * Returns the StatefulSet as a dry run patches it.
      *
-     * @throws io.fabric8.kubernetes.client.KubernetesClientException where the API server would not take it
+     * @throws io.fabric8.kubernetes.client.KubernetesClientException if the API server rejects the patch
      */
     StatefulSet tried(TargetFacts target, RestoreInjection order, OrderedRole role) {
         return patch(target.reference(), applying().withDryRun(List.of(NOTHING)).build(), with(target, order, role));
     }
 
-    /** Puts it there. The owner's pods begin to be made anew with that, as after every change of a template. */
+    /** Patches the template, which starts a rollout like any template change. */
     void apply(TargetFacts target, RestoreInjection order, OrderedRole role) {
         patch(target.reference(), applying().build(), with(target, order, role));
     }
 
-    /** Takes it away again, whatever of it is there. */
+    /** Reverts whatever is left of the patch. */
     void withdraw(EtcdRestore restore) {
         TargetReference target = Targets.reference(restore);
         if (Run.way(restore) != InjectionWay.TEMPLATE) {
@@ -90,7 +90,7 @@ final class TemplateInjection {
     private Map<String, Object> with(TargetFacts target, RestoreInjection order, OrderedRole role) {
         LocalizeContainer localize = wanted(target, order, role)
                 .orElseThrow(() -> new IllegalStateException(
-                        "a restore by template has neither a set nor an image in its preflight"));
+                        "template injection needs a StatefulSet and an image, but one is missing"));
         return body(
                 target.reference(),
                 target.uid().orElseThrow(),
@@ -109,7 +109,7 @@ final class TemplateInjection {
                         LocalizeContainer.of(set.getSpec().getTemplate().getSpec(), order.getSpec(), role, known)));
     }
 
-    /** With the uid, so that another set of the name is not made or changed. */
+    /** Includes the UID so that no other StatefulSet of this name is created or changed. */
     private static Map<String, Object> body(TargetReference target, String uid, Map<String, Object> spec) {
         Map<String, Object> metadata = Map.of("name", target.name(), "namespace", target.namespace(), "uid", uid);
         return spec.isEmpty()

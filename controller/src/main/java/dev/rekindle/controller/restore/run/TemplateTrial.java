@@ -11,7 +11,7 @@ import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Optional;
 
-/** Asks the API server whether it would take the init container in a StatefulSet's template. Writes nothing. Safe for use by several threads. */
+/** Checks by dry run whether the API server accepts the init container in a StatefulSet's template. Thread-safe. */
 public final class TemplateTrial {
     private static final int UNPROCESSABLE = 422;
 
@@ -19,24 +19,24 @@ public final class TemplateTrial {
     private final boolean possible;
 
     /**
-     * Asks with this client, which stays the caller's.
+     * Creates the check. The caller keeps ownership of the client.
      *
-     * @param images empty where the install names none
+     * @param images empty if none are configured
      */
     public TemplateTrial(KubernetesClient client, Optional<LocalizeImages> images) {
         this.template = new TemplateInjection(client, images);
         this.possible = images.isPresent();
     }
 
-    /** Whether the install says which image a template would be given. */
+    /** Returns whether the init container images are configured. */
     public boolean hasImages() {
         return possible;
     }
 
     /**
-     * Why the API server would not take it, in its own words; empty where it would.
+     * Returns the API server's rejection, or empty if it accepts the patch.
      *
-     * @param target a StatefulSet with the container that etcd runs in
+     * @param target a StatefulSet with an etcd container
      */
     public Optional<String> refusal(EtcdRestore restore, TargetFacts target) {
         var order = new RestoreInjection();

@@ -17,17 +17,17 @@ import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.Optional;
 
-/** The Secret {@code NAME-ticket} that tells the pods of a restore what to read: one object's short-lived URL, and what is known of it. */
+/** Manages the Secret {@code NAME-ticket}, which gives a restore's pods the snapshot's short-lived URL and metadata. */
 final class TicketSecret {
-    /** Until when its URL is good. */
+    /** The annotation with the URL's expiry time. */
     static final String GOOD_UNTIL = "rekindle.dev/ticket-good-until";
 
     private static final String ISSUED = "rekindle.dev/ticket-issued";
 
-    /** Credentials that are about to end give ever shorter tickets. */
+    /** Limits renewals, because credentials that are about to expire give ever shorter tickets. */
     private static final Duration SHORTEST_USE = Duration.ofSeconds(10);
 
-    /** What is asked for. Temporary credentials grant less. */
+    /** The requested lifetime. Temporary credentials may grant less. */
     static final Duration LIFE = Duration.ofHours(1);
 
     private final KubernetesClient client;
@@ -38,19 +38,18 @@ final class TicketSecret {
         this.clock = clock;
     }
 
-    /** The name of a restore's. */
     static String nameOf(EtcdRestore restore) {
         return restore.getMetadata().getName() + "-ticket";
     }
 
-    /** Writes it where it is missing, and anew where less than half of its life is left. */
+    /** Creates the Secret, or renews it if less than half of its lifetime is left. */
     void ensure(EtcdRestore restore, TicketValues values) throws ProblemException {
         Optional<Secret> found = Optional.ofNullable(resource(restore).get());
         if (found.isPresent() && !Owned.isOf(restore, found.get())) {
             throw new ProblemException(
                     Reason.BAD_REQUEST,
-                    "Secret " + nameOf(restore) + " is there and is not this restore's; delete it, or create an"
-                            + " EtcdRestore of another name");
+                    "Secret " + nameOf(restore) + " exists and does not belong to this restore; delete it, or create an"
+                            + " EtcdRestore with another name");
         }
         Instant now = clock.instant();
         if (found.filter(ticket -> isFresh(time(ticket, ISSUED), time(ticket, GOOD_UNTIL), now))
@@ -76,14 +75,17 @@ final class TicketSecret {
         }
     }
 
-    /** Whether more than half of its life is left. No store takes a URL that was signed by a clock that was ahead. */
+    /**
+     * Returns whether more than half of the lifetime is left. A ticket from the future is stale, because stores reject
+     * its URL.
+     */
     static boolean isFresh(Instant issued, Instant goodUntil, Instant now) {
         Duration half = Duration.between(issued, goodUntil).dividedBy(2);
         Duration use = half.compareTo(SHORTEST_USE) < 0 ? SHORTEST_USE : half;
         return now.isBefore(goodUntil) && new Recorded(issued).left(use, now).isPositive();
     }
 
-    /** Removes it, if it is this restore's. */
+    /** Deletes the Secret if this restore owns it. */
     void remove(EtcdRestore restore) {
         Secret found = resource(restore).get();
         if (found != null && Owned.isOf(restore, found)) {

@@ -5,13 +5,9 @@ import dev.rekindle.controller.restore.source.IssuedTicket;
 import dev.rekindle.controller.status.ProblemException;
 import java.time.Duration;
 
-/** Where the values of a ticket come from. */
+/** Issues tickets. */
 @FunctionalInterface
 public interface TicketValues {
-    /**
-     * A new ticket.
-     *
-     * @param life for how long its URL is to be good
-     */
+    /** Issues a ticket whose URL should be valid for {@code life}. */
     IssuedTicket ticket(EtcdRestore restore, Duration life) throws ProblemException;
 }

@@ -3,14 +3,14 @@ package dev.rekindle.controller.restore.run;
 import java.time.Duration;
 
 /**
- * How long a trial is waited for. A pull that goes on, and a program that reads, have until the restore's own deadline.
+ * Timeouts for trial pods. An image pull or download in progress is limited only by the restore's deadline.
  *
- * @param failing how long a failure to pull or to start may take to heal, from when the pod was created
- * @param idle how long a pod may be without a node, or on a node where nothing begins
- * @param election how long a cluster may know no leader before it counts as one without a quorum
+ * @param failing how long pulling or starting may keep failing, from the pod's creation
+ * @param idle how long a pod may be unscheduled, or scheduled but not started
+ * @param election how long a cluster may lack a leader before it counts as having no quorum
  */
 public record TrialLimits(Duration failing, Duration idle, Duration election) {
-    /** A kubelet tries to pull three or four times within the first. Elections take a second or two. */
+    /** A kubelet tries a pull three or four times in a minute. Elections take a second or two. */
     public static final TrialLimits USUAL =
             new TrialLimits(Duration.ofMinutes(1), Duration.ofMinutes(2), Duration.ofSeconds(10));
 }

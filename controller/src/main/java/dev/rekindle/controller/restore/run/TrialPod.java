@@ -25,13 +25,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The pod that runs {@code restore-localize --role=Trial} on the node of one member: with the ticket it reads the snapshot, with the member's volume it looks how much room
- * that has. Pure. {@code config/policy/controller-only.yaml} lets the controller create pods of these two shapes and no others.
+ * Builds the pod that runs {@code restore-localize --role=Trial} on a member's node. It either reads the snapshot with
+ * the ticket or measures the free space on the member's volume. {@code config/policy/controller-only.yaml} lets the
+ * controller create only these two kinds of pod.
  *
- * @param member a pod of etcd that runs on the node now
- * @param container that etcd runs in
- * @param pullSecrets that etcd's pods name themselves; where they name none, those of their ServiceAccount count
- * @param volume to look at; empty where the snapshot is read
+ * @param member an etcd pod that is running on the node
+ * @param container the name of the etcd container
+ * @param pullSecrets those of the etcd pods; if empty, their ServiceAccount's apply
+ * @param volume the volume to measure; empty to read the snapshot
  */
 record TrialPod(
         EtcdRestore restore,
@@ -40,7 +41,7 @@ record TrialPod(
         List<LocalObjectReference> pullSecrets,
         LocalizeImages images,
         Optional<MemberVolume> volume) {
-    /** By this label a NetworkPolicy can let trials out to the store. No Service or owner of etcd's pods selects it. */
+    /** Lets a NetworkPolicy allow egress to the store. No Service or owner of the etcd pods selects this label. */
     static final String LABEL = "app.kubernetes.io/name";
 
     static final String APP = "rekindle-trial";
@@ -57,12 +58,11 @@ record TrialPod(
         pullSecrets = List.copyOf(pullSecrets);
     }
 
-    /** Where it is to run. */
     String node() {
         return member.getSpec().getNodeName();
     }
 
-    /** Follows from the restore, the node and the volume, so that none is made twice. */
+    /** Derives the name from restore, node and volume, so that no pod is created twice. */
     String name() {
         String name = restore.getMetadata().getName();
         String id = UUID.nameUUIDFromBytes((restore.getMetadata().getUid() + "/" + node()
@@ -72,7 +72,7 @@ record TrialPod(
         return name.substring(0, Math.min(name.length(), LONGEST_PREFIX)) + "-trial-" + id.substring(0, ID_DIGITS);
     }
 
-    /** The pod. What decides whether it starts on that node, and whom it can reach by name, is as in etcd's own. */
+    /** Builds the pod, with the scheduling and DNS settings of the etcd pod. */
     Pod object() {
         PodSpec etcd = member.getSpec();
         return new PodBuilder()
@@ -122,7 +122,10 @@ record TrialPod(
                 .build();
     }
 
-    /** Read-only here, and not just where it is mounted: then no kubelet gives its files, which etcd uses, another group or SELinux label. */
+    /**
+     * The volume is read-only, not just the mount, so that the kubelet does not change the group or SELinux label of
+     * etcd's files.
+     */
     private static Volume data(MemberVolume volume) {
         return new VolumeBuilder()
                 .withName(DATA)
@@ -130,7 +133,7 @@ record TrialPod(
                 .build();
     }
 
-    /** What lets etcd's user into its volume, without an fsGroup, by which a kubelet would change that. */
+    /** Grants etcd's groups without setting fsGroup, which would make the kubelet change the volume. */
     private @Nullable PodSecurityContext groups(PodSpec etcd) {
         return volume.isEmpty()
                 ? null
@@ -156,7 +159,7 @@ record TrialPod(
                         "--role=Trial",
                         volume.map(one -> "--data-dir=" + DATA_DIRECTORY + one.path())
                                 .orElse("--ticket-dir=" + TICKET_DIRECTORY))
-                // Limits too, since a ResourceQuota may demand them; enough to prove a snapshot of 16 GB.
+                // A ResourceQuota may require limits. These are enough to verify a 16 GB snapshot.
                 .withNewResources()
                 .withRequests(Map.of("cpu", new Quantity("10m"), "memory", new Quantity("64Mi")))
                 .withLimits(Map.of("cpu", new Quantity("1"), "memory", new Quantity("512Mi")))
@@ -171,7 +174,10 @@ record TrialPod(
                 .build();
     }
 
-    /** What the level restricted of Pod Security demands, and etcd's own user. Where etcd names none, a platform may choose it, and refuses one that is named. */
+    /**
+     * Meets the restricted Pod Security level and runs as etcd's user. If etcd sets no user, neither does this: a
+     * platform may assign one and reject any other.
+     */
     private static SecurityContext restricted(PodSpec spec, Container etcd) {
         return new SecurityContextBuilder()
                 .withRunAsUser(effective(spec, etcd, SecurityContext::getRunAsUser, PodSecurityContext::getRunAsUser))
@@ -190,7 +196,7 @@ record TrialPod(
                 .build();
     }
 
-    /** A container's own setting, else that of its pod. */
+    /** Returns the container's setting, or else the pod's. */
     private static <T> @Nullable T effective(
             PodSpec spec, Container etcd, Function<SecurityContext, T> own, Function<PodSecurityContext, T> common) {
         return Optional.ofNullable(etcd.getSecurityContext())

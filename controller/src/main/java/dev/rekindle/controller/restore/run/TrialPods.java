@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The trial pods of restores. They are found again by label and owner, whichever controller has made them. */
+/** Creates, lists and deletes trial pods. They are found by label and owner, whichever controller created them. */
 final class TrialPods {
     private final KubernetesClient client;
     private final PodRemoval removal;
@@ -22,7 +22,6 @@ final class TrialPods {
         this.removal = removal;
     }
 
-    /** Those of one restore. */
     List<Pod> of(EtcdRestore restore) {
         return client
                 .pods()
@@ -35,13 +34,12 @@ final class TrialPods {
                 .toList();
     }
 
-    /** The same by their names. */
     Map<String, Pod> byName(EtcdRestore restore) {
         return of(restore).stream()
                 .collect(Collectors.toMap(pod -> pod.getMetadata().getName(), Function.identity()));
     }
 
-    /** Creates one, unless another controller was quicker. */
+    /** Creates the pod unless another controller already has. */
     TrialState create(TrialPod trial) {
         try {
             client.resource(trial.object()).create();
@@ -56,7 +54,6 @@ final class TrialPods {
         return new TrialState.Underway("its pod is being created");
     }
 
-    /** Removes all of one restore. */
     void remove(EtcdRestore restore) {
         of(restore).forEach(pod -> removal.remove(pod, Haste.AT_ONCE));
     }

@@ -14,43 +14,25 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** What a trial pod shows. A pure function of the pod and the time. */
+/** The state of a trial pod, as a pure function of the pod and the time. */
 sealed interface TrialState {
-    /** How the cause ends where the image starts on other nodes alone. */
+    /** Appended to the cause if the image does not match the node's architecture. */
     String OTHER_PROCESSOR = "the image is not built for the processor of this node; use one that is";
 
-    /** The snapshot can be read there. */
     record Passed() implements TrialState {}
 
-    /**
-     * It may still pass.
-     *
-     * @param words what it does, as in "it reads the snapshot"
-     */
+    /** The trial may still pass; {@code words} describes its activity, such as "it reads the snapshot". */
     record Underway(String words) implements TrialState {}
 
-    /**
-     * It will not pass.
-     *
-     * @param cause in the words of Kubernetes, or of the program
-     */
+    /** The trial cannot pass; {@code cause} comes from Kubernetes or from the program. */
     record Failed(Reason reason, String cause) implements TrialState {}
 
-    /**
-     * There is no pod, since the API server does not take it.
-     *
-     * @param said the API server's words
-     */
+    /** The API server rejected the pod with this message. */
     record Refused(String said) implements TrialState {}
 
-    /**
-     * Nobody can tell whether a volume has room.
-     *
-     * @param why in the words of Kubernetes, or of the program
-     */
+    /** The free space on the volume cannot be measured. */
     record Unseen(String why) implements TrialState {}
 
-    /** Looks at a trial pod. */
     static TrialState of(Pod pod, Instant now, TrialLimits limits) {
         PodStatus status = Optional.ofNullable(pod.getStatus()).orElseGet(PodStatus::new);
         Optional<ContainerStateTerminated> end = PodTrouble.terminated(pod, InjectedPod.LOCALIZE);
@@ -86,7 +68,7 @@ sealed interface TrialState {
         return new Failed(told.reason(), spoke ? told.message() : kubernetes);
     }
 
-    /** A failed start that {@link PodTrouble} has no name for. */
+    /** Finds a start failure that {@link PodTrouble} does not classify. */
     private static Optional<PodTrouble> start(Pod pod) {
         return container(pod)
                 .map(ContainerStatus::getState)
@@ -100,23 +82,23 @@ sealed interface TrialState {
     }
 
     /**
-     * That nothing has begun, where that is certain. While the image is pulled a kubelet before 1.36 says the same as before it, that the pod is not ready to start
-     * containers (Kubernetes, pull request 134660). One that gives a reason for it (since 1.37) tells the two apart.
+     * Returns a failure only if it is certain that nothing has started. Before 1.36, a kubelet reports the pod as not
+     * ready to start containers both before and during the image pull (Kubernetes pull request 134660). Since 1.37, the
+     * condition's reason distinguishes the two.
      */
     private static Optional<Failed> idle(Pod pod, PodStatus status) {
         if (container(pod).isEmpty()) {
             return Optional.of(
                     pod.getSpec().getNodeName() == null
-                            ? new Failed(Reason.POD_UNSCHEDULABLE, "no scheduler has given it a node")
-                            : new Failed(Reason.WAITING_FOR_PODS, "the kubelet has not begun to start it"));
+                            ? new Failed(Reason.POD_UNSCHEDULABLE, "no scheduler has assigned it a node")
+                            : new Failed(Reason.WAITING_FOR_PODS, "the kubelet has not started it"));
         }
         return Optional.ofNullable(status.getConditions()).orElse(List.of()).stream()
                 .filter(condition -> "PodReadyToStartContainers".equals(condition.getType())
                         && "False".equals(condition.getStatus())
                         && "PodSandboxNotReady".equals(condition.getReason()))
                 .map(PodCondition::getMessage)
-                .map(message ->
-                        new Failed(Reason.WAITING_FOR_PODS, "its volume or its network does not come: " + message))
+                .map(message -> new Failed(Reason.WAITING_FOR_PODS, "its volume or network is not ready: " + message))
                 .findFirst();
     }
 

@@ -13,9 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Before the first old pod goes, {@code restore-localize} has read the snapshot on each node where a member runs now, and has seen that the member's volume has room for it.
- * Where none runs there is nothing to protect.
- * No order stands meanwhile: a member's pod that starts again by itself would be restored.
+ * Runs trial pods before any old pod is deleted. They read the snapshot on each node with a running member, then check
+ * that each member's volume has space for it. If no member runs, there is nothing to protect.
+ *
+ * <p>This precedes the injection, because a member's pod that happened to be recreated would otherwise be restored.
  */
 final class TrialStep {
     private static final int LOOKS = 5;
@@ -28,11 +29,6 @@ final class TrialStep {
     private final TrialLimits limits;
     private final Clock clock;
 
-    /**
-     * Puts it together.
-     *
-     * @param images of the init container; empty where the install names none
-     */
     TrialStep(
             RunningMembers members,
             TrialPods pods,
@@ -49,7 +45,6 @@ final class TrialStep {
         this.clock = clock;
     }
 
-    /** Creates the trials, or looks how far they are. A restore that has got further is not held up. */
     StepResult take(Run run) throws InterruptedException {
         if (run.attempts() > 0
                 || TrialWarning.isIn(run.draft())
@@ -71,7 +66,7 @@ final class TrialStep {
         return seen instanceof StepResult.Done ? done(run) : seen;
     }
 
-    /** One for each node. */
+    /** Plans one trial for each node. */
     private static Collection<TrialPod> onNodes(Run run, List<Pod> running, LocalizeImages images) {
         Map<String, TrialPod> trials = new LinkedHashMap<>();
         for (Pod member : running) {
@@ -80,7 +75,7 @@ final class TrialStep {
         return trials.values();
     }
 
-    /** One for each member whose data lies on a claim. */
+    /** Plans one trial for each member whose data is on a claim. */
     private static Collection<TrialPod> ofVolumes(Run run, List<Pod> running, LocalizeImages images) {
         return running.stream()
                 .flatMap(member -> MemberVolume.of(run.target(), member).stream()
@@ -93,8 +88,8 @@ final class TrialStep {
     }
 
     /**
-     * Those of the template. A pod that names some gets none of its ServiceAccount, and what a living pod names may be what its account had when it was made: then a
-     * secret that a person adds to the account would never be tried.
+     * Returns the template's pull secrets, not a running pod's. Those may be an old copy from the ServiceAccount, and a
+     * pod that names any gets no more from it, so a secret that the user adds there would never be tried.
      */
     private static List<LocalObjectReference> pullSecrets(Run run) {
         return run.target()
@@ -135,7 +130,7 @@ final class TrialStep {
         if (!open.isEmpty()) {
             return new StepResult.Wait(
                     Reason.RUNNING,
-                    "nothing was touched yet; " + InjectedPod.LOCALIZE + " is tried on the nodes of members: "
+                    "nothing was touched yet; " + InjectedPod.LOCALIZE + " is being tried on the members' nodes: "
                             + String.join("; ", open));
         }
         return unseen.isEmpty() ? new StepResult.Done() : goOn(run, String.join("; ", unseen));
@@ -147,7 +142,7 @@ final class TrialStep {
                 : goOn(run, "this etcd has no quorum to protect; " + message);
     }
 
-    /** An etcd that elects a leader just now has one again in a moment. */
+    /** Retries for a while, because a leader election may be in progress. */
     private boolean hasQuorum(Run run, Found running) throws InterruptedException {
         Found found = running;
         for (int looks = 0; looks < LOOKS && !found.hasQuorum(); looks++) {
@@ -162,7 +157,9 @@ final class TrialStep {
         return new StepResult.Done();
     }
 
-    /** The warning is written before the order: then it is there, whatever becomes of this controller. */
+    /**
+     * Continues with a warning. It is written before the injection is created, so that it survives a controller crash.
+     */
     private StepResult goOn(Run run, String why) {
         pods.remove(run.restore());
         TrialWarning.add(run.draft(), why);

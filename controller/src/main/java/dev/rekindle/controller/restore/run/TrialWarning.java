@@ -7,25 +7,26 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The warning in {@code status.preflight.warnings} that no trial has succeeded. By it a controller that starts later knows that this was decided. */
+/**
+ * The entry in {@code status.preflight.warnings} that no trial succeeded. A restarted controller recognizes it by its
+ * prefix and skips the trials.
+ */
 final class TrialWarning {
     private static final String BEGINNING = "the restore went on without a successful trial: ";
 
-    /** As many, and as long, as the resource's definition takes. */
+    /** The CRD's limits on the number and length of warnings. */
     private static final int MOST = 64;
 
     private static final int LONGEST = 1024;
 
     private TrialWarning() {}
 
-    /** Whether a restore has it. */
     static boolean isIn(StatusDraft draft) {
         return Optional.ofNullable(draft.build().preflight()).map(PreflightReport::warnings).stream()
                 .flatMap(List::stream)
                 .anyMatch(warning -> warning.startsWith(BEGINNING));
     }
 
-    /** Adds it. */
     static void add(StatusDraft draft, String why) {
         PreflightReport report = Objects.requireNonNull(draft.build().preflight());
         draft.preflight(new PreflightReport(

@@ -8,13 +8,13 @@ import dev.rekindle.api.restore.Role;
 import dev.rekindle.api.restore.Rollback;
 import java.util.stream.Stream;
 
-/** Whether a restore that has ended without success goes the way back. */
+/** Decides whether a failed or cancelled restore is rolled back. */
 final class TurningBack {
     private TurningBack() {}
 
     /**
-     * What a step came to, with the decision whether a restore that it ends goes back: the phase {@code Failed} or {@code Cancelled} is not written where
-     * another follows.
+     * Applies the decision to a step's result, so that {@code Failed} or {@code Cancelled} is never written if a
+     * rollback follows.
      */
     static StepResult decide(Run run, StepResult result) {
         if (result instanceof StepResult.Failed(Reason reason, String message)) {
@@ -28,7 +28,7 @@ final class TurningBack {
         return result;
     }
 
-    /** Whether the way back begins now, which the status then says. */
+    /** Sets the phase {@code RollingBack} if a rollback is due, and returns whether it is. */
     static boolean begins(Run run) {
         if (!isDue(run)) {
             return false;
@@ -42,9 +42,9 @@ final class TurningBack {
     }
 
     /**
-     * Whether a restore that ended without success is taken back. Not one that a person ended, who may want to look; not one whose members were proved,
-     * since from then on clients are right to believe what they are told; and not where pods are no longer the ones that it began with, or come without
-     * our init container, which the way back needs too.
+     * Returns whether a rollback is due. Data is not rolled back after a cancel, because the user may want to inspect
+     * it, or after verification, because clients may rely on it. A rollback is impossible if the target changed or pods
+     * are created without the init container.
      */
     static boolean isDue(Run run) {
         return isPossible(run) && (isToBeTakenBack(run) || wouldStandStill(run));
@@ -66,8 +66,8 @@ final class TurningBack {
     }
 
     /**
-     * Whether a member keeps old data out of service although no pod told of an archive: one whose init container runs may move its data at any moment, and
-     * for a first member that had none itself, all others wait with theirs.
+     * Returns whether old data may be out of service although no archive was reported. A running init container can
+     * move it at any moment, and joiners with old data wait for a seed that had none.
      */
     private static boolean mayChange(Run run, MemberNews news) {
         return news.pod().filter(InjectedPod::isRunning).isPresent()
@@ -75,8 +75,9 @@ final class TurningBack {
     }
 
     /**
-     * Whether pods whose volumes hold what they always did would never come back by themselves: their owner waits for the first, and that for the others.
-     * On the way back they come without the probe that makes it wait, however the restore ended; their data is left as it is.
+     * Returns whether pods with unchanged data would deadlock: the owner waits for the first to be ready, which waits
+     * for the others. A rollback recreates them without the blocking probe and leaves their data alone, however the
+     * restore ended.
      */
     private static boolean wouldStandStill(Run run) {
         return run.attempts() > 0

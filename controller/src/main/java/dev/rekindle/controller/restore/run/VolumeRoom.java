@@ -7,28 +7,24 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * What a trial has found on a member's volume, as its termination message says ({@code dev.rekindle.localize.VolumeTrial}).
+ * The space on a member's volume, from a trial pod's termination message ({@code dev.rekindle.localize.VolumeTrial}).
  *
- * @param free bytes
- * @param reserved bytes of them that etcd needs beside a snapshot
- * @param kept what earlier restores have moved aside, the oldest first
+ * @param free free bytes
+ * @param reserved bytes that etcd needs in addition to the snapshot
+ * @param kept the archives of earlier restores, oldest first
  */
 record VolumeRoom(long free, long reserved, List<Kept> kept) {
-    /** These names go into a command that a person pastes, and whoever can write to the volume chooses them. */
+    /** Anyone who can write to the volume chooses these names, and they end up in a command that the user pastes. */
     private static final Pattern NAME = Pattern.compile("(archive|rolled-back)-[A-Za-z0-9._-]+");
 
-    /**
-     * A directory of an earlier restore.
-     *
-     * @param name in {@code .rekindle} of etcd's data directory
-     */
+    /** A directory that an earlier restore left in {@code .rekindle} below etcd's data directory. */
     record Kept(String name, long bytes) {}
 
     VolumeRoom {
         kept = List.copyOf(kept);
     }
 
-    /** Empty where the message says nothing of a volume. */
+    /** Returns empty if the message has no volume report. */
     static Optional<VolumeRoom> of(String message) {
         JsonNode line = LocalizeEnd.line(message);
         if (!line.path("freeBytes").isIntegralNumber()) {
@@ -45,12 +41,11 @@ record VolumeRoom(long free, long reserved, List<Kept> kept) {
                 line.path("freeBytes").asLong(), line.path("reservedBytes").asLong(), kept));
     }
 
-    /** Bytes that a restore of this snapshot takes. */
     long needed(long snapshot) {
         return snapshot + reserved;
     }
 
-    /** As many of the oldest directories as make room for a snapshot when they are deleted; none where all of them are too few. */
+    /** Returns the oldest directories whose deletion frees enough space, or none if deleting all is not enough. */
     List<Kept> enoughToDelete(long snapshot) {
         var oldest = new ArrayList<Kept>();
         long missing = needed(snapshot) - free;

@@ -17,7 +17,7 @@ import java.util.Optional;
  * cannot be looked at ends no restore: some drivers mount none for a second pod.
  */
 final class VolumeTrials {
-    private static final String LOOKS = "it looks how much room the volume has";
+    private static final String LOOKS = "it measures the free space on the volume";
 
     private final TrialPods pods;
     private final TrialLimits limits;
@@ -52,7 +52,7 @@ final class VolumeTrials {
             case TrialState.Passed() -> judge(run, trial, pod.get());
             case TrialState.Failed(Reason _, String cause) -> new TrialState.Unseen(cause);
             case TrialState.Underway(String words)
-            when isLate(pod.get()) -> new TrialState.Unseen("its pod has not ended in time: " + words);
+            when isLate(pod.get()) -> new TrialState.Unseen("its pod did not finish in time: " + words);
             default -> new TrialState.Underway(LOOKS);
         };
     }
@@ -67,7 +67,7 @@ final class VolumeTrials {
                 .map(ContainerStateTerminated::getMessage)
                 .flatMap(VolumeRoom::of);
         if (room.isEmpty()) {
-            return new TrialState.Unseen("its pod did not say how much is free");
+            return new TrialState.Unseen("its pod did not report the free space");
         }
         long snapshot = run.snapshot().size();
         return room.get().needed(snapshot) <= room.get().free()

@@ -15,12 +15,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Fourth step: what the pods tell goes into the status, until our init container has done its work in each that the snapshot goes into. */
+/**
+ * Copies the pods' progress into the status until the init container has finished on every member that gets the
+ * snapshot.
+ */
 final class Watching {
-    /** For peers to find each other, before ends of etcd say something of its data. */
+    /** Time for peers to find each other before etcd crashes are blamed on the data. */
     private static final Duration SETTLING = Duration.ofMinutes(1);
 
-    /** A status is not written more often than this for progress alone. */
+    /** The minimum interval between status writes that only update progress. */
     private static final Duration PROGRESS_EVERY = Duration.ofSeconds(5);
 
     private final PodLogs logs;
@@ -31,7 +34,6 @@ final class Watching {
         this.clock = clock;
     }
 
-    /** Looks at each pod. */
     StepResult take(Run run) {
         List<MemberNews> all = run.news();
         report(run, all);
@@ -48,7 +50,6 @@ final class Watching {
         return open.isEmpty() ? booting(run, all) : waiting(open);
     }
 
-    /** Writes what is known of each member into the draft. */
     void report(Run run, List<MemberNews> all) {
         run.draft()
                 .members(all.stream()
@@ -64,7 +65,7 @@ final class Watching {
                         .ifPresent(report -> run.draft().aftermath(report)));
     }
 
-    /** How far all are that restore just now. */
+    /** Sums the progress of the members that are restoring. */
     private static Optional<Progress> together(List<RestoredMember> members) {
         List<Progress> each = members.stream()
                 .flatMap(member -> Optional.ofNullable(member.progress()).stream())
@@ -134,7 +135,7 @@ final class Watching {
         return new StepResult.Wait(reason, each);
     }
 
-    /** Where each of these is. */
+    /** Describes the state of each member for a status message. */
     static String words(List<MemberNews> open) {
         return open.stream().map(news -> news.role().pod() + " " + words(news)).collect(Collectors.joining("; "));
     }
@@ -142,13 +143,13 @@ final class Watching {
     private static String words(MemberNews news) {
         return news.trouble()
                 .map(PodTrouble::message)
-                .or(() -> news.end().map(end -> "is tried again after: " + end.message()))
+                .or(() -> news.end().map(end -> "is retrying after: " + end.message()))
                 .orElseGet(() -> switch (news.state()) {
-                    case AWAITED -> "has not come yet";
-                    case INJECTED -> "has come, and waits for its turn";
-                    case RESTORING -> "restores";
-                    case BOOTING -> "boots";
-                    case PROVED -> "is proved";
+                    case AWAITED -> "has not been created yet";
+                    case INJECTED -> "is created, waiting to start";
+                    case RESTORING -> "is restoring";
+                    case BOOTING -> "is starting";
+                    case PROVED -> "is verified";
                     case ROLLED_BACK -> "is rolled back";
                     case FAILED -> "failed";
                 });

@@ -15,22 +15,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Whether the cluster has its whole size again: as many voters as its owner wants, each serving, all with the same hash. Never by what the owner's status says. */
+/**
+ * Checks that the cluster has its full size: all desired members vote, serve and have the same hash. It queries etcd
+ * and never trusts the owner's status.
+ */
 final class Wholeness {
-    /** A key that is read only to see that reads pass, as etcd's own health check does; whether it is there does not matter. */
+    /** Read only to test that reads work, as in etcd's own health check. The key need not exist. */
     private static final ByteString ANY = ByteString.copyFromUtf8("health");
 
     private final MemberEtcd etcd;
 
-    /** What was found. */
     sealed interface Found {
-        /** All members are there. */
+        /** All members serve. */
         record Whole(String initialCluster) implements Found {}
 
-        /** Some are not, yet. */
+        /** Some members do not serve yet. */
         record Growing(String message) implements Found {}
 
-        /** Two of them differ. */
+        /** The members' hashes differ. */
         record Split(String message) implements Found {}
     }
 
@@ -38,7 +40,7 @@ final class Wholeness {
         this.etcd = etcd;
     }
 
-    /** Asks every pod whether it is one of as many voters as there are to be, and reads through the quorum. Never {@code Split}. */
+    /** Checks the number of voters and makes a quorum read on every pod. Does not compare data. */
     Found members(Run run) throws ProblemException {
         List<Pod> pods = pods(run);
         int wanted = run.size();
@@ -67,9 +69,9 @@ final class Wholeness {
     }
 
     /**
-     * Asks every pod of a whole cluster for its hash, for which each reads its whole database.
+     * Compares the hashes of all members, each of which reads its whole database.
      *
-     * @param whole what {@link #members} has found
+     * @param whole the result of {@link #members}
      */
     Found hashes(Run run, Found.Whole whole) throws ProblemException {
         try {
@@ -89,7 +91,7 @@ final class Wholeness {
         }
         Hash first = hashes.getFirst();
         if (hashes.stream().anyMatch(hash -> !hash.comparesTo(first))) {
-            return new Found.Growing("a compaction came between; hashes are asked for again");
+            return new Found.Growing("a compaction interrupted the hash comparison; retrying");
         }
         if (hashes.stream().anyMatch(hash -> hash.value() != first.value())) {
             return new Found.Split("the members differ at revision " + revision + ": "
@@ -98,7 +100,9 @@ final class Wholeness {
         return whole;
     }
 
-    /** Whether a member is one of this cluster and answers with the quorum; who may not read was answered so as well. */
+    /**
+     * Returns whether a member belongs to this cluster and serves quorum reads. A permission error counts as served.
+     */
     private static boolean serves(EtcdConnection etcd, long clusterId) throws EtcdException {
         MemberStatus status = etcd.maintenance().status();
         if (status.clusterId() != clusterId || status.leader() == 0) {

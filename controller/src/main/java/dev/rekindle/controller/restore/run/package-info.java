@@ -1,6 +1,6 @@
 /**
- * Everything of a restore from the lock on. Each class does one thing to the world, and may be killed after any of its writes: what is to be
- * done is seen from the status and from what is there, never remembered.
+ * The steps of a restore after the preflight; {@link Restoration} lists them in order. The controller may be killed
+ * after any write, so each step derives its work from the status and from live objects.
  */
 @NullMarked
 package dev.rekindle.controller.restore.run;
