@@ -13,15 +13,15 @@ import dev.rekindle.api.schema.DurationText;
 import dev.rekindle.controller.kube.UnknownValues;
 import dev.rekindle.controller.restore.preflight.Verdict;
 import dev.rekindle.controller.restore.run.Aftermath;
-import dev.rekindle.controller.restore.run.Next;
 import dev.rekindle.controller.restore.run.StatusDraft;
 import dev.rekindle.controller.restore.run.StatusStore;
 import dev.rekindle.controller.restore.target.Targets;
 import dev.rekindle.controller.status.ProblemException;
+import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -30,22 +30,18 @@ import java.util.stream.Collectors;
  */
 final class FirstLook {
     private static final Duration AGAIN = Duration.ofSeconds(5);
+    private static final String TOKEN_ALPHABET = "abcdefghjkmnpqrstuvwxyz23456789";
+    private static final int TOKEN_RANDOM_LENGTH = 12;
+    private static final int MAX_TOKEN_NAME_LENGTH = 40;
 
-    private final Look preflight;
+    private final Function<EtcdRestore, Verdict> preflight;
     private final StatusStore statuses;
-    private final FreshToken tokens;
     private final Clock clock;
+    private final SecureRandom random = new SecureRandom();
 
-    /** Looks at everything that may stand in the way. */
-    @FunctionalInterface
-    interface Look {
-        Verdict look(EtcdRestore restore);
-    }
-
-    FirstLook(Look preflight, StatusStore statuses, FreshToken tokens, Clock clock) {
+    FirstLook(Function<EtcdRestore, Verdict> preflight, StatusStore statuses, Clock clock) {
         this.preflight = preflight;
         this.statuses = statuses;
-        this.tokens = tokens;
         this.clock = clock;
     }
 
@@ -53,25 +49,24 @@ final class FirstLook {
      * Runs the preflight once and writes the status. Returns the delay until the next reconcile, or empty if the
      * restore has ended.
      */
-    Next take(EtcdRestore restore) {
+    Optional<Duration> take(EtcdRestore restore) {
         StatusDraft draft = StatusDraft.of(restore, clock);
-        draft.name(Targets.reference(restore).text(), source(restore));
+        draft.status().target(Targets.reference(restore).text()).source(source(restore));
         if (Boolean.TRUE.equals(restore.getSpec().cancel())) {
             draft.end(RestorePhase.CANCELLED, Reason.CANCELLED, "cancelled by the user; nothing was touched");
-        } else if (isTooLate(restore)) {
+        } else if (draft.isOlderThan(DurationText.parse(restore.getSpec().timeout()))) {
             draft.end(
                     RestorePhase.FAILED,
                     Reason.DEADLINE_EXCEEDED,
-                    "nothing was touched within " + restore.getSpec().timeout() + "; last status: "
-                            + draft.build().message());
+                    "nothing was touched within " + restore.getSpec().timeout() + "; last status: " + draft.message());
         } else {
             look(restore, draft);
         }
         EtcdRestoreStatus status = statuses.write(restore, draft).getStatus();
         if (Boolean.TRUE.equals(status.terminal())) {
-            return new Next.Over();
+            return Optional.empty();
         }
-        return new Next.In(status.token() == null ? AGAIN : Duration.ZERO);
+        return Optional.of(status.token() == null ? AGAIN : Duration.ZERO);
     }
 
     private void look(EtcdRestore restore, StatusDraft draft) {
@@ -81,31 +76,32 @@ final class FirstLook {
             draft.end(RestorePhase.REFUSED, e.reason(), "nothing was touched; " + e.sentence());
             return;
         }
-        judge(restore, draft, preflight.look(restore));
+        judge(restore, draft, preflight.apply(restore));
     }
 
     private void judge(EtcdRestore restore, StatusDraft draft, Verdict verdict) {
         switch (verdict) {
             case Verdict.Refused(PreflightReport report) -> {
-                draft.preflight(report);
+                draft.status().preflight(report);
                 draft.end(RestorePhase.REFUSED, first(report), "nothing was touched; " + all(report));
             }
             case Verdict.Waiting waiting -> {
-                draft.queue(
-                        waiting.queuePosition().isPresent()
-                                ? waiting.queuePosition().getAsInt()
-                                : null);
+                draft.status()
+                        .queuePosition(
+                                waiting.queuePosition().isPresent()
+                                        ? waiting.queuePosition().getAsInt()
+                                        : null);
                 draft.say(RestorePhase.WAITING, waiting.reason(), waiting.message());
             }
             case Verdict.Clear clear -> {
                 boolean dry = Boolean.TRUE.equals(restore.getSpec().dryRun());
-                draft.queue(null);
-                draft.preflight(clear.report());
+                draft.status().queuePosition(null);
+                draft.status().preflight(clear.report());
                 draft.pin(
                         clear.snapshot().object(),
                         clear.snapshot().snapshot(),
-                        dry ? null : tokens.next(Targets.reference(restore).name()));
-                draft.aftermath(Aftermath.chosen(clear.snapshot()));
+                        dry ? null : newToken(Targets.reference(restore).name()));
+                draft.status().aftermath(Aftermath.chosen(clear.snapshot()));
                 if (dry) {
                     draft.end(
                             RestorePhase.COMPLETED,
@@ -125,13 +121,6 @@ final class FirstLook {
                 }
             }
         }
-    }
-
-    private boolean isTooLate(EtcdRestore restore) {
-        Optional<Instant> began = Optional.ofNullable(restore.getStatus()).map(EtcdRestoreStatus::startTime);
-        Duration timeout = DurationText.parse(restore.getSpec().timeout());
-        return began.filter(start -> clock.instant().isAfter(start.plus(timeout)))
-                .isPresent();
     }
 
     private static Reason first(PreflightReport report) {
@@ -162,5 +151,21 @@ final class FirstLook {
         return "the latest of "
                 + (latest.schedule() == null ? latest.cluster() : "EtcdBackupSchedule/" + latest.schedule())
                 + (latest.namespace() == null ? "" : " in namespace " + latest.namespace());
+    }
+
+    /**
+     * Generates a unique cluster token that ends with the target's name: {@code 7f3k2m9qxw4h-prod}. Reusing the owner's
+     * token can mix old and new data without an error, and only a new cluster ID keeps a terminating old leader away
+     * from restored members.
+     */
+    private String newToken(String target) {
+        var token = new StringBuilder();
+        for (int i = 0; i < TOKEN_RANDOM_LENGTH; i++) {
+            token.append(TOKEN_ALPHABET.charAt(random.nextInt(TOKEN_ALPHABET.length())));
+        }
+        String name = target.replace('.', '-');
+        return token + "-"
+                + name.substring(0, Math.min(name.length(), MAX_TOKEN_NAME_LENGTH))
+                        .replaceAll("-+$", "");
     }
 }

@@ -1,9 +1,7 @@
 package dev.rekindle.controller.restore;
 
 import dev.rekindle.api.restore.EtcdRestore;
-import dev.rekindle.api.restore.EtcdRestoreStatus;
 import dev.rekindle.controller.kube.NamespaceLimit;
-import dev.rekindle.controller.restore.run.Next;
 import dev.rekindle.controller.restore.run.Restoration;
 import dev.rekindle.controller.restore.run.StatusStore;
 import io.fabric8.kubernetes.api.model.Namespace;
@@ -38,18 +36,19 @@ public final class RestoreReconciler implements Reconciler<EtcdRestore>, Cleaner
     private final StatusStore statuses;
     private final FirstLook firstLook;
     private final Restoration restoration;
-    private final Wake wake;
+    private final EventSource<?, EtcdRestore> podEvents;
 
-    RestoreReconciler(StatusStore statuses, FirstLook firstLook, Restoration restoration, Wake wake) {
+    RestoreReconciler(
+            StatusStore statuses, FirstLook firstLook, Restoration restoration, EventSource<?, EtcdRestore> podEvents) {
         this.statuses = statuses;
         this.firstLook = firstLook;
         this.restoration = restoration;
-        this.wake = wake;
+        this.podEvents = podEvents;
     }
 
     @Override
     public List<EventSource<?, EtcdRestore>> prepareEventSources(EventSourceContext<EtcdRestore> context) {
-        return List.of(wake.source());
+        return List.of(podEvents);
     }
 
     @Override
@@ -62,14 +61,11 @@ public final class RestoreReconciler implements Reconciler<EtcdRestore>, Cleaner
 
     private UpdateControl<EtcdRestore> reconcileLive(EtcdRestore cached) throws InterruptedException {
         Optional<EtcdRestore> live = live(cached);
-        if (live.isEmpty()) {
-            return UpdateControl.noUpdate();
+        UpdateControl<EtcdRestore> control = UpdateControl.noUpdate();
+        if (live.isPresent()) {
+            advance(live.get()).ifPresent(control::rescheduleAfter);
         }
-        return switch (advance(live.get())) {
-            case Next.Over() -> UpdateControl.noUpdate();
-            case Next.In in ->
-                UpdateControl.<EtcdRestore>noUpdate().rescheduleAfter(in.delay().toMillis());
-        };
+        return control;
     }
 
     @Override
@@ -98,28 +94,24 @@ public final class RestoreReconciler implements Reconciler<EtcdRestore>, Cleaner
         if (live.isEmpty() || !hasToken(live.get())) {
             return DeleteControl.defaultDelete();
         }
-        return switch (restoration.advance(live.get())) {
-            case Next.Over() -> {
-                restoration.release(live.get());
-                yield DeleteControl.defaultDelete();
-            }
-            case Next.In in ->
-                DeleteControl.noFinalizerRemoval().rescheduleAfter(in.delay().toMillis());
-        };
+        Optional<Duration> delay = restoration.advance(live.get());
+        if (delay.isPresent()) {
+            return DeleteControl.noFinalizerRemoval().rescheduleAfter(delay.get());
+        }
+        restoration.release(live.get());
+        return DeleteControl.defaultDelete();
     }
 
-    private Next advance(EtcdRestore restore) throws InterruptedException {
-        if (Optional.ofNullable(restore.getStatus())
-                .map(EtcdRestoreStatus::terminal)
-                .orElse(false)) {
-            return new Next.Over();
+    private Optional<Duration> advance(EtcdRestore restore) throws InterruptedException {
+        if (StatusStore.isTerminal(restore)) {
+            return Optional.empty();
         }
         if (!hasToken(restore)) {
             return firstLook.take(restore);
         }
         if (isOfALaterRelease(restore)) {
             statuses.leave(restore);
-            return new Next.In(LEFT);
+            return Optional.of(LEFT);
         }
         return restoration.advance(restore);
     }

@@ -7,14 +7,14 @@ import dev.rekindle.controller.restore.run.MemberEtcd;
 import dev.rekindle.controller.restore.run.PodWatches;
 import dev.rekindle.controller.restore.run.Restoration;
 import dev.rekindle.controller.restore.run.StatusStore;
-import dev.rekindle.controller.restore.run.Steps;
 import dev.rekindle.controller.restore.run.TicketValues;
 import dev.rekindle.controller.restore.run.TrialLimits;
 import dev.rekindle.controller.restore.target.Targets;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.config.ControllerConfigurationOverrider;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.javaoperatorsdk.operator.processing.event.source.inbound.SimpleInboundEventSource;
 import io.javaoperatorsdk.operator.processing.retry.GenericRetry;
-import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
@@ -42,18 +42,14 @@ public final class Restores implements AutoCloseable {
             TicketValues tickets,
             MemberEtcd etcd,
             Clock clock) {
-        var wake = new Wake();
+        var podEvents = new SimpleInboundEventSource<EtcdRestore>("pods");
         var statuses = new StatusStore(client);
-        this.watches = new PodWatches(client, wake::look);
-        this.reconciler = new RestoreReconciler(
-                statuses,
-                new FirstLook(preflight::apply, statuses, new FreshToken(new SecureRandom()), clock),
-                new Restoration(
-                        new Targets(client)::observe,
-                        statuses,
-                        new Steps(client, images, tickets, etcd, watches, TrialLimits.USUAL, clock),
-                        clock),
-                wake);
+        this.watches =
+                new PodWatches(client, (namespace, name) -> podEvents.propagateEvent(new ResourceID(name, namespace)));
+        var stateMachine = new Restoration(
+                new Targets(client)::observe, client, images, tickets, etcd, watches, TrialLimits.USUAL, clock);
+        this.reconciler =
+                new RestoreReconciler(statuses, new FirstLook(preflight, statuses, clock), stateMachine, podEvents);
     }
 
     /** Returns the reconciler, to be registered with {@link #configure}. */

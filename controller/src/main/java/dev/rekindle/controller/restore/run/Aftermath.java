@@ -7,7 +7,6 @@ import dev.rekindle.controller.restore.source.ChosenSnapshot;
 import dev.rekindle.controller.restore.source.EtcdState;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -22,20 +21,17 @@ public final class Aftermath {
     /** Returns what follows from the choice of a snapshot. */
     public static AftermathReport chosen(ChosenSnapshot chosen) {
         SnapshotReport snapshot = chosen.snapshot();
-        return new AftermathReport(
-                null,
-                boxed(chosen.lastSeenRevision()),
-                chosen.replaced().map(EtcdState::revision).orElse(null),
-                boxed(chosen.lostRevisions()),
-                chosen.takenAt()
+        return AftermathReportBuilder.builder()
+                .lastSeenRevision(boxed(chosen.lastSeenRevision()))
+                .replacedRevision(chosen.replaced().map(EtcdState::revision).orElse(null))
+                .lostRevisions(boxed(chosen.lostRevisions()))
+                .lostSince(chosen.takenAt()
                         .map(time -> time.truncatedTo(ChronoUnit.SECONDS))
-                        .orElse(null),
-                null,
-                chosen.bump(),
-                snapshot.authEnabled(),
-                snapshot.alarms(),
-                null,
-                List.of());
+                        .orElse(null))
+                .revisionBump(chosen.bump())
+                .authEnabled(snapshot.authEnabled())
+                .alarms(snapshot.alarms())
+                .build();
     }
 
     private static @Nullable Long boxed(OptionalLong value) {
@@ -46,15 +42,15 @@ public final class Aftermath {
     static @Nullable AftermathReport made(@Nullable AftermathReport before, String clusterId) {
         return before == null || before.clusterId() != null
                 ? before
-                : copy(before, clusterId, before.revision(), before.guarded(), before.restart());
+                : AftermathReportBuilder.builder(before).clusterId(clusterId).build();
     }
 
     /** Adds what a verified member reported. */
     static AftermathReport restored(@Nullable AftermathReport before, ProofResult.Proved proof) {
-        AftermathReport report = before == null
-                ? new AftermathReport(null, null, null, null, null, null, null, List.of(), null, List.of())
-                : before;
-        return copy(report, Long.toHexString(proof.clusterId()), proof.revision(), report.guarded(), report.restart());
+        var report = before == null ? AftermathReportBuilder.builder() : AftermathReportBuilder.builder(before);
+        return report.clusterId(Long.toHexString(proof.clusterId()))
+                .revision(proof.revision())
+                .build();
     }
 
     /** Adds the state of the guard and the clients to restart. */
@@ -74,26 +70,9 @@ public final class Aftermath {
         restart.add(new Restart(
                 "kube-apiserver, kube-controller-manager and kube-scheduler, if this etcd backs a Kubernetes cluster",
                 "their caches hold stale objects and revisions"));
-        return copy(before, before.clusterId(), before.revision(), guarded, restart);
-    }
-
-    private static AftermathReport copy(
-            AftermathReport before,
-            @Nullable String clusterId,
-            @Nullable Long revision,
-            @Nullable Boolean guarded,
-            List<Restart> restart) {
-        return new AftermathReport(
-                clusterId,
-                before.lastSeenRevision(),
-                before.replacedRevision(),
-                before.lostRevisions(),
-                before.lostSince(),
-                revision,
-                before.revisionBump(),
-                before.authEnabled(),
-                before.alarms(),
-                guarded,
-                restart);
+        return AftermathReportBuilder.builder(before)
+                .guarded(guarded)
+                .restart(restart)
+                .build();
     }
 }

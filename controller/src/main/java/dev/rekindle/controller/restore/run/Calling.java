@@ -3,42 +3,67 @@ package dev.rekindle.controller.restore.run;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.internal.OrderedRole;
 import dev.rekindle.api.internal.RestoreInjection;
-import dev.rekindle.api.restore.PodRole;
+import dev.rekindle.api.restore.EtcdClusterTemplate;
+import dev.rekindle.api.restore.RestoreTarget.EtcdClusterTarget;
 import dev.rekindle.api.restore.Role;
-import dev.rekindle.controller.restore.run.Handshake.Answer;
+import dev.rekindle.api.restore.TargetMode;
 import dev.rekindle.controller.restore.run.PodRemoval.Haste;
+import dev.rekindle.controller.restore.target.RestoreLock;
+import dev.rekindle.controller.restore.target.TargetReference;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.HttpURLConnection;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * Replaces the target's pods with injected ones. Once the API servers apply the injection, it deletes every pod without
  * this restore's token, both old pods and pods that slipped through, and the owner recreates them.
  */
-final class Calling {
+final class Calling implements RestoreStep {
     /**
      * A pod occasionally wins the race against the injection. Retrying cannot beat a webhook that removes the init
      * container.
      */
     private static final int MOST_ATTEMPTS = 6;
 
-    private final Injecting injecting;
+    private final KubernetesClient client;
+    private final InjectionOrder orders;
+    private final TemplateInjection template;
+    private final Handshake handshake;
     private final PodWatches watches;
     private final PodRemoval removal;
-    private final TargetCreation creation;
 
-    Calling(Injecting injecting, PodWatches watches, PodRemoval removal, TargetCreation creation) {
-        this.injecting = injecting;
+    Calling(
+            KubernetesClient client,
+            InjectionOrder orders,
+            TemplateInjection template,
+            Handshake handshake,
+            PodWatches watches,
+            PodRemoval removal) {
+        this.client = client;
+        this.orders = orders;
+        this.template = template;
+        this.handshake = handshake;
         this.watches = watches;
         this.removal = removal;
-        this.creation = creation;
     }
 
-    StepResult take(Run run, RestoreInjection order) throws InterruptedException {
-        List<Pod> strangers = strangers(run, run.roles());
+    @Override
+    public StepResult run(Run run) throws InterruptedException {
+        RestoreInjection order = orders.find(run.restore()).orElse(null);
+        if (order == null) {
+            return new StepResult.Again();
+        }
+        List<Pod> strangers = run.uninjectedPods(run.roles());
         if (run.attempts() == 0) {
             return firstTime(run, order);
         }
-        if (!injecting.stands(run, order, OrderedRole.MEMBER)) {
+        if (template.needsPatch(run, order, OrderedRole.MEMBER)) {
             return again(run, order);
         }
         watches.ensure(
@@ -54,22 +79,19 @@ final class Calling {
         if (slipped > 0) {
             return slippedThrough(run, slipped);
         }
-        creation.ensure(run);
+        createTarget(run);
         dismiss(run, strangers);
         return new StepResult.Done();
     }
 
     private StepResult firstTime(Run run, RestoreInjection order) throws InterruptedException {
-        Answer answer = injecting.ask(run, order, OrderedRole.MEMBER);
-        return switch (answer) {
-            case Answer.Acts() -> {
-                run.draft().attempts(1);
-                yield new StepResult.Again();
-            }
-            case Answer.Not(String why) ->
-                new StepResult.Wait(
-                        Reason.WAITING_FOR_POLICY, "nothing was touched yet: the API server reports: " + why);
-        };
+        Optional<String> problem = handshake.ask(run, order, OrderedRole.MEMBER);
+        if (problem.isPresent()) {
+            return new StepResult.Wait(
+                    Reason.WAITING_FOR_POLICY, "nothing was touched yet: the API server reports: " + problem.get());
+        }
+        run.status().attempts(1);
+        return new StepResult.Again();
     }
 
     /**
@@ -77,8 +99,8 @@ final class Calling {
      * members mean that another writer removed it. Pods cannot show this, because the gate rejects those without it.
      */
     private StepResult again(Run run, RestoreInjection order) {
-        if (!run.draft().build().members().isEmpty()) {
-            run.draft().attempts(run.attempts() + 1);
+        if (!run.status().members().isEmpty()) {
+            run.status().attempts(run.attempts() + 1);
         }
         if (run.attempts() > MOST_ATTEMPTS) {
             return new StepResult.Failed(
@@ -87,12 +109,12 @@ final class Calling {
                             + run.target().reference().text() + " " + (run.attempts() - 1)
                             + " times; pause the tool that manages this object (see metadata.managedFields) during a restore");
         }
-        injecting.apply(run, order, OrderedRole.MEMBER);
+        template.apply(run.target(), order, OrderedRole.MEMBER);
         return new StepResult.Again();
     }
 
     private static StepResult slippedThrough(Run run, int slipped) {
-        run.draft().attempts(run.attempts() + slipped);
+        run.status().attempts(run.attempts() + slipped);
         return run.attempts() <= MOST_ATTEMPTS
                 ? new StepResult.Again()
                 : new StepResult.Failed(
@@ -111,9 +133,7 @@ final class Calling {
     private void dismiss(Run run, List<Pod> strangers) {
         List<Pod> others = strangers.stream().filter(pod -> !isSeed(run, pod)).toList();
         List<Pod> next = others.isEmpty() || run.joiners().isEmpty() ? strangers : others;
-        next.stream()
-                .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
-                .forEach(pod -> removal.remove(pod, Haste.ORDERLY));
+        removal.deleteAll(next, Haste.ORDERLY);
     }
 
     private static boolean isSeed(Run run, Pod pod) {
@@ -122,19 +142,45 @@ final class Calling {
                         && role.pod().equals(pod.getMetadata().getName()));
     }
 
-    /** Returns the pods of these roles that lack this restore's init container, including terminating ones. */
-    static List<Pod> strangers(Run run, List<PodRole> roles) {
-        return roles.stream()
-                .flatMap(role -> run.pod(role.pod()).stream())
-                .filter(pod -> !InjectedPod.bears(pod, run.token()))
-                .toList();
-    }
-
     /** Kubernetes timestamps have whole seconds. A pod from the same second counts as old; it is deleted either way. */
     private static boolean wasBefore(Pod pod, RestoreInjection order) {
         return pod.getMetadata()
                         .getCreationTimestamp()
                         .compareTo(order.getMetadata().getCreationTimestamp())
                 <= 0;
+    }
+
+    /** Creates the EtcdCluster for {@code mode: Created} if it is missing, with the lock already set. */
+    private void createTarget(Run run) {
+        EtcdClusterTarget wanted = run.restore().getSpec().target().etcdCluster();
+        if (wanted == null
+                || wanted.mode() != TargetMode.CREATED
+                || run.target().exists()) {
+            return;
+        }
+        EtcdClusterTemplate template = wanted.template();
+        if (template == null) {
+            throw new IllegalStateException("mode: Created without a template, which the CRD rejects");
+        }
+        TargetReference target = run.target().reference();
+        var cluster = new GenericKubernetesResource();
+        cluster.setApiVersion(target.apiVersion());
+        cluster.setKind(target.kind());
+        cluster.setMetadata(new ObjectMetaBuilder()
+                .withName(target.name())
+                .withNamespace(target.namespace())
+                .withLabels(template.labels())
+                .withAnnotations(Optional.ofNullable(template.annotations()).orElse(Map.of()))
+                .addToAnnotations(RestoreLock.ANNOTATION, run.lock().text())
+                .build());
+        cluster.setAdditionalProperty("spec", template.spec());
+        try {
+            client.resource(cluster).create();
+        } catch (KubernetesClientException e) {
+            // On a conflict, the next reconcile finds the cluster and checks its lock.
+            if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
+                throw e;
+            }
+        }
     }
 }

@@ -21,7 +21,12 @@ final class ClusterGuard {
         this.client = client;
     }
 
-    static boolean isWanted(Run run) {
+    /** Creates the guard if the target needs one and has none. Returns whether the target needs one and has it now. */
+    boolean createIfWanted(Run run) {
+        return isWanted(run) && (stands(run.target()) || ensure(run.target(), Optional.empty()));
+    }
+
+    private static boolean isWanted(Run run) {
         return run.restore().getSpec().bootstrapGuard() == GuardChoice.AUTO
                 && switch (run.target().layout()) {
                     case OPERATOR_STATEFUL_SET, OPERATOR_BARE_PODS -> true;

@@ -1,9 +1,9 @@
 package dev.rekindle.controller.restore.run;
 
-import dev.rekindle.api.Reason;
-import dev.rekindle.api.restore.ExistingData;
+import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.PodRole;
 import dev.rekindle.controller.restore.run.PodRemoval.Haste;
+import dev.rekindle.controller.status.ProblemException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  * Cleans up after a failed or cancelled restore and reports the state of the target. If an in-place restore changed no
  * volume, the pods are recreated without the init container and serve the old data again.
  */
-final class Ending {
+final class Ending implements RestoreStep {
     private final ClusterGuard guard;
     private final Handshake handshake;
     private final PodRemoval removal;
@@ -25,12 +25,31 @@ final class Ending {
         this.release = release;
     }
 
+    @Override
+    public StepResult run(Run run) {
+        StatusDraft draft = run.draft();
+        return cleanUp(run)
+                .map(state -> finish(draft, state))
+                .orElseGet(() -> new StepResult.Wait(draft.reason(), draft.message()));
+    }
+
+    /** Ends the restore although its target cannot be read, so that it does not block other restores. */
+    StepResult onProblem(EtcdRestore restore, StatusDraft draft, ProblemException problem) {
+        release.everything(restore);
+        return finish(draft, "The state of its target could not be read: " + problem.sentence());
+    }
+
+    private static StepResult finish(StatusDraft draft, String targetState) {
+        draft.end(draft.phase(), draft.reason(), draft.message() + ". " + targetState);
+        return new StepResult.Done();
+    }
+
     /** Returns a description of the target's final state, or empty while the cleanup has to wait. */
-    Optional<String> take(Run run) {
+    private Optional<String> cleanUp(Run run) {
         List<MemberNews> news = run.news();
         boolean restored = news.stream().anyMatch(one -> one.isRestored() && one.isDone());
-        if (restored && ClusterGuard.isWanted(run) && !guard.stands(run.target())) {
-            guard.ensure(run.target(), Optional.empty());
+        if (restored) {
+            guard.createIfWanted(run);
         }
         release.injection(run.restore());
         List<MemberNews> injected =
@@ -40,8 +59,8 @@ final class Ending {
             return Optional.empty();
         }
         boolean changed = injected.stream().anyMatch(MemberNews::isDone);
-        if (!injected.isEmpty() && !changed && isInPlace(run)) {
-            if (!handshake.isForgotten(run.target().shape(), InjectionOrder.probe(run.target()), run.token())) {
+        if (!injected.isEmpty() && !changed && run.isInPlace()) {
+            if (!handshake.isForgotten(run)) {
                 return Optional.empty();
             }
             injected.forEach(one -> removal.remove(one.pod().orElseThrow(), Haste.ORDERLY));
@@ -49,10 +68,6 @@ final class Ending {
         String state = state(run, injected, changed);
         release.lock(run.restore(), run.target().reference());
         return Optional.of(state);
-    }
-
-    private static boolean isInPlace(Run run) {
-        return run.restore().getSpec().existingData() == ExistingData.ARCHIVE && !Locking.comesLater(run.restore());
     }
 
     private static String state(Run run, List<MemberNews> injected, boolean changed) {
@@ -73,7 +88,7 @@ final class Ending {
                     + archives
                     + Renewing.left(run);
         }
-        if (isInPlace(run)) {
+        if (run.isInPlace()) {
             return target + ": no pod reported a change to its volume; " + ReturnInstructions.unchanged(run);
         }
         return injected.isEmpty()
@@ -81,16 +96,5 @@ final class Ending {
                 : target
                         + ": its pods do not start etcd, and none reported a change to its volume; delete them to let it start"
                         + " empty, or create another EtcdRestore";
-    }
-
-    /** The reason that a condition has in words. */
-    static Reason reason(StatusDraft draft) {
-        String text = draft.build().conditions().isEmpty()
-                ? ""
-                : draft.build().conditions().getFirst().reason();
-        return List.of(Reason.values()).stream()
-                .filter(reason -> reason.toString().equals(text))
-                .findFirst()
-                .orElse(Reason.INTERNAL);
     }
 }

@@ -1,5 +1,8 @@
 package dev.rekindle.controller.restore.run;
 
+import dev.rekindle.api.internal.OrderedRole;
+import dev.rekindle.api.internal.RestoreInjection;
+import dev.rekindle.controller.restore.target.PodShape;
 import dev.rekindle.controller.status.NoAnswer;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.OwnerReference;
@@ -29,18 +32,35 @@ final class Handshake {
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
     private final ApiServers servers;
+    private final TemplateInjection template;
 
-    /** What the API servers said. */
-    sealed interface Answer {
-        /** Each of them adds the init container of the order. */
-        record Acts() implements Answer {}
-
-        /** At least one does not. */
-        record Not(String why) implements Answer {}
+    Handshake(KubernetesClient client, TemplateInjection template) {
+        this.servers = new ApiServers(client);
+        this.template = template;
     }
 
-    Handshake(ApiServers servers) {
-        this.servers = servers;
+    /**
+     * Checks that every new pod would be injected. Writes nothing.
+     *
+     * @param role the role of all pods under template injection
+     * @return the problem, or empty if there is none
+     */
+    Optional<String> ask(Run run, RestoreInjection order, OrderedRole role) throws InterruptedException {
+        Predicate<Pod> injected = role == OrderedRole.ROLLBACK
+                ? pod -> InjectedPod.isForWayBack(pod, run.token())
+                : pod -> InjectedPod.bears(pod, run.token());
+        String probe = InjectionOrder.probe(run.target());
+        return switch (run.way()) {
+            case ADMISSION -> ask(run.target().shape(), probe, injected);
+            case TEMPLATE -> {
+                try {
+                    Pod templated = PodShape.templated(template.tried(run.target(), order, role), 0);
+                    yield askGate(run.target().shape(), templated, probe, injected);
+                } catch (KubernetesClientException e) {
+                    yield Optional.of(TemplateInjection.rejection(e));
+                }
+            }
+        };
     }
 
     /**
@@ -50,7 +70,7 @@ final class Handshake {
      * @param injected recognizes an injected pod
      * @return the problem, or empty if there is none
      */
-    Answer ask(Pod shape, String probe, Predicate<Pod> injected) throws InterruptedException {
+    private Optional<String> ask(Pod shape, String probe, Predicate<Pod> injected) throws InterruptedException {
         Pod pod = probe(shape, probe);
         return ask(server -> refusal(server, pod, injected));
     }
@@ -62,7 +82,8 @@ final class Handshake {
      * @param templated a pod from the template, with the init container
      * @return the problem, or empty if there is none
      */
-    Answer askGate(Pod shape, Pod templated, String probe, Predicate<Pod> injected) throws InterruptedException {
+    private Optional<String> askGate(Pod shape, Pod templated, String probe, Predicate<Pod> injected)
+            throws InterruptedException {
         Pod plain = probe(shape, probe);
         Pod pod = named(templated, probe);
         return ask(server -> {
@@ -79,7 +100,7 @@ final class Handshake {
         Optional<String> ask(KubernetesClient server) throws Unreachable;
     }
 
-    private Answer ask(Question question) throws InterruptedException {
+    private Optional<String> ask(Question question) throws InterruptedException {
         List<String> unreachable = new ArrayList<>();
         int asked = 0;
         for (String address : servers.addresses()) {
@@ -87,7 +108,7 @@ final class Handshake {
                 Optional<String> refusal = question.ask(server);
                 asked++;
                 if (refusal.isPresent()) {
-                    return new Answer.Not(refusal.get());
+                    return refusal;
                 }
             } catch (Unreachable e) {
                 unreachable.add(address);
@@ -98,27 +119,27 @@ final class Handshake {
                 try (KubernetesClient server = servers.anyOfThem()) {
                     Optional<String> refusal = question.ask(server);
                     if (refusal.isPresent()) {
-                        return new Answer.Not(refusal.get());
+                        return refusal;
                     }
                 } catch (Unreachable e) {
-                    return new Answer.Not("the API server does not answer");
+                    return Optional.of("the API server does not answer");
                 }
             }
             Thread.sleep(PAUSE);
         }
-        return new Answer.Acts();
+        return Optional.empty();
     }
 
     /**
      * Returns whether every API server has stopped applying the injection, so that a recreated pod matches its owner's
      * spec.
      */
-    boolean isForgotten(Pod shape, String probe, String token) {
-        Pod pod = probe(shape, probe);
+    boolean isForgotten(Run run) {
+        Pod pod = probe(run.target().shape(), InjectionOrder.probe(run.target()));
         List<String> addresses = servers.addresses();
         for (String address : addresses.isEmpty() ? List.of("") : addresses) {
             try (KubernetesClient server = address.isEmpty() ? servers.anyOfThem() : servers.to(address)) {
-                Optional<String> refusal = refusal(server, pod, tried -> InjectedPod.bears(tried, token));
+                Optional<String> refusal = refusal(server, pod, tried -> InjectedPod.bears(tried, run.token()));
                 if (refusal.isEmpty() || refusal.get().contains(GATE)) {
                     return false;
                 }
@@ -158,7 +179,7 @@ final class Handshake {
         return new PodBuilder(named(shape, name))
                 .editSpec()
                 .removeMatchingFromInitContainers(one -> InjectedPod.LOCALIZE.equals(one.getName()))
-                .removeMatchingFromVolumes(one -> "rekindle-ticket".equals(one.getName()))
+                .removeMatchingFromVolumes(one -> LocalizeContainer.TICKET.equals(one.getName()))
                 .endSpec()
                 .build();
     }

@@ -21,9 +21,9 @@ import java.util.stream.Stream;
  * @param ticket the volume with the ticket
  */
 record LocalizeContainer(Container container, Volume ticket) {
-    private static final String TICKET = "rekindle-ticket";
-    private static final String TICKET_DIRECTORY = "/rekindle/ticket";
-    private static final int READABLE_BY_ALL = 0444;
+    static final String TICKET = "rekindle-ticket";
+    static final String TICKET_DIRECTORY = "/rekindle/ticket";
+    static final int READABLE_BY_ALL = 0444;
 
     /**
      * Builds the container for a pod template. Empty if the template lacks the etcd container that the injection names.

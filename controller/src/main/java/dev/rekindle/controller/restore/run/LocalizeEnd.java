@@ -38,7 +38,7 @@ record LocalizeEnd(
         int exitCode = Optional.ofNullable(end.getExitCode()).orElse(-1);
         return new LocalizeEnd(
                 exitCode,
-                reason(line.path("reason").asText()).orElse(exitCode == 0 ? Reason.RESTORED : Reason.INTERRUPTED),
+                Reason.of(line.path("reason").asText()).orElse(exitCode == 0 ? Reason.RESTORED : Reason.INTERRUPTED),
                 line.isMissingNode()
                         ? "it exited with " + exitCode + " ("
                                 + Optional.ofNullable(end.getReason()).orElse("no reason") + ") and left no message"
@@ -67,12 +67,6 @@ record LocalizeEnd(
         } catch (JsonProcessingException e) {
             return JSON.missingNode();
         }
-    }
-
-    private static Optional<Reason> reason(String text) {
-        return Arrays.stream(Reason.values())
-                .filter(reason -> reason.toString().equals(text))
-                .findFirst();
     }
 
     private static String shortened(JsonNode line) {

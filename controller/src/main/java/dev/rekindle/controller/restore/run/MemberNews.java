@@ -79,19 +79,16 @@ record MemberNews(
         Optional<String> message = trouble.map(PodTrouble::message)
                 .or(() -> end.map(LocalizeEnd::message))
                 .map(Sentences::fitted);
-        return new RestoredMember(
-                role.pod(),
-                role.role(),
-                state.toString(),
-                null,
-                reason.orElse(null),
-                message.orElse(null),
-                end.flatMap(LocalizeEnd::memberId)
-                        .or(() -> before.map(RestoredMember::memberId))
-                        .orElse(null),
-                null,
-                end.flatMap(LocalizeEnd::archive)
-                        .or(() -> before.map(RestoredMember::archive))
-                        .orElse(null));
+        Optional<String> memberId = end.flatMap(LocalizeEnd::memberId).or(() -> before.map(RestoredMember::memberId));
+        Optional<String> archive = end.flatMap(LocalizeEnd::archive).or(() -> before.map(RestoredMember::archive));
+        return RestoredMemberBuilder.builder()
+                .pod(role.pod())
+                .role(role.role())
+                .state(state.toString())
+                .reason(reason.orElse(null))
+                .message(message.orElse(null))
+                .memberId(memberId.orElse(null))
+                .archive(archive.orElse(null))
+                .build();
     }
 }

@@ -67,21 +67,7 @@ record MemberProof(ExpectedData expected, Optional<String> clusterId) {
                 case NO_SPACE, CORRUPT ->
                     Optional.of(new ProofResult.Broken(
                             Reason.WRITE_PROBE_FAILED, e.getMessage() + "; check the alarms of the restored etcd"));
-                case UNREACHABLE,
-                        TIMEOUT,
-                        TLS,
-                        UNAUTHENTICATED,
-                        DENIED,
-                        NO_LEADER,
-                        LEARNER,
-                        COMPACTED,
-                        FUTURE_REVISION,
-                        BUSY,
-                        NOT_FOUND,
-                        STALLED,
-                        TRUNCATED,
-                        CANCELLED,
-                        UNEXPECTED -> throw e;
+                default -> throw e;
             };
         }
     }

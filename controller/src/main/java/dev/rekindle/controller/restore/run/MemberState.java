@@ -1,8 +1,5 @@
 package dev.rekindle.controller.restore.run;
 
-import java.util.Arrays;
-import java.util.Optional;
-
 /** The values of {@code status.members[].state}. */
 enum MemberState {
     /** No injected pod exists. */
@@ -24,10 +21,6 @@ enum MemberState {
 
     MemberState(String text) {
         this.text = text;
-    }
-
-    static Optional<MemberState> of(String text) {
-        return Arrays.stream(values()).filter(state -> state.text.equals(text)).findFirst();
     }
 
     @Override

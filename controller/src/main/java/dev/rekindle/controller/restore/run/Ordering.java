@@ -6,34 +6,26 @@ import dev.rekindle.controller.status.ProblemException;
 import java.util.Optional;
 
 /** Creates the RestoreInjection. From then on, every new pod of the target is restored. */
-final class Ordering {
-    private final TicketSecret tickets;
-    private final TicketValues values;
+final class Ordering implements RestoreStep {
+
     private final InjectionOrder orders;
     private final ClusterGuard guard;
 
-    Ordering(TicketSecret tickets, TicketValues values, InjectionOrder orders, ClusterGuard guard) {
-        this.tickets = tickets;
-        this.values = values;
+    Ordering(InjectionOrder orders, ClusterGuard guard) {
+
         this.orders = orders;
         this.guard = guard;
     }
 
-    /** Creates or renews the ticket for as long as a pod may still need it. */
-    void writeTicket(Run run) throws ProblemException {
-        if (!run.news().stream().allMatch(MemberNews::isDone)) {
-            tickets.ensure(run.restore(), values);
-        }
-    }
-
-    StepResult take(Run run) throws ProblemException {
+    @Override
+    public StepResult run(Run run) throws ProblemException {
         Optional<RestoreInjection> there = orders.find(run.restore());
         if (there.isEmpty()) {
             orders.ensure(run.restore(), InjectionOrder.first(run));
-        } else if (!InjectionOrder.fits(there.get(), run.target()) && Locking.comesLater(run.restore())) {
+        } else if (!InjectionOrder.fits(there.get(), run.target()) && run.isNewTarget()) {
             // The owner was guessed before the target existed, and wrongly. The gate has rejected its pods so far.
             orders.withdrawFirst(run.restore());
-            run.draft().attempts(0);
+            run.status().attempts(0);
             return new StepResult.Again();
         } else if (!InjectionOrder.fits(there.get(), run.target())) {
             return new StepResult.Failed(

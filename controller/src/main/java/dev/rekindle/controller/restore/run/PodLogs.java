@@ -1,8 +1,6 @@
 package dev.rekindle.controller.restore.run;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rekindle.api.Progress;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -15,7 +13,7 @@ import java.util.Optional;
 
 /** Reads the tail of container logs. Logs are only informational, so an unreadable log counts as empty. */
 final class PodLogs {
-    private static final ObjectMapper JSON = new ObjectMapper();
+
     private static final int LAST_LINES = 20;
     private static final int PROGRESS_LINES = 8;
     private static final int LONGEST = 2000;
@@ -63,7 +61,7 @@ final class PodLogs {
         Optional<Long> bytes = Optional.empty();
         Optional<Long> total = Optional.empty();
         for (String line : lines) {
-            JsonNode event = parsed(line);
+            JsonNode event = LocalizeEnd.line(line);
             switch (event.path("event").asText()) {
                 case "step" -> step = Optional.of(event.path("step").asText());
                 case "progress" -> {
@@ -96,14 +94,5 @@ final class PodLogs {
         return client.pods()
                 .inNamespace(pod.getMetadata().getNamespace())
                 .withName(pod.getMetadata().getName());
-    }
-
-    private static JsonNode parsed(String line) {
-        try {
-            JsonNode node = JSON.readTree(line);
-            return node == null ? JSON.missingNode() : node;
-        } catch (JsonProcessingException e) {
-            return JSON.missingNode();
-        }
     }
 }

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Deletes pods by UID, so that a replacement with the same name is never hit. */
@@ -53,5 +54,10 @@ final class PodRemoval {
             }
             throw e;
         }
+    }
+
+    /** Deletes the pods that are not terminating yet. */
+    void deleteAll(List<Pod> pods, Haste haste) {
+        pods.stream().filter(pod -> !pod.isMarkedForDeletion()).forEach(pod -> remove(pod, haste));
     }
 }

@@ -2,8 +2,7 @@ package dev.rekindle.controller.restore.run;
 
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.SnapshotReport;
-import dev.rekindle.api.restore.AftermathReport;
-import dev.rekindle.api.restore.EtcdRestoreStatus;
+import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.api.restore.RestoredMember;
 import dev.rekindle.backup.etcd.EtcdException;
 import dev.rekindle.controller.restore.run.ProofResult.Hash;
@@ -11,26 +10,27 @@ import dev.rekindle.controller.status.ProblemException;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * Verifies each restored member, checks that all agree, and records their IDs and hashes. The phase {@code Proving}
  * starts after this step has succeeded.
  */
-final class Proving {
+final class Proving implements RestoreStep {
     private final MemberEtcd etcd;
 
     Proving(MemberEtcd etcd) {
         this.etcd = etcd;
     }
 
-    StepResult take(Run run) throws ProblemException {
+    @Override
+    public StepResult run(Run run) throws ProblemException {
         var proofs = new ArrayList<ProofResult.Proved>();
         var members = new ArrayList<RestoredMember>();
         for (MemberNews news : run.news()) {
             if (!news.isRestored()) {
-                members.add(news.report(run.member(news.role().pod())));
+                members.add(run.report(news));
                 continue;
             }
             ProofResult result = prove(run, news.pod().orElseThrow(), proofs);
@@ -43,7 +43,7 @@ final class Proving {
                 }
                 case ProofResult.Proved proved -> {
                     proofs.add(proved);
-                    members.add(proved(news.report(run.member(news.role().pod())), proved));
+                    members.add(proved(run.report(news), proved));
                 }
             }
         }
@@ -68,17 +68,18 @@ final class Proving {
                 return new StepResult.Wait(Reason.RUNNING, "the members were hashed at different revisions; retrying");
             }
         }
-        run.draft().members(members);
-        run.news().stream()
-                .filter(MemberNews::isRestored)
-                .flatMap(news -> news.pod().stream())
-                .findFirst()
-                .ifPresent(pod -> run.draft().contents(contents(run, pod)));
+        run.status().members(members);
+        restoredPods(run).findFirst().ifPresent(pod -> run.status().snapshot(contents(run, pod)));
         run.news().stream()
                 .flatMapToLong(news -> news.end().map(LocalizeEnd::elapsedMillis).orElse(OptionalLong.empty()).stream())
                 .max()
-                .ifPresent(slowest -> run.draft().localized(slowest));
-        run.draft().aftermath(Aftermath.restored(run.draft().build().aftermath(), first));
+                .ifPresent(slowest -> run.status()
+                        .timings(RestoreTimingsBuilder.builder()
+                                .localizeMilliseconds(slowest)
+                                .build()));
+        run.status().aftermath(Aftermath.restored(run.status().aftermath(), first));
+        String message = "the restored members are verified; waiting for the cluster to reach its full size";
+        run.draft().say(RestorePhase.PROVING, Reason.RUNNING, message);
         return new StepResult.Done();
     }
 
@@ -91,9 +92,7 @@ final class Proving {
 
     /** All members are restored from the same bytes, so the result of one init container is valid for all. */
     private static ExpectedData expected(Run run, Pod pod) {
-        return run.news().stream()
-                .filter(MemberNews::isRestored)
-                .flatMap(news -> news.pod().stream())
+        return restoredPods(run)
                 .flatMap(restored -> ExpectedData.of(restored).stream())
                 .findFirst()
                 .orElseGet(() -> ExpectedData.recorded(contents(run, pod), run.bump()));
@@ -103,10 +102,7 @@ final class Proving {
         if (pod.getStatus() == null || pod.getStatus().getPodIP() == null) {
             return new ProofResult.NotYet(Reason.WAITING_FOR_PODS, "has no address yet");
         }
-        Optional<String> cluster = Optional.of(run.draft().build())
-                .map(EtcdRestoreStatus::aftermath)
-                .map(AftermathReport::clusterId);
-        var proof = new MemberProof(expected(run, pod), cluster);
+        var proof = new MemberProof(expected(run, pod), run.restoredClusterId());
         try {
             return etcd.ask(
                     run.restore(),
@@ -121,15 +117,14 @@ final class Proving {
     }
 
     private static RestoredMember proved(RestoredMember member, ProofResult.Proved proof) {
-        return new RestoredMember(
-                member.pod(),
-                member.role(),
-                MemberState.PROVED.toString(),
-                null,
-                member.reason(),
-                member.message(),
-                Long.toHexString(proof.memberId()),
-                proof.hash().hex(),
-                member.archive());
+        return RestoredMemberBuilder.builder(member)
+                .state(MemberState.PROVED.toString())
+                .memberId(Long.toHexString(proof.memberId()))
+                .hashKv(proof.hash().hex())
+                .build();
+    }
+
+    private static Stream<Pod> restoredPods(Run run) {
+        return run.news().stream().filter(MemberNews::isRestored).flatMap(news -> news.pod().stream());
     }
 }

@@ -3,29 +3,31 @@ package dev.rekindle.controller.restore.run;
 import dev.rekindle.api.internal.OrderedRole;
 import dev.rekindle.api.internal.RestoreInjection;
 import dev.rekindle.api.restore.EtcdRestore;
-import dev.rekindle.controller.restore.run.Handshake.Answer;
 import dev.rekindle.controller.restore.run.PodRemoval.Haste;
 import dev.rekindle.controller.status.ProblemException;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
-/**
- * First half of the way back: the order for it stands, what made pods restore is gone, and every pod that is there for anything else goes, which its
- * owner answers with one that takes back what the restore has done to its volume.
- */
+/** Gets the rollback init container into the pods. */
 final class Recalling {
     private final InjectionOrder orders;
     private final TicketSecret tickets;
-    private final Injecting injecting;
+    private final TemplateInjection template;
+    private final Handshake handshake;
     private final PodRemoval removal;
 
-    Recalling(InjectionOrder orders, TicketSecret tickets, Injecting injecting, PodRemoval removal) {
+    Recalling(
+            InjectionOrder orders,
+            TicketSecret tickets,
+            TemplateInjection template,
+            Handshake handshake,
+            PodRemoval removal) {
         this.orders = orders;
         this.tickets = tickets;
-        this.injecting = injecting;
+        this.template = template;
+        this.handshake = handshake;
         this.removal = removal;
     }
 
@@ -47,31 +49,22 @@ final class Recalling {
         RestoreInjection order = orders.ensure(run.restore(), InjectionOrder.wayBack(run));
         orders.withdrawWayForth(run.restore());
         tickets.remove(run.restore());
-        if (!injecting.stands(run, order, OrderedRole.ROLLBACK)) {
-            injecting.apply(run, order, OrderedRole.ROLLBACK);
+        if (template.needsPatch(run, order, OrderedRole.ROLLBACK)) {
+            template.apply(run.target(), order, OrderedRole.ROLLBACK);
             return Optional.of(
                     "updating the template of " + run.target().reference().text() + " for the rollback");
         }
-        List<Pod> others = run.roles().stream()
-                .flatMap(role -> run.pod(role.pod()).stream())
+        List<Pod> others = run.pods()
                 .filter(pod -> !InjectedPod.isForWayBack(pod, run.token()))
                 .toList();
         if (others.isEmpty()) {
             return Optional.empty();
         }
-        Answer answer = injecting.ask(run, order, OrderedRole.ROLLBACK);
-        return Optional.of(
-                switch (answer) {
-                    case Answer.Acts() -> {
-                        others.stream()
-                                .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
-                                .forEach(pod -> removal.remove(pod, Haste.ORDERLY));
-                        yield "waiting for pods to terminate: "
-                                + others.stream()
-                                        .map(pod -> pod.getMetadata().getName())
-                                        .collect(Collectors.joining(", "));
-                    }
-                    case Answer.Not(String why) -> "the API server reports: " + why;
-                });
+        Optional<String> problem = handshake.ask(run, order, OrderedRole.ROLLBACK);
+        if (problem.isPresent()) {
+            return Optional.of("the API server reports: " + problem.get());
+        }
+        removal.deleteAll(others, Haste.ORDERLY);
+        return Optional.of("waiting for pods to terminate: " + Renewing.names(others));
     }
 }

@@ -2,6 +2,7 @@ package dev.rekindle.controller.restore.run;
 
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.controller.restore.target.TargetReference;
+import dev.rekindle.controller.restore.target.Targets;
 
 /**
  * Removes what a restore added, in this order: template patch, injections, trial pods, ticket, lock. Objects of other
@@ -30,9 +31,9 @@ final class Release {
         this.watches = watches;
     }
 
-    void everything(EtcdRestore restore, TargetReference target) {
+    void everything(EtcdRestore restore) {
         injection(restore);
-        lock(restore, target);
+        lock(restore, Targets.reference(restore));
     }
 
     /** Removes everything except the lock. */

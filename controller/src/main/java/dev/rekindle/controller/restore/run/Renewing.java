@@ -21,8 +21,7 @@ final class Renewing {
 
     /** Returns this restore's pods that differ from their owner's spec, by ordinal. */
     static List<Pod> due(Run run) {
-        return run.roles().stream()
-                .flatMap(role -> run.pod(role.pod()).stream())
+        return run.pods()
                 .filter(pod -> InjectedPod.bears(pod, run.token()))
                 .filter(pod -> run.way() == InjectionWay.TEMPLATE
                         || !run.target().liftedFrom(pod).isEmpty())
@@ -48,18 +47,14 @@ final class Renewing {
      * @return what to wait for
      */
     String take(Run run, List<Pod> due) {
-        List<String> going = run.roles().stream()
-                .flatMap(role -> run.pod(role.pod()).stream())
-                .filter(pod -> pod.getMetadata().getDeletionTimestamp() != null)
-                .map(pod -> pod.getMetadata().getName())
-                .toList();
+        List<Pod> going = run.pods().filter(Pod::isMarkedForDeletion).toList();
         if (!going.isEmpty()) {
-            return "recreating pods from their owner's spec, one at a time; now " + String.join(", ", going);
+            return "recreating pods from their owner's spec, one at a time; now " + names(going);
         }
         if (rolls(run)) {
             return "the owner is recreating pods, one at a time: " + names(due);
         }
-        if (!handshake.isForgotten(run.target().shape(), InjectionOrder.probe(run.target()), run.token())) {
+        if (!handshake.isForgotten(run)) {
             return "waiting to recreate pods: an API server still applies the deleted RestoreInjection";
         }
         removal.remove(due.getLast(), Haste.ORDERLY);
@@ -79,7 +74,7 @@ final class Renewing {
                         .isEmpty();
     }
 
-    private static String names(List<Pod> pods) {
+    static String names(List<Pod> pods) {
         return pods.stream().map(pod -> pod.getMetadata().getName()).collect(Collectors.joining(", "));
     }
 }

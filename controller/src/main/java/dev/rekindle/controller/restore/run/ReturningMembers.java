@@ -26,17 +26,14 @@ record ReturningMembers(Run run, List<MemberNews> all) {
     private RestoredMember report(MemberNews news) {
         String pod = news.role().pod();
         MemberNews latest = news.pod().isPresent() ? news : MemberNews.of(news.role(), run.pod(pod), run.token());
-        RestoredMember member = latest.report(run.member(pod));
-        return new RestoredMember(
-                pod,
-                member.role(),
-                news.isDone() ? MemberState.ROLLED_BACK.toString() : member.state(),
-                null,
-                member.reason(),
-                comesByItself(news) ? member.message() : "its old data is " + ReturnInstructions.place(run, pod),
-                news.isDone() ? null : member.memberId(),
-                null,
-                news.isDone() ? null : member.archive());
+        var member = RestoredMemberBuilder.builder(run.report(latest));
+        if (news.isDone()) {
+            member.state(MemberState.ROLLED_BACK.toString()).memberId(null).archive(null);
+        }
+        if (!comesByItself(news)) {
+            member.message("its old data is " + ReturnInstructions.place(run, pod));
+        }
+        return member.build();
     }
 
     /** Returns the pods whose old data is back in place. */

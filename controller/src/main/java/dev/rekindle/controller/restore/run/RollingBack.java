@@ -1,13 +1,11 @@
 package dev.rekindle.controller.restore.run;
 
 import dev.rekindle.api.Reason;
-import dev.rekindle.api.restore.AftermathReport;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.EtcdRestoreStatus;
 import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.api.restore.RestoredMember;
 import dev.rekindle.api.schema.DurationText;
-import dev.rekindle.controller.restore.target.Targets;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.status.Sentences;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -20,7 +18,7 @@ import java.util.Optional;
  * Rolls back an in-place restore whose data does not boot or fails verification: puts the old data back on each volume
  * and waits until it serves. The rollback gets its own {@code spec.timeout}, and cancelling does not interrupt it.
  */
-final class RollingBack {
+final class RollingBack implements RestoreStep {
     /** Separates the cause from the progress in {@code status.message}, and is parsed from there. */
     private static final String SINCE = ". Rolling back: ";
 
@@ -51,7 +49,8 @@ final class RollingBack {
         this.clock = clock;
     }
 
-    StepResult take(Run run) throws ProblemException, InterruptedException {
+    @Override
+    public StepResult run(Run run) throws ProblemException, InterruptedException {
         switch (locks.acquire(run.target().reference(), run.lock())) {
             case LockOutcome.Held() -> {}
             case LockOutcome.Busy(String holder) -> {
@@ -69,7 +68,7 @@ final class RollingBack {
     private StepResult goBack(Run run) throws ProblemException, InterruptedException {
         Optional<String> others = recalling.take(run);
         var members = ReturningMembers.of(run);
-        run.draft().members(members.reports());
+        run.status().members(members.reports());
         if (others.isPresent()) {
             return goOn(run.restore(), run.draft(), others.get());
         }
@@ -90,7 +89,7 @@ final class RollingBack {
     private OldCluster.Found look(Run run, ReturningMembers members) throws ProblemException {
         List<Pod> back = members.back();
         return members.areEnough()
-                ? cluster.look(run, back, run.size(), restored(run))
+                ? cluster.look(run, back, run.size(), run.restoredClusterId())
                 : new OldCluster.Found.NotYet("the old data is back in place on " + back.size() + " of " + run.size()
                         + " members, which is not a quorum" + members.refusals());
     }
@@ -102,7 +101,7 @@ final class RollingBack {
     private StepResult notInService(Run run, ReturningMembers members, String message) {
         String instructions = members.instructions();
         boolean isUnderWay = members.areEnough() || !members.underWay().isEmpty();
-        boolean isAwaited = !instructions.isEmpty() && !Restoration.isUnwanted(run.restore());
+        boolean isAwaited = !instructions.isEmpty() && !Run.isUnwanted(run.restore());
         String state = message + members.late();
         return isUnderWay || isAwaited
                 ? goOn(run.restore(), run.draft(), state + instructions)
@@ -145,11 +144,9 @@ final class RollingBack {
 
     /** Recreates one pod at a time, each once all members follow one leader. */
     private StepResult renew(Run run) throws ProblemException {
-        List<Pod> pods = run.roles().stream()
-                .flatMap(role -> run.pod(role.pod()).stream())
-                .toList();
+        List<Pod> pods = run.pods().toList();
         List<Pod> due = Renewing.due(run);
-        return switch (cluster.look(run, pods, run.size(), restored(run))) {
+        return switch (cluster.look(run, pods, run.size(), run.restoredClusterId())) {
             case OldCluster.Found.NotYet(String message) -> goOn(run.restore(), run.draft(), message);
             case OldCluster.Found.Serves(String id, List<String> silent) -> {
                 int serving = pods.size() - silent.size();
@@ -173,16 +170,12 @@ final class RollingBack {
                 run.restore(),
                 run.draft(),
                 // A restore that was cancelled before it changed any data ends as Cancelled.
-                Ending.reason(run.draft()) == Reason.CANCELLED ? RestorePhase.CANCELLED : RestorePhase.ROLLED_BACK,
+                run.draft().reason() == Reason.CANCELLED ? RestorePhase.CANCELLED : RestorePhase.ROLLED_BACK,
                 "It was rolled back: the old data is in service again, in cluster " + id
                         + (silent.isEmpty() ? "" : "; not answering yet: " + String.join(", ", silent))
                         + refusals
                         + "; any restored data is kept on the volumes, see status.members"
                         + Renewing.left(run));
-    }
-
-    private static Optional<String> restored(Run run) {
-        return Optional.ofNullable(run.draft().build().aftermath()).map(AftermathReport::clusterId);
     }
 
     private StepResult goOn(EtcdRestore restore, StatusDraft draft, String message) {
@@ -193,7 +186,7 @@ final class RollingBack {
                         RestorePhase.FAILED,
                         "Its rollback took longer than " + restore.getSpec().timeout()
                                 + " and was stopped; last status: " + message)
-                : new StepResult.Wait(Ending.reason(draft), sentence(draft, SINCE + message));
+                : new StepResult.Wait(draft.reason(), sentence(draft, SINCE + message));
     }
 
     /**
@@ -204,11 +197,8 @@ final class RollingBack {
         Duration timeout = DurationText.parse(restore.getSpec().timeout());
         return recalling
                 .began(restore)
-                .map(began -> began.plus(timeout))
-                .or(() -> Optional.ofNullable(draft.build().startTime())
-                        .map(began -> began.plus(timeout.multipliedBy(WAYS))))
-                .filter(end -> clock.instant().isAfter(end))
-                .isPresent();
+                .map(began -> clock.instant().isAfter(began.plus(timeout)))
+                .orElseGet(() -> draft.isOlderThan(timeout.multipliedBy(WAYS)));
     }
 
     private StepResult failed(Run run, String message) {
@@ -216,8 +206,8 @@ final class RollingBack {
     }
 
     private StepResult end(EtcdRestore restore, StatusDraft draft, RestorePhase how, String sentence) {
-        release.everything(restore, Targets.reference(restore));
-        draft.end(how, Ending.reason(draft), sentence(draft, ". " + sentence));
+        release.everything(restore);
+        draft.end(how, draft.reason(), sentence(draft, ". " + sentence));
         return new StepResult.Done();
     }
 
@@ -227,7 +217,7 @@ final class RollingBack {
     }
 
     private static String cause(StatusDraft draft) {
-        String message = String.valueOf(draft.build().message());
+        String message = draft.message();
         int since = message.indexOf(SINCE);
         return since < 0 ? message : message.substring(0, since);
     }

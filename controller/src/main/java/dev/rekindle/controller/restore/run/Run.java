@@ -4,16 +4,20 @@ import dev.rekindle.api.backup.SnapshotReport;
 import dev.rekindle.api.restore.AftermathReport;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.EtcdRestoreStatus;
+import dev.rekindle.api.restore.ExistingData;
 import dev.rekindle.api.restore.InjectionWay;
 import dev.rekindle.api.restore.PodRole;
 import dev.rekindle.api.restore.PreflightReport;
+import dev.rekindle.api.restore.RestoreTarget;
 import dev.rekindle.api.restore.RestoredMember;
 import dev.rekindle.api.restore.Role;
+import dev.rekindle.api.restore.TargetMode;
 import dev.rekindle.controller.restore.target.RestoreLock;
 import dev.rekindle.controller.restore.target.TargetFacts;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,12 +26,34 @@ import org.jspecify.annotations.Nullable;
  */
 record Run(EtcdRestore restore, TargetFacts target, StatusDraft draft) {
 
+    /** Returns the fields of the next status. */
+    EtcdRestoreStatusBuilder status() {
+        return draft.status();
+    }
+
+    /** Returns whether the target may be created after the restore starts. */
+    boolean isNewTarget() {
+        return Optional.ofNullable(restore.getSpec().target().etcdCluster())
+                .map(RestoreTarget.EtcdClusterTarget::mode)
+                .filter(mode -> mode != TargetMode.EXISTING)
+                .isPresent();
+    }
+
+    /** Returns whether the restore replaces the data of an existing target. */
+    boolean isInPlace() {
+        return restore.getSpec().existingData() == ExistingData.ARCHIVE && !isNewTarget();
+    }
+
+    Optional<String> restoredClusterId() {
+        return Optional.ofNullable(status().aftermath()).map(AftermathReport::clusterId);
+    }
+
     String token() {
-        return required(status().token(), "token");
+        return required(stored().token(), "token");
     }
 
     List<PodRole> roles() {
-        return Optional.ofNullable(status().preflight())
+        return Optional.ofNullable(stored().preflight())
                 .map(PreflightReport::roles)
                 .orElse(List.of());
     }
@@ -65,7 +91,7 @@ record Run(EtcdRestore restore, TargetFacts target, StatusDraft draft) {
     }
 
     SnapshotReport snapshot() {
-        return required(status().snapshot(), "snapshot");
+        return required(stored().snapshot(), "snapshot");
     }
 
     /** Returns the desired number of members. */
@@ -74,18 +100,18 @@ record Run(EtcdRestore restore, TargetFacts target, StatusDraft draft) {
     }
 
     long bump() {
-        return Optional.ofNullable(status().aftermath())
+        return Optional.ofNullable(stored().aftermath())
                 .map(AftermathReport::revisionBump)
                 .orElse(0L);
     }
 
     /** Returns the number of attempts to get injected pods; 0 until the first pod may be deleted. */
     int attempts() {
-        return Optional.ofNullable(draft.build().attempts()).orElse(0);
+        return Optional.ofNullable(draft.status().attempts()).orElse(0);
     }
 
     Optional<RestoredMember> member(String pod) {
-        return draft.build().members().stream()
+        return draft.status().members().stream()
                 .filter(member -> member.pod().equals(pod))
                 .findFirst();
     }
@@ -94,6 +120,24 @@ record Run(EtcdRestore restore, TargetFacts target, StatusDraft draft) {
         return target.pods().stream()
                 .filter(pod -> pod.getMetadata().getName().equals(name))
                 .findFirst();
+    }
+
+    /** Returns the existing pods of the restore's members. */
+    Stream<Pod> pods() {
+        return roles().stream().flatMap(role -> pod(role.pod()).stream());
+    }
+
+    /** Returns the pods of these roles that lack this restore's init container, including terminating ones. */
+    List<Pod> uninjectedPods(List<PodRole> roles) {
+        return roles.stream()
+                .flatMap(role -> pod(role.pod()).stream())
+                .filter(pod -> !InjectedPod.bears(pod, token()))
+                .toList();
+    }
+
+    /** Builds a member's status entry from its pod and its previous entry. */
+    RestoredMember report(MemberNews news) {
+        return news.report(member(news.role().pod()));
     }
 
     List<MemberNews> news() {
@@ -110,7 +154,7 @@ record Run(EtcdRestore restore, TargetFacts target, StatusDraft draft) {
                 .toList();
     }
 
-    private EtcdRestoreStatus status() {
+    private EtcdRestoreStatus stored() {
         return required(restore.getStatus(), "status");
     }
 
@@ -119,5 +163,11 @@ record Run(EtcdRestore restore, TargetFacts target, StatusDraft draft) {
             throw new IllegalStateException("a running restore has no " + what + " in its status");
         }
         return value;
+    }
+
+    /** Returns whether the user cancelled or deleted the restore. */
+    static boolean isUnwanted(EtcdRestore restore) {
+        return Boolean.TRUE.equals(restore.getSpec().cancel())
+                || restore.getMetadata().getDeletionTimestamp() != null;
     }
 }

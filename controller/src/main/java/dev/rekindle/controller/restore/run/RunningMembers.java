@@ -37,10 +37,7 @@ final class RunningMembers {
 
     /** Queries all members concurrently. */
     Found look(Run run) throws InterruptedException {
-        List<Pod> asked = run.roles().stream()
-                .flatMap(role -> run.pod(role.pod()).stream())
-                .filter(RunningMembers::isOnReadyNode)
-                .toList();
+        List<Pod> asked = run.pods().filter(RunningMembers::isOnReadyNode).toList();
         List<Answer> answers = ask(run, asked);
         var running = new ArrayList<Pod>();
         for (int i = 0; i < asked.size(); i++) {

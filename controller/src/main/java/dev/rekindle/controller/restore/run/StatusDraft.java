@@ -1,7 +1,9 @@
 package dev.rekindle.controller.restore.run;
 
+import static java.util.Objects.requireNonNullElse;
+import static java.util.Objects.requireNonNullElseGet;
+
 import dev.rekindle.api.Condition;
-import dev.rekindle.api.Progress;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.SnapshotReport;
 import dev.rekindle.api.backup.StoredObjectReport;
@@ -14,193 +16,117 @@ import dev.rekindle.api.restore.RestoreTimings;
 import dev.rekindle.api.restore.RestoredMember;
 import dev.rekindle.controller.status.Conditions;
 import dev.rekindle.controller.status.Sentences;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A status in the making: begins as it was read, and is written as a whole. For one thread. */
+/** The next status of a restore. It starts as a copy of the stored one and is written as a whole. Not thread-safe. */
+@RecordBuilder.Include({
+    EtcdRestoreStatus.class,
+    AftermathReport.class,
+    PreflightReport.class,
+    RestoredMember.class,
+    RestoreTimings.class
+})
 public final class StatusDraft {
-    private final Clock clock;
+    private final EtcdRestoreStatusBuilder status;
     private final long generation;
-    private @Nullable RestorePhase phase;
-    private @Nullable String message;
-    private @Nullable Boolean terminal;
-    private List<Condition> conditions;
-    private @Nullable String target;
-    private @Nullable String source;
-    private @Nullable Integer queuePosition;
-    private @Nullable PreflightReport preflight;
-    private @Nullable StoredObjectReport object;
-    private @Nullable SnapshotReport snapshot;
-    private @Nullable String token;
-    private @Nullable Integer attempts;
-    private @Nullable Progress progress;
-    private List<RestoredMember> members;
-    private @Nullable Instant startTime;
-    private @Nullable Instant completionTime;
-    private @Nullable RestoreTimings timings;
-    private @Nullable AftermathReport aftermath;
+    private final Clock clock;
 
-    private StatusDraft(EtcdRestoreStatus found, long generation, Clock clock) {
-        this.clock = clock;
+    private StatusDraft(EtcdRestoreStatusBuilder status, long generation, Clock clock) {
+        this.status = status.observedGeneration(generation);
         this.generation = generation;
-        phase = found.phase();
-        message = found.message();
-        terminal = found.terminal();
-        conditions = found.conditions();
-        target = found.target();
-        source = found.source();
-        queuePosition = found.queuePosition();
-        preflight = found.preflight();
-        object = found.object();
-        snapshot = found.snapshot();
-        token = found.token();
-        attempts = found.attempts();
-        progress = found.progress();
-        members = found.members();
-        startTime = found.startTime();
-        completionTime = found.completionTime();
-        timings = found.timings();
-        aftermath = found.aftermath();
+        this.clock = clock;
     }
 
-    /** Begins with what a restore says. */
+    /** Starts from the restore's stored status. */
     public static StatusDraft of(EtcdRestore restore, Clock clock) {
-        EtcdRestoreStatus found = Optional.ofNullable(restore.getStatus()).orElseGet(StatusDraft::empty);
-        return new StatusDraft(
-                found,
-                Optional.ofNullable(restore.getMetadata().getGeneration()).orElse(0L),
-                clock);
+        EtcdRestoreStatus stored =
+                requireNonNullElseGet(restore.getStatus(), EtcdRestoreStatusBuilder.builder()::build);
+        long generation = requireNonNullElse(restore.getMetadata().getGeneration(), 0L);
+        return new StatusDraft(EtcdRestoreStatusBuilder.builder(stored), generation, clock);
     }
 
-    private static EtcdRestoreStatus empty() {
-        return new EtcdRestoreStatus(
-                null, null, null, null, List.of(), null, null, null, null, null, null, null, null, null, List.of(),
-                null, null, null, null);
+    /** Returns the mutable fields. Change phase, message and conditions only through {@link #say} and {@link #end}. */
+    public EtcdRestoreStatusBuilder status() {
+        return status;
     }
 
-    /** As it stands. */
+    /** Builds the status. */
     public EtcdRestoreStatus build() {
-        return new EtcdRestoreStatus(
-                generation,
-                phase,
-                message,
-                terminal,
-                conditions,
-                target,
-                source,
-                queuePosition,
-                preflight,
-                object,
-                snapshot,
-                token,
-                attempts,
-                progress,
-                members,
-                startTime,
-                completionTime,
-                timings,
-                aftermath);
+        return status.build();
     }
 
-    /** Where the restore is, and why, in the words of the closed list; it goes on. */
-    public void say(RestorePhase where, Reason reason, String sentence) {
-        begin();
-        phase = where;
-        message = Sentences.fitted(sentence);
-        conditions = transitions().progressing(reason, sentence);
+    /** Sets the phase, reason and message of a restore that continues. */
+    public void say(RestorePhase phase, Reason reason, String message) {
+        status.startTime(startTime())
+                .phase(phase)
+                .message(Sentences.fitted(message))
+                .conditions(conditions().progressing(reason, message));
     }
 
-    /** The restore is over. Whatever the reason means elsewhere, success is {@code COMPLETED} alone. */
-    public void end(RestorePhase how, Reason reason, String sentence) {
-        begin();
-        phase = how;
-        message = Sentences.fitted(sentence);
-        conditions = how == RestorePhase.COMPLETED
-                ? transitions().ready(reason, sentence)
-                : transitions().stalled(reason, sentence);
-        terminal = true;
-        queuePosition = null;
-        completionTime = now();
-        if (startTime != null) {
-            timings = new RestoreTimings(
-                    null,
-                    null,
-                    timings == null ? null : timings.localizeMilliseconds(),
-                    null,
-                    null,
-                    Duration.between(startTime, completionTime).toMillis());
-        }
+    /** Marks the restore as terminal. Only {@code COMPLETED} is a success, whatever the reason. */
+    public void end(RestorePhase phase, Reason reason, String message) {
+        Instant start = startTime();
+        Instant now = now();
+        RestoreTimings before = status.timings();
+        RestoreTimings timings = RestoreTimingsBuilder.builder()
+                .localizeMilliseconds(before == null ? null : before.localizeMilliseconds())
+                .totalMilliseconds(Duration.between(start, now).toMillis())
+                .build();
+        status.startTime(start)
+                .phase(phase)
+                .message(Sentences.fitted(message))
+                .conditions(
+                        phase == RestorePhase.COMPLETED
+                                ? conditions().ready(reason, message)
+                                : conditions().stalled(reason, message))
+                .terminal(true)
+                .queuePosition(null)
+                .completionTime(now)
+                .timings(timings);
     }
 
-    /** What is restored into, and from what, in a few words. */
-    public void name(String restoredInto, String restoredFrom) {
-        target = restoredInto;
-        source = restoredFrom;
+    /** Pins the snapshot and the token, which is null in a dry run. */
+    public void pin(StoredObjectReport object, SnapshotReport snapshot, @Nullable String token) {
+        status.object(object).snapshot(snapshot).token(token);
     }
 
-    /** How many come before. */
-    public void queue(@Nullable Integer position) {
-        queuePosition = position;
+    /** Returns whether the restore started more than {@code timeout} ago. */
+    public boolean isOlderThan(Duration timeout) {
+        Instant start = status.startTime();
+        return start != null && clock.instant().isAfter(start.plus(timeout));
     }
 
-    /** What stands in the way, or that nothing does. */
-    public void preflight(PreflightReport report) {
-        preflight = report;
+    /** Returns the current message. */
+    public String message() {
+        return String.valueOf(status.message());
     }
 
-    /** From here on everything is settled: which bytes, and under which token. */
-    public void pin(StoredObjectReport chosen, SnapshotReport contents, @Nullable String fresh) {
-        object = chosen;
-        snapshot = contents;
-        token = fresh;
+    RestorePhase phase() {
+        return requireNonNullElse(status.phase(), RestorePhase.RESTORING);
     }
 
-    /** The snapshot's contents, which nobody had recorded before its bytes were restored. */
-    public void contents(SnapshotReport learned) {
-        snapshot = learned;
+    Reason reason() {
+        return status.conditions().stream()
+                .findFirst()
+                .map(Condition::reason)
+                .flatMap(Reason::of)
+                .orElse(Reason.INTERNAL);
     }
 
-    /** How often pods were let come. */
-    public void attempts(int count) {
-        attempts = count;
-    }
-
-    /** What became of each pod. */
-    public void members(List<RestoredMember> all) {
-        members = List.copyOf(all);
-    }
-
-    /** How far all are together. */
-    public void progress(@Nullable Progress far) {
-        progress = far;
-    }
-
-    /** How long the slowest member took for its download and proof. */
-    public void localized(long milliseconds) {
-        timings = new RestoreTimings(null, null, milliseconds, null, null, null);
-    }
-
-    /** What a person has to know. */
-    public void aftermath(AftermathReport report) {
-        aftermath = report;
-    }
-
-    private void begin() {
-        if (startTime == null) {
-            startTime = now();
-        }
+    private Instant startTime() {
+        return requireNonNullElseGet(status.startTime(), this::now);
     }
 
     private Instant now() {
         return clock.instant().truncatedTo(ChronoUnit.SECONDS);
     }
 
-    private Conditions transitions() {
-        return new Conditions(conditions, generation, clock.instant());
+    private Conditions conditions() {
+        return new Conditions(status.conditions(), generation, clock.instant());
     }
 }

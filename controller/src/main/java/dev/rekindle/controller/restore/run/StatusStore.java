@@ -31,6 +31,12 @@ public final class StatusStore {
         this.client = client;
     }
 
+    /** Returns whether a restore has ended, successfully or not. */
+    public static boolean isTerminal(EtcdRestore restore) {
+        return restore.getStatus() != null
+                && Boolean.TRUE.equals(restore.getStatus().terminal());
+    }
+
     /** Reads a restore from the API server. Empty if it does not exist. */
     public Optional<EtcdRestore> read(String namespace, String name) {
         return Optional.ofNullable(client.resources(EtcdRestore.class)
@@ -81,16 +87,10 @@ public final class StatusStore {
 
     /** Logs one line when the phase or reason changes. */
     private static void tell(EtcdRestore restore, EtcdRestoreStatus before, EtcdRestoreStatus status) {
-        String reason =
-                status.conditions().stream().findFirst().map(Condition::reason).orElse("");
-        boolean same = before != null
-                && before.phase() == status.phase()
-                && before.conditions().stream()
-                        .findFirst()
-                        .map(Condition::reason)
-                        .filter(reason::equals)
-                        .isPresent();
-        if (!same) {
+        String reason = reason(status);
+        if (before == null
+                || before.phase() != status.phase()
+                || !reason(before).equals(reason)) {
             LOG.info(
                     "restore {}/{}: {}, {}: {}",
                     restore.getMetadata().getNamespace(),
@@ -99,5 +99,9 @@ public final class StatusStore {
                     reason,
                     status.message());
         }
+    }
+
+    private static String reason(EtcdRestoreStatus status) {
+        return status.conditions().stream().findFirst().map(Condition::reason).orElse("");
     }
 }

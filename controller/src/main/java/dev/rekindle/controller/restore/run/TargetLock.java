@@ -1,5 +1,6 @@
 package dev.rekindle.controller.restore.run;
 
+import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.controller.restore.target.RestoreLock;
 import dev.rekindle.controller.restore.target.TargetReference;
@@ -27,6 +28,25 @@ final class TargetLock {
 
     TargetLock(KubernetesClient client) {
         this.client = client;
+    }
+
+    /** Locks the target against other restores. A target that does not exist yet is locked as soon as it appears. */
+    StepResult lockTarget(Run run) {
+        return switch (acquire(run.target().reference(), run.lock())) {
+            case LockOutcome.Held() -> new StepResult.Done();
+            case LockOutcome.Busy(String holder) ->
+                new StepResult.Wait(
+                        Reason.TARGET_BUSY,
+                        run.target().reference().text() + " is locked by restore " + holder
+                                + "; wait for it, or cancel it");
+            case LockOutcome.Absent() ->
+                run.isNewTarget()
+                        ? new StepResult.Done()
+                        : new StepResult.Failed(
+                                Reason.TARGET_CHANGED,
+                                run.target().reference().text()
+                                        + " is gone or being deleted; create another EtcdRestore once it exists");
+        };
     }
 
     /** Acquires the lock. A lock whose restore is deleted or finished counts as free. */
@@ -74,8 +94,7 @@ final class TargetLock {
                 .get();
         return holder != null
                 && other.get().uid().equals(holder.getMetadata().getUid())
-                && !(holder.getStatus() != null
-                        && Boolean.TRUE.equals(holder.getStatus().terminal()));
+                && !StatusStore.isTerminal(holder);
     }
 
     /** Returns false if the object changed since it was read. */

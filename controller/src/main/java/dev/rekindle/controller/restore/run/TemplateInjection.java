@@ -11,9 +11,11 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.RollableScalableResource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,9 +24,10 @@ import java.util.Optional;
  * Adds the init container to the template of a plain StatefulSet if the API server cannot inject it. Uses server-side
  * apply with its own field manager, so applying an empty object reverts the template exactly.
  */
-final class TemplateInjection {
+public final class TemplateInjection {
     private static final String MANAGER = "rekindle-restore";
     private static final String NOTHING = "All";
+    private static final int UNPROCESSABLE = 422;
 
     private final KubernetesClient client;
     private final Optional<LocalizeImages> images;
@@ -50,10 +53,23 @@ final class TemplateInjection {
     /**
      * Returns the StatefulSet as a dry run patches it.
      *
-     * @throws io.fabric8.kubernetes.client.KubernetesClientException if the API server rejects the patch
+     * @throws KubernetesClientException if the API server rejects the patch
      */
     StatefulSet tried(TargetFacts target, RestoreInjection order, OrderedRole role) {
         return patch(target.reference(), applying().withDryRun(List.of(NOTHING)).build(), with(target, order, role));
+    }
+
+    /** Returns the message if the API server rejected the patch, and rethrows any other failure. */
+    static String rejection(KubernetesClientException e) {
+        if (e.getCode() != HttpURLConnection.HTTP_CONFLICT && e.getCode() != UNPROCESSABLE) {
+            throw e;
+        }
+        return String.valueOf(e.getMessage());
+    }
+
+    /** Returns whether the restore uses template injection and the template is not up to date. */
+    boolean needsPatch(Run run, RestoreInjection order, OrderedRole role) {
+        return run.way() == InjectionWay.TEMPLATE && !stands(run.target(), order, role);
     }
 
     /** Patches the template, which starts a rollout like any template change. */

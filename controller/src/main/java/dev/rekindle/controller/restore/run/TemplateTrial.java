@@ -7,13 +7,11 @@ import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.controller.restore.target.TargetFacts;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Optional;
 
 /** Checks by dry run whether the API server accepts the init container in a StatefulSet's template. Thread-safe. */
 public final class TemplateTrial {
-    private static final int UNPROCESSABLE = 422;
 
     private final TemplateInjection template;
     private final boolean possible;
@@ -53,10 +51,7 @@ public final class TemplateTrial {
             template.tried(target, order, OrderedRole.MEMBER);
             return Optional.empty();
         } catch (KubernetesClientException e) {
-            if (e.getCode() != HttpURLConnection.HTTP_CONFLICT && e.getCode() != UNPROCESSABLE) {
-                throw e;
-            }
-            return Optional.of(String.valueOf(e.getMessage()));
+            return Optional.of(TemplateInjection.rejection(e));
         }
     }
 }

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Manages the Secret {@code NAME-ticket}, which gives a restore's pods the snapshot's short-lived URL and metadata. */
-final class TicketSecret {
+public final class TicketSecret {
     /** The annotation with the URL's expiry time. */
     static final String GOOD_UNTIL = "rekindle.dev/ticket-good-until";
 
@@ -31,10 +31,12 @@ final class TicketSecret {
     static final Duration LIFE = Duration.ofHours(1);
 
     private final KubernetesClient client;
+    private final TicketValues values;
     private final Clock clock;
 
-    TicketSecret(KubernetesClient client, Clock clock) {
+    TicketSecret(KubernetesClient client, TicketValues values, Clock clock) {
         this.client = client;
+        this.values = values;
         this.clock = clock;
     }
 
@@ -42,8 +44,16 @@ final class TicketSecret {
         return restore.getMetadata().getName() + "-ticket";
     }
 
+    /** Keeps a valid ticket in place for as long as a pod may still need it. */
+    StepResult issueTicket(Run run) throws ProblemException {
+        if (!run.news().stream().allMatch(MemberNews::isDone)) {
+            ensure(run.restore());
+        }
+        return new StepResult.Done();
+    }
+
     /** Creates the Secret, or renews it if less than half of its lifetime is left. */
-    void ensure(EtcdRestore restore, TicketValues values) throws ProblemException {
+    private void ensure(EtcdRestore restore) throws ProblemException {
         Optional<Secret> found = Optional.ofNullable(resource(restore).get());
         if (found.isPresent() && !Owned.isOf(restore, found.get())) {
             throw new ProblemException(

@@ -46,11 +46,8 @@ record TrialPod(
 
     static final String APP = "rekindle-trial";
 
-    private static final String TICKET = "rekindle-ticket";
-    private static final String TICKET_DIRECTORY = "/rekindle/ticket";
     private static final String DATA = "data";
     private static final String DATA_DIRECTORY = "/rekindle/data";
-    private static final int READABLE_BY_ALL = 0444;
     private static final int LONGEST_PREFIX = 200;
     private static final int ID_DIGITS = 8;
 
@@ -114,10 +111,10 @@ record TrialPod(
 
     private Volume ticket() {
         return new VolumeBuilder()
-                .withName(TICKET)
+                .withName(LocalizeContainer.TICKET)
                 .withNewSecret()
                 .withSecretName(TicketSecret.nameOf(restore))
-                .withDefaultMode(READABLE_BY_ALL)
+                .withDefaultMode(LocalizeContainer.READABLE_BY_ALL)
                 .endSecret()
                 .build();
     }
@@ -158,7 +155,7 @@ record TrialPod(
                         "--restore=" + restore.getMetadata().getName(),
                         "--role=Trial",
                         volume.map(one -> "--data-dir=" + DATA_DIRECTORY + one.path())
-                                .orElse("--ticket-dir=" + TICKET_DIRECTORY))
+                                .orElse("--ticket-dir=" + LocalizeContainer.TICKET_DIRECTORY))
                 // A ResourceQuota may require limits. These are enough to verify a 16 GB snapshot.
                 .withNewResources()
                 .withRequests(Map.of("cpu", new Quantity("10m"), "memory", new Quantity("64Mi")))
@@ -167,8 +164,8 @@ record TrialPod(
                 .withSecurityContext(restricted(spec, etcd))
                 .withTerminationMessagePolicy("FallbackToLogsOnError")
                 .addNewVolumeMount()
-                .withName(volume.isPresent() ? DATA : TICKET)
-                .withMountPath(volume.isPresent() ? DATA_DIRECTORY : TICKET_DIRECTORY)
+                .withName(volume.isPresent() ? DATA : LocalizeContainer.TICKET)
+                .withMountPath(volume.isPresent() ? DATA_DIRECTORY : LocalizeContainer.TICKET_DIRECTORY)
                 .withReadOnly(true)
                 .endVolumeMount()
                 .build();

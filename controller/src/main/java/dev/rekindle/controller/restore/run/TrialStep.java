@@ -1,10 +1,14 @@
 package dev.rekindle.controller.restore.run;
 
 import dev.rekindle.api.Reason;
+import dev.rekindle.controller.kube.PodTrouble;
 import dev.rekindle.controller.restore.run.RunningMembers.Found;
+import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -18,34 +22,34 @@ import java.util.Optional;
  *
  * <p>This precedes the injection, because a member's pod that happened to be recreated would otherwise be restored.
  */
-final class TrialStep {
+public final class TrialStep implements RestoreStep {
     private static final int LOOKS = 5;
+    private static final String MEASURING = "it measures the free space on the volume";
 
     private final RunningMembers members;
     private final TrialPods pods;
-    private final VolumeTrials volumes;
     private final InjectionOrder orders;
     private final Optional<LocalizeImages> images;
     private final TrialLimits limits;
     private final Clock clock;
 
     TrialStep(
-            RunningMembers members,
+            MemberEtcd etcd,
             TrialPods pods,
             InjectionOrder orders,
             Optional<LocalizeImages> images,
             TrialLimits limits,
             Clock clock) {
-        this.members = members;
+        this.members = new RunningMembers(etcd);
         this.pods = pods;
-        this.volumes = new VolumeTrials(pods, limits, clock);
         this.orders = orders;
         this.images = images;
         this.limits = limits;
         this.clock = clock;
     }
 
-    StepResult take(Run run) throws InterruptedException {
+    @Override
+    public StepResult run(Run run) throws InterruptedException {
         if (run.attempts() > 0
                 || TrialWarning.isIn(run.draft())
                 || orders.find(run.restore()).isPresent()) {
@@ -62,7 +66,7 @@ final class TrialStep {
         if (!(read instanceof StepResult.Done)) {
             return read;
         }
-        StepResult seen = judge(run, running, volumes.states(run, ofVolumes(run, running.pods(), images.get())));
+        StepResult seen = judge(run, running, states(run, ofVolumes(run, running.pods(), images.get())));
         return seen instanceof StepResult.Done ? done(run) : seen;
     }
 
@@ -102,10 +106,51 @@ final class TrialStep {
         Map<String, Pod> found = pods.byName(run.restore());
         Map<TrialPod, TrialState> states = new LinkedHashMap<>();
         for (TrialPod trial : trials) {
-            Pod pod = found.get(trial.name());
-            states.put(trial, pod == null ? pods.create(trial) : TrialState.of(pod, clock.instant(), limits));
+            Optional<Pod> pod = Optional.ofNullable(found.get(trial.name()));
+            states.put(trial, trial.volume().isPresent() ? volumeState(run, trial, pod) : downloadState(trial, pod));
         }
         return states;
+    }
+
+    private TrialState downloadState(TrialPod trial, Optional<Pod> pod) {
+        return pod.isEmpty() ? pods.create(trial) : TrialState.of(pod.get(), clock.instant(), limits);
+    }
+
+    /** A volume that cannot be measured does not fail the restore, because some drivers refuse a second mount. */
+    private TrialState volumeState(Run run, TrialPod trial, Optional<Pod> pod) {
+        if (trial.volume().filter(MemberVolume::exclusive).isPresent()) {
+            return new TrialState.Unseen("only one pod at a time can use it (ReadWriteOncePod)");
+        }
+        if (pod.isEmpty()) {
+            return pods.create(trial) instanceof TrialState.Refused(String said)
+                    ? new TrialState.Unseen(said)
+                    : new TrialState.Underway(MEASURING);
+        }
+        return switch (TrialState.of(pod.get(), clock.instant(), limits)) {
+            case TrialState.Passed() -> checkSpace(run, trial, pod.get());
+            case TrialState.Failed(Reason _, String cause) -> new TrialState.Unseen(cause);
+            case TrialState.Underway(String words)
+            when isLate(pod.get()) -> new TrialState.Unseen("its pod did not finish in time: " + words);
+            default -> new TrialState.Underway(MEASURING);
+        };
+    }
+
+    private boolean isLate(Pod pod) {
+        Instant created = Instant.parse(pod.getMetadata().getCreationTimestamp());
+        return Duration.between(created, clock.instant()).compareTo(limits.failing()) >= 0;
+    }
+
+    private static TrialState checkSpace(Run run, TrialPod trial, Pod pod) {
+        Optional<VolumeRoom> room = PodTrouble.terminated(pod, InjectedPod.LOCALIZE)
+                .map(ContainerStateTerminated::getMessage)
+                .flatMap(VolumeRoom::of);
+        if (room.isEmpty()) {
+            return new TrialState.Unseen("its pod did not report the free space");
+        }
+        long snapshot = run.snapshot().size();
+        return room.get().needed(snapshot) <= room.get().free()
+                ? new TrialState.Passed()
+                : new TrialState.Failed(Reason.NO_SPACE, TrialText.noRoom(trial, room.get(), snapshot));
     }
 
     private StepResult judge(Run run, Found running, Map<TrialPod, TrialState> states) throws InterruptedException {

@@ -22,22 +22,20 @@ final class TrialWarning {
     private TrialWarning() {}
 
     static boolean isIn(StatusDraft draft) {
-        return Optional.ofNullable(draft.build().preflight()).map(PreflightReport::warnings).stream()
+        return Optional.ofNullable(draft.status().preflight()).map(PreflightReport::warnings).stream()
                 .flatMap(List::stream)
                 .anyMatch(warning -> warning.startsWith(BEGINNING));
     }
 
     static void add(StatusDraft draft, String why) {
-        PreflightReport report = Objects.requireNonNull(draft.build().preflight());
-        draft.preflight(new PreflightReport(
-                report.time(),
-                report.clear(),
-                report.obstacles(),
-                Stream.concat(Stream.of(Sentences.fitted(BEGINNING + why, LONGEST)), report.warnings().stream())
-                        .limit(MOST)
-                        .toList(),
-                report.roles(),
-                report.injection(),
-                report.keys()));
+        PreflightReport report = Objects.requireNonNull(draft.status().preflight());
+        List<String> warnings = Stream.concat(
+                        Stream.of(Sentences.fitted(BEGINNING + why, LONGEST)), report.warnings().stream())
+                .limit(MOST)
+                .toList();
+        draft.status()
+                .preflight(PreflightReportBuilder.builder(report)
+                        .warnings(warnings)
+                        .build());
     }
 }

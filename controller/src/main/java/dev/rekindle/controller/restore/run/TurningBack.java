@@ -1,7 +1,6 @@
 package dev.rekindle.controller.restore.run;
 
 import dev.rekindle.api.Reason;
-import dev.rekindle.api.restore.ExistingData;
 import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.api.restore.RestoredMember;
 import dev.rekindle.api.restore.Role;
@@ -22,7 +21,7 @@ final class TurningBack {
             begins(run);
             return new StepResult.Again();
         }
-        if (run.draft().build().phase() == RestorePhase.CANCELLED) {
+        if (run.status().phase() == RestorePhase.CANCELLED) {
             begins(run);
         }
         return result;
@@ -36,8 +35,8 @@ final class TurningBack {
         run.draft()
                 .say(
                         RestorePhase.ROLLING_BACK,
-                        Ending.reason(run.draft()),
-                        String.valueOf(run.draft().build().message()));
+                        run.draft().reason(),
+                        run.draft().message());
         return true;
     }
 
@@ -51,16 +50,15 @@ final class TurningBack {
     }
 
     private static boolean isPossible(Run run) {
-        return Ending.reason(run.draft()) != Reason.TARGET_CHANGED
-                && Ending.reason(run.draft()) != Reason.POD_SLIPPED_THROUGH
-                && run.restore().getSpec().existingData() == ExistingData.ARCHIVE
-                && !Locking.comesLater(run.restore());
+        return run.draft().reason() != Reason.TARGET_CHANGED
+                && run.draft().reason() != Reason.POD_SLIPPED_THROUGH
+                && run.isInPlace();
     }
 
     private static boolean isToBeTakenBack(Run run) {
-        return run.draft().build().phase() == RestorePhase.FAILED
+        return run.status().phase() == RestorePhase.FAILED
                 && run.restore().getSpec().rollback() != Rollback.NEVER
-                && run.draft().build().members().stream().noneMatch(TurningBack::wasProved)
+                && run.status().members().stream().noneMatch(TurningBack::wasProved)
                 && (reports(run).anyMatch(member -> member.archive() != null)
                         || run.news().stream().anyMatch(news -> mayChange(run, news)));
     }
@@ -92,8 +90,7 @@ final class TurningBack {
     }
 
     private static Stream<RestoredMember> reports(Run run) {
-        return run.news().stream()
-                .map(news -> news.report(run.member(news.role().pod())));
+        return run.news().stream().map(news -> run.report(news));
     }
 
     private static boolean wasProved(RestoredMember member) {

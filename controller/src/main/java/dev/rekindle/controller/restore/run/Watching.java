@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  * Copies the pods' progress into the status until the init container has finished on every member that gets the
  * snapshot.
  */
-final class Watching {
+final class Watching implements RestoreStep {
     /** Time for peers to find each other before etcd crashes are blamed on the data. */
     private static final Duration SETTLING = Duration.ofMinutes(1);
 
@@ -34,7 +34,8 @@ final class Watching {
         this.clock = clock;
     }
 
-    StepResult take(Run run) {
+    @Override
+    public StepResult run(Run run) {
         List<MemberNews> all = run.news();
         report(run, all);
         for (MemberNews news : all) {
@@ -50,19 +51,17 @@ final class Watching {
         return open.isEmpty() ? booting(run, all) : waiting(open);
     }
 
-    void report(Run run, List<MemberNews> all) {
-        run.draft()
+    private void report(Run run, List<MemberNews> all) {
+        run.status()
                 .members(all.stream()
-                        .map(news -> withProgress(
-                                run, news, news.report(run.member(news.role().pod()))))
+                        .map(news -> withProgress(run, news, run.report(news)))
                         .toList());
-        run.draft().progress(together(run.draft().build().members()).orElse(null));
+        run.status().progress(together(run.status().members()).orElse(null));
         all.stream()
                 .flatMap(news -> news.end().flatMap(LocalizeEnd::clusterId).stream())
                 .findFirst()
-                .ifPresent(cluster -> Optional.ofNullable(
-                                Aftermath.made(run.draft().build().aftermath(), cluster))
-                        .ifPresent(report -> run.draft().aftermath(report)));
+                .ifPresent(cluster ->
+                        run.status().aftermath(Aftermath.made(run.status().aftermath(), cluster)));
     }
 
     /** Sums the progress of the members that are restoring. */
@@ -165,15 +164,8 @@ final class Watching {
                 && new Recorded(progress.time())
                         .left(PROGRESS_EVERY, clock.instant())
                         .isPositive());
-        return new RestoredMember(
-                member.pod(),
-                member.role(),
-                member.state(),
-                recent.or(() -> logs.progress(running.get())).orElse(null),
-                member.reason(),
-                member.message(),
-                member.memberId(),
-                member.hashKv(),
-                member.archive());
+        return RestoredMemberBuilder.builder(member)
+                .progress(recent.or(() -> logs.progress(running.get())).orElse(null))
+                .build();
     }
 }

@@ -202,7 +202,7 @@ class EndingTest {
     }
 
     private Reason reason() {
-        return Ending.reason(StatusDraft.of(scene.restore(), Clock.systemUTC()));
+        return StatusDraft.of(scene.restore(), Clock.systemUTC()).reason();
     }
 
     private void assertEnded(RestorePhase phase, Reason reason) {

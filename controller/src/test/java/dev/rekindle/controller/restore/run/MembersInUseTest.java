@@ -125,12 +125,12 @@ class MembersInUseTest {
                 SOON,
                 () -> last.updateAndGet(_ -> take(proving, run)) instanceof StepResult.Done,
                 () -> "; at last " + last);
-        assertThat(run.draft().build().members())
+        assertThat(run.status().members())
                 .hasSize(3)
                 .allMatch(member -> "Proved".equals(member.state()))
                 .extracting(RestoredMember::hashKv)
                 .doesNotContainNull()
-                .containsOnly(run.draft().build().members().getFirst().hashKv());
+                .containsOnly(run.status().members().getFirst().hashKv());
 
         var wholeness = new Wholeness(new TheseMembers());
         Await.until(
@@ -142,7 +142,7 @@ class MembersInUseTest {
 
     private static StepResult take(Proving proving, Run run) {
         try {
-            return proving.take(run);
+            return proving.run(run);
         } catch (ProblemException e) {
             throw new AssertionError(e);
         }
@@ -222,13 +222,14 @@ class MembersInUseTest {
         restore.setMetadata(
                 new ObjectMetaBuilder().withName("back").withNamespace("here").build());
         StatusDraft draft = StatusDraft.of(restore, Clock.systemUTC());
-        draft.preflight(new PreflightReport(null, true, List.of(), List.of(), roles, InjectionWay.ADMISSION));
+        draft.status().preflight(new PreflightReport(null, true, List.of(), List.of(), roles, InjectionWay.ADMISSION));
         draft.pin(
                 new StoredObjectReport("d", "some.db", null, 1024, "unknown", null, null, null, null),
                 new SnapshotReport(
                         1024, "unknown", revision, null, null, null, 0, null, null, null, null, false, List.of()),
                 TOKEN);
-        draft.aftermath(new AftermathReport(null, null, null, null, null, BUMP, false, List.of(), null, List.of()));
+        draft.status()
+                .aftermath(new AftermathReport(null, null, null, null, null, BUMP, false, List.of(), null, List.of()));
         restore.setStatus(draft.build());
         return new Run(restore, target(pods, roles), draft);
     }

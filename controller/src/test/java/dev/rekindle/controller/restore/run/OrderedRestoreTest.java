@@ -277,8 +277,7 @@ class OrderedRestoreTest {
     /** Nothing is left of it, and every pod is what its owner declares. */
     private void assertEnded(RestorePhase phase, Reason reason) {
         assertThat(scene.status().phase()).as("%s", scene.status()).isEqualTo(phase);
-        assertThat(Ending.reason(StatusDraft.of(scene.restore(), Clock.systemUTC())))
-                .isEqualTo(reason);
+        assertThat(StatusDraft.of(scene.restore(), Clock.systemUTC()).reason()).isEqualTo(reason);
         assertThat(scene.lock()).isEmpty();
         assertThat(scene.orders()).isEmpty();
         assertThat(scene.pods())

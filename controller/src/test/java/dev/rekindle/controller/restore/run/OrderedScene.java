@@ -259,20 +259,22 @@ final class OrderedScene {
                 .inNamespace(installed.namespace())
                 .create();
         StatusDraft draft = StatusDraft.of(created, Clock.systemUTC());
-        draft.preflight(new PreflightReport(
-                null,
-                true,
-                List.of(),
-                List.of(),
-                IntStream.range(0, 3)
-                        .mapToObj(ordinal -> new PodRole(SET + "-" + ordinal, Role.MEMBER))
-                        .toList(),
-                InjectionWay.ADMISSION));
+        draft.status()
+                .preflight(new PreflightReport(
+                        null,
+                        true,
+                        List.of(),
+                        List.of(),
+                        IntStream.range(0, 3)
+                                .mapToObj(ordinal -> new PodRole(SET + "-" + ordinal, Role.MEMBER))
+                                .toList(),
+                        InjectionWay.ADMISSION));
         draft.pin(
                 new StoredObjectReport("d", "ns/etcd/some.db", null, 1024, "0".repeat(64), null, null, null, null),
                 SetScene.report(cluster.member(0)),
                 TOKEN);
-        draft.aftermath(new AftermathReport(null, null, null, null, null, 0L, false, List.of(), null, List.of()));
+        draft.status()
+                .aftermath(new AftermathReport(null, null, null, null, null, 0L, false, List.of(), null, List.of()));
         draft.say(RestorePhase.RESTORING, Reason.RUNNING, "settled");
         return new StatusStore(installed.controller()).write(created, draft);
     }
@@ -281,15 +283,12 @@ final class OrderedScene {
     Restoration controller(KubernetesClient client, PodWatches watches) {
         return new Restoration(
                 new Targets(installed.admin())::observe,
-                new StatusStore(client),
-                new Steps(
-                        client,
-                        images,
-                        (restore, life) -> new IssuedTicket(new TreeMap<>(Map.of("url", "https://store/x")), life),
-                        new OwnEtcd(),
-                        watches,
-                        new TrialLimits(Duration.ofMinutes(1), Duration.ofMinutes(2), Duration.ofMillis(500)),
-                        Clock.systemUTC()),
+                client,
+                images,
+                (restore, life) -> new IssuedTicket(new TreeMap<>(Map.of("url", "https://store/x")), life),
+                new OwnEtcd(),
+                watches,
+                new TrialLimits(Duration.ofMinutes(1), Duration.ofMinutes(2), Duration.ofMillis(500)),
                 Clock.systemUTC());
     }
 

@@ -119,12 +119,15 @@ final class PlayedRestore implements AutoCloseable {
                 .create();
         StatusDraft draft = StatusDraft.of(created, Clock.systemUTC());
         TargetFacts target = new Targets(installed.admin()).observe(created);
-        draft.preflight(new PreflightReport(null, true, List.of(), List.of(), target.roles(), InjectionWay.ADMISSION));
+        draft.status()
+                .preflight(
+                        new PreflightReport(null, true, List.of(), List.of(), target.roles(), InjectionWay.ADMISSION));
         draft.pin(
                 new StoredObjectReport("d", "ns/ec/some.db", null, 1024, "0".repeat(64), null, null, null, null),
                 SetScene.report(scene.cluster().member(0)),
                 OwnedScene.TOKEN);
-        draft.aftermath(new AftermathReport(null, null, null, null, null, 0L, false, List.of(), null, List.of()));
+        draft.status()
+                .aftermath(new AftermathReport(null, null, null, null, null, 0L, false, List.of(), null, List.of()));
         draft.say(RestorePhase.RESTORING, Reason.RUNNING, "settled");
         new StatusStore(installed.controller()).write(created, draft);
     }
@@ -134,15 +137,12 @@ final class PlayedRestore implements AutoCloseable {
         KubernetesClient client = scene.installed().controller();
         return new Restoration(
                 new Targets(scene.installed().admin())::observe,
-                new StatusStore(client),
-                new Steps(
-                        client,
-                        Optional.empty(),
-                        (restore, life) -> new IssuedTicket(new TreeMap<>(Map.of("url", "https://store/x")), life),
-                        new OwnEtcd(),
-                        watches,
-                        TrialLimits.USUAL,
-                        clock),
+                client,
+                Optional.empty(),
+                (restore, life) -> new IssuedTicket(new TreeMap<>(Map.of("url", "https://store/x")), life),
+                new OwnEtcd(),
+                watches,
+                TrialLimits.USUAL,
                 clock);
     }
 

@@ -130,7 +130,7 @@ class PolicyTest {
     }
 
     private Reason reason() {
-        return Ending.reason(StatusDraft.of(scene.restore(), Clock.systemUTC()));
+        return StatusDraft.of(scene.restore(), Clock.systemUTC()).reason();
     }
 
     private static String uid(Pod pod) {

@@ -145,7 +145,7 @@ class RestartTest {
             Instant end = Instant.now().plus(SOON);
             while (Instant.now().isBefore(end)) {
                 try {
-                    if (controller.advance(scene.restore()) instanceof Next.Over) {
+                    if (controller.advance(scene.restore()).isEmpty()) {
                         return OptionalInt.of(writes - mortal.left() - waits);
                     }
                 } catch (RuntimeException e) {

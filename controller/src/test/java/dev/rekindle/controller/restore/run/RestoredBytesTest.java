@@ -169,13 +169,15 @@ class RestoredBytesTest {
     private static void pinned(SetScene scene) {
         EtcdRestore created = scene.create(SetScene.RESTORE, "30m", false);
         StatusDraft draft = StatusDraft.of(created, Clock.systemUTC());
-        draft.preflight(new PreflightReport(
-                null, true, List.of(), List.of(), List.of(new PodRole(SetScene.POD, Role.MEMBER)), null));
+        draft.status()
+                .preflight(new PreflightReport(
+                        null, true, List.of(), List.of(), List.of(new PodRole(SetScene.POD, Role.MEMBER)), null));
         draft.pin(
                 new StoredObjectReport("d", "saved.db", null, 1024, "unknown", null, null, null, null),
                 unrecorded(),
                 SetScene.TOKEN);
-        draft.aftermath(new AftermathReport(null, null, null, null, null, 0L, null, List.of(), null, List.of()));
+        draft.status()
+                .aftermath(new AftermathReport(null, null, null, null, null, 0L, null, List.of(), null, List.of()));
         draft.say(RestorePhase.RESTORING, Reason.RUNNING, "settled");
         new StatusStore(scene.installed().controller()).write(created, draft);
     }
@@ -187,7 +189,7 @@ class RestoredBytesTest {
         try (var watches = new PodWatches(client, (namespace, name) -> {})) {
             Restoration controller = scene.controller(client, watches);
             Instant end = Instant.now().plus(SOON);
-            while (!(controller.advance(scene.restore()) instanceof Next.Over)
+            while (controller.advance(scene.restore()).isPresent()
                     && Instant.now().isBefore(end)) {
                 scene.ownerMakesPod();
                 scene.kubeletRuns(0, """

@@ -190,9 +190,9 @@ class RollingBackTest {
         StatusDraft draft = StatusDraft.of(restore, Clock.systemUTC());
         draft.say(RestorePhase.FAILED, Reason.DEADLINE_EXCEEDED, "it took too long");
 
-        draft.members(List.of(member(MemberState.BOOTING)));
+        draft.status().members(List.of(member(MemberState.BOOTING)));
         boolean before = TurningBack.isDue(new Run(restore, scene.observe(restore), draft));
-        draft.members(List.of(member(MemberState.PROVED)));
+        draft.status().members(List.of(member(MemberState.PROVED)));
         boolean after = TurningBack.isDue(new Run(restore, scene.observe(restore), draft));
 
         assertThat(before).isTrue();
@@ -300,8 +300,7 @@ class RollingBackTest {
 
     private void assertEnded(RestorePhase phase, Reason reason) {
         assertThat(scene.status().phase()).as("%s", scene.status()).isEqualTo(phase);
-        assertThat(Ending.reason(StatusDraft.of(scene.restore(), Clock.systemUTC())))
-                .isEqualTo(reason);
+        assertThat(StatusDraft.of(scene.restore(), Clock.systemUTC()).reason()).isEqualTo(reason);
         assertThat(scene.status().completionTime()).isNotNull();
         assertThat(scene.lock()).isEmpty();
         assertThat(wayBack()).isEmpty();

@@ -69,7 +69,7 @@ class SecondWriterTest {
             ownerWorks();
         });
 
-        assertThat(Ending.reason(StatusDraft.of(scene.restore(), Clock.systemUTC())))
+        assertThat(StatusDraft.of(scene.restore(), Clock.systemUTC()).reason())
                 .as("%s", scene.status())
                 .isEqualTo(Reason.POD_SLIPPED_THROUGH);
         assertThat(scene.status().message()).contains("took restore-localize out of the template", "managedFields");
@@ -108,7 +108,7 @@ class SecondWriterTest {
         try (var watches = new PodWatches(client, (namespace, name) -> {})) {
             Restoration controller = scene.controller(client, watches);
             Instant end = Instant.now().plus(SOON);
-            while (!(controller.advance(scene.restore()) instanceof Next.Over)) {
+            while (controller.advance(scene.restore()).isPresent()) {
                 assertThat(Instant.now()).as("%s", scene.status()).isBefore(end);
                 others.run();
             }

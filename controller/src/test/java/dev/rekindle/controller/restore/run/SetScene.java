@@ -220,13 +220,15 @@ final class SetScene {
 
     private EtcdRestore pinned(EtcdRestore created, String token, InjectionWay way) {
         StatusDraft draft = StatusDraft.of(created, Clock.systemUTC());
-        draft.preflight(
-                new PreflightReport(null, true, List.of(), List.of(), List.of(new PodRole(POD, Role.MEMBER)), way));
+        draft.status()
+                .preflight(new PreflightReport(
+                        null, true, List.of(), List.of(), List.of(new PodRole(POD, Role.MEMBER)), way));
         draft.pin(
                 new StoredObjectReport("d", "ns/etcd/some.db", null, 1024, "0".repeat(64), null, null, null, null),
                 snapshot,
                 token);
-        draft.aftermath(new AftermathReport(null, null, null, null, null, 0L, false, List.of(), null, List.of()));
+        draft.status()
+                .aftermath(new AftermathReport(null, null, null, null, null, 0L, false, List.of(), null, List.of()));
         draft.say(RestorePhase.RESTORING, Reason.RUNNING, "settled");
         return new StatusStore(installed.controller()).write(created, draft);
     }
@@ -249,15 +251,12 @@ final class SetScene {
     Restoration controller(KubernetesClient client, PodWatches watches, Clock clock) {
         return new Restoration(
                 this::observe,
-                new StatusStore(client),
-                new Steps(
-                        client,
-                        images,
-                        (restore, life) -> new IssuedTicket(new TreeMap<>(Map.of("url", "https://store/x")), life),
-                        new ThisEtcd(),
-                        watches,
-                        TrialLimits.USUAL,
-                        clock),
+                client,
+                images,
+                (restore, life) -> new IssuedTicket(new TreeMap<>(Map.of("url", "https://store/x")), life),
+                new ThisEtcd(),
+                watches,
+                TrialLimits.USUAL,
                 clock);
     }
 

@@ -25,7 +25,7 @@ class StatusStoreTest {
             EtcdRestore read = scene.pinned();
             var statuses = new StatusStore(scene.installed().controller());
             StatusDraft first = StatusDraft.of(read, Clock.systemUTC());
-            first.attempts(1);
+            first.status().attempts(1);
             StatusDraft second = StatusDraft.of(read, Clock.systemUTC());
             second.say(RestorePhase.FAILED, Reason.BOOT_FAILED, "another view");
 

@@ -212,7 +212,8 @@ class TemplateInjectionTest {
                   existingData: Archive
                 """.formatted(installed.namespace()), EtcdRestore.class);
         StatusDraft draft = StatusDraft.of(restore, Clock.systemUTC());
-        draft.preflight(new PreflightReport(null, true, List.of(), List.of(), List.of(), InjectionWay.TEMPLATE));
+        draft.status()
+                .preflight(new PreflightReport(null, true, List.of(), List.of(), List.of(), InjectionWay.TEMPLATE));
         restore.setStatus(draft.build());
         return restore;
     }

@@ -261,7 +261,7 @@ class TemplateRestoreTest {
     }
 
     private Reason reason() {
-        return Ending.reason(StatusDraft.of(scene.restore(), Clock.systemUTC()));
+        return StatusDraft.of(scene.restore(), Clock.systemUTC()).reason();
     }
 
     private String declared() {

@@ -55,7 +55,7 @@ class TemplateRightsTest {
         try (var watches = new PodWatches(client, (namespace, name) -> {})) {
             Restoration controller = scene.controller(client, watches);
             Instant end = Instant.now().plus(SOON);
-            while (!(controller.advance(scene.restore()) instanceof Next.Over)) {
+            while (controller.advance(scene.restore()).isPresent()) {
                 assertThat(Instant.now()).as("%s", scene.status()).isBefore(end);
                 others.run();
             }

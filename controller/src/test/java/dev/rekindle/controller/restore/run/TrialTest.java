@@ -315,8 +315,7 @@ class TrialTest {
     private void assertThatItEnded(RestorePhase phase, Reason reason) {
         assertThat(scene.status().terminal()).as("%s", scene.status()).isTrue();
         assertThat(scene.status().phase()).isEqualTo(phase);
-        assertThat(Ending.reason(StatusDraft.of(scene.restore(), Clock.systemUTC())))
-                .isEqualTo(reason);
+        assertThat(StatusDraft.of(scene.restore(), Clock.systemUTC()).reason()).isEqualTo(reason);
         assertThatNothingWasTouched();
         assertThat(scene.node().trials()).isEmpty();
         assertThat(scene.order()).isEmpty();

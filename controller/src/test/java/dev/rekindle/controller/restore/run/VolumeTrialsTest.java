@@ -49,8 +49,7 @@ class VolumeTrialsTest {
         advance(Duration.ZERO);
 
         assertThat(scene.status().phase()).as("%s", scene.status()).isEqualTo(RestorePhase.FAILED);
-        assertThat(Ending.reason(StatusDraft.of(scene.restore(), Clock.systemUTC())))
-                .isEqualTo(Reason.NO_SPACE);
+        assertThat(StatusDraft.of(scene.restore(), Clock.systemUTC()).reason()).isEqualTo(Reason.NO_SPACE);
         assertThat(scene.status().message())
                 .contains(
                         "PersistentVolumeClaim/data-etcd-0 has too little room",
