@@ -54,43 +54,43 @@ final class Calling implements RestoreStep {
     }
 
     @Override
-    public StepResult run(Run run) throws InterruptedException {
-        RestoreInjection order = orders.find(run.restore()).orElse(null);
+    public StepResult run(Run context) throws InterruptedException {
+        RestoreInjection order = orders.find(context.restore()).orElse(null);
         if (order == null) {
             return new StepResult.Again();
         }
-        List<Pod> strangers = run.uninjectedPods(run.roles());
-        if (run.attempts() == 0) {
-            return firstTime(run, order);
+        List<Pod> strangers = context.uninjectedPods(context.roles());
+        if (context.attempts() == 0) {
+            return firstTime(context, order);
         }
-        if (template.needsPatch(run, order, OrderedRole.MEMBER)) {
-            return again(run, order);
+        if (template.needsPatch(context, order, OrderedRole.MEMBER)) {
+            return again(context, order);
         }
         watches.ensure(
-                run,
-                run.roles(),
+                context,
+                context.roles(),
                 strangers.stream().filter(pod -> wasBefore(pod, order)).toList());
-        int slipped = watches.slipped(run.restore())
+        int slipped = watches.slipped(context.restore())
                 + Math.toIntExact(strangers.stream()
-                        .filter(pod -> !watches.isOld(run.restore(), pod))
+                        .filter(pod -> !watches.isOld(context.restore(), pod))
                         .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
                         .filter(pod -> removal.remove(pod, Haste.AT_ONCE))
                         .count());
         if (slipped > 0) {
-            return slippedThrough(run, slipped);
+            return slippedThrough(context, slipped);
         }
-        createTarget(run);
-        dismiss(run, strangers);
+        createTarget(context);
+        dismiss(context, strangers);
         return new StepResult.Done();
     }
 
-    private StepResult firstTime(Run run, RestoreInjection order) throws InterruptedException {
-        Optional<String> problem = handshake.ask(run, order, OrderedRole.MEMBER);
+    private StepResult firstTime(Run context, RestoreInjection order) throws InterruptedException {
+        Optional<String> problem = handshake.ask(context, order, OrderedRole.MEMBER);
         if (problem.isPresent()) {
             return new StepResult.Wait(
                     Reason.WAITING_FOR_POLICY, "nothing was touched yet: the API server reports: " + problem.get());
         }
-        run.status().attempts(1);
+        context.status().attempts(1);
         return new StepResult.Again();
     }
 
@@ -98,30 +98,31 @@ final class Calling implements RestoreStep {
      * Adds the init container to a template that lacks it. Members are only reported while it is there, so reported
      * members mean that another writer removed it. Pods cannot show this, because the gate rejects those without it.
      */
-    private StepResult again(Run run, RestoreInjection order) {
-        if (!run.status().members().isEmpty()) {
-            run.status().attempts(run.attempts() + 1);
+    private StepResult again(Run context, RestoreInjection order) {
+        if (!context.status().members().isEmpty()) {
+            context.status().attempts(context.attempts() + 1);
         }
-        if (run.attempts() > MOST_ATTEMPTS) {
+        if (context.attempts() > MOST_ATTEMPTS) {
             return new StepResult.Failed(
                     Reason.POD_SLIPPED_THROUGH,
                     "another writer removed " + InjectedPod.LOCALIZE + " from the template of "
-                            + run.target().reference().text() + " " + (run.attempts() - 1)
+                            + context.target().reference().text() + " " + (context.attempts() - 1)
                             + " times; pause the tool that manages this object (see metadata.managedFields) during a restore");
         }
-        template.apply(run.target(), order, OrderedRole.MEMBER);
+        template.apply(context.target(), order, OrderedRole.MEMBER);
         return new StepResult.Again();
     }
 
-    private static StepResult slippedThrough(Run run, int slipped) {
-        run.status().attempts(run.attempts() + slipped);
-        return run.attempts() <= MOST_ATTEMPTS
+    private static StepResult slippedThrough(Run context, int slipped) {
+        context.status().attempts(context.attempts() + slipped);
+        return context.attempts() <= MOST_ATTEMPTS
                 ? new StepResult.Again()
                 : new StepResult.Failed(
                         Reason.POD_SLIPPED_THROUGH,
-                        "pods of " + run.target().reference().text() + " were created without " + InjectedPod.LOCALIZE
+                        "pods of " + context.target().reference().text() + " were created without "
+                                + InjectedPod.LOCALIZE
                                 + " "
-                                + (run.attempts() - 1)
+                                + (context.attempts() - 1)
                                 + " times, and were deleted before their etcd started; check for a webhook or policy that"
                                 + " changes init containers");
     }
@@ -130,14 +131,15 @@ final class Calling implements RestoreStep {
      * Deletes the old pods, joiners before the seed. A joiner that still runs could mistake the new seed for the old
      * one.
      */
-    private void dismiss(Run run, List<Pod> strangers) {
-        List<Pod> others = strangers.stream().filter(pod -> !isSeed(run, pod)).toList();
-        List<Pod> next = others.isEmpty() || run.joiners().isEmpty() ? strangers : others;
+    private void dismiss(Run context, List<Pod> strangers) {
+        List<Pod> others =
+                strangers.stream().filter(pod -> !isSeed(context, pod)).toList();
+        List<Pod> next = others.isEmpty() || context.joiners().isEmpty() ? strangers : others;
         removal.deleteAll(next, Haste.ORDERLY);
     }
 
-    private static boolean isSeed(Run run, Pod pod) {
-        return run.roles().stream()
+    private static boolean isSeed(Run context, Pod pod) {
+        return context.roles().stream()
                 .anyMatch(role -> role.role() == Role.SEED
                         && role.pod().equals(pod.getMetadata().getName()));
     }
@@ -151,18 +153,18 @@ final class Calling implements RestoreStep {
     }
 
     /** Creates the EtcdCluster for {@code mode: Created} if it is missing, with the lock already set. */
-    private void createTarget(Run run) {
-        EtcdClusterTarget wanted = run.restore().getSpec().target().etcdCluster();
+    private void createTarget(Run context) {
+        EtcdClusterTarget wanted = context.restore().getSpec().target().etcdCluster();
         if (wanted == null
                 || wanted.mode() != TargetMode.CREATED
-                || run.target().exists()) {
+                || context.target().exists()) {
             return;
         }
         EtcdClusterTemplate template = wanted.template();
         if (template == null) {
             throw new IllegalStateException("mode: Created without a template, which the CRD rejects");
         }
-        TargetReference target = run.target().reference();
+        TargetReference target = context.target().reference();
         var cluster = new GenericKubernetesResource();
         cluster.setApiVersion(target.apiVersion());
         cluster.setKind(target.kind());
@@ -171,7 +173,7 @@ final class Calling implements RestoreStep {
                 .withNamespace(target.namespace())
                 .withLabels(template.labels())
                 .withAnnotations(Optional.ofNullable(template.annotations()).orElse(Map.of()))
-                .addToAnnotations(RestoreLock.ANNOTATION, run.lock().text())
+                .addToAnnotations(RestoreLock.ANNOTATION, context.lock().text())
                 .build());
         cluster.setAdditionalProperty("spec", template.spec());
         try {

@@ -22,13 +22,13 @@ final class ClusterGuard {
     }
 
     /** Creates the guard if the target needs one and has none. Returns whether the target needs one and has it now. */
-    boolean createIfWanted(Run run) {
-        return isWanted(run) && (stands(run.target()) || ensure(run.target(), Optional.empty()));
+    boolean createIfWanted(Run context) {
+        return isWanted(context) && (stands(context.target()) || ensure(context.target(), Optional.empty()));
     }
 
-    private static boolean isWanted(Run run) {
-        return run.restore().getSpec().bootstrapGuard() == GuardChoice.AUTO
-                && switch (run.target().layout()) {
+    private static boolean isWanted(Run context) {
+        return context.restore().getSpec().bootstrapGuard() == GuardChoice.AUTO
+                && switch (context.target().layout()) {
                     case OPERATOR_STATEFUL_SET, OPERATOR_BARE_PODS -> true;
                     case PLAIN_STATEFUL_SET, OTHER -> false;
                 };

@@ -45,17 +45,17 @@ final class Completion implements RestoreStep {
      * Returns {@code Done} when the cluster is complete, its pods match their owner's spec, and only the guard is left.
      */
     @Override
-    public StepResult run(Run run) throws ProblemException {
-        boolean guarded = guard.createIfWanted(run);
-        return switch (look(run)) {
+    public StepResult run(Run context) throws ProblemException {
+        boolean guarded = guard.createIfWanted(context);
+        return switch (look(context)) {
             case Wholeness.Found.Split(String message) ->
                 new StepResult.Failed(Reason.PROOF_FAILED, message + "; do not use it");
-            case Wholeness.Found.Growing(String message) -> scaleOut(run, message);
+            case Wholeness.Found.Growing(String message) -> scaleOut(context, message);
             case Wholeness.Found.Whole(String initialCluster) -> {
                 if (guarded) {
-                    guard.ensure(run.target(), Optional.of(initialCluster));
+                    guard.ensure(context.target(), Optional.of(initialCluster));
                 }
-                yield whole(run, guarded);
+                yield finish(context, guarded);
             }
         };
     }
@@ -64,11 +64,11 @@ final class Completion implements RestoreStep {
      * Skips the hashes during a rollout. They are compared before the first pod is deleted and after the last one is
      * back.
      */
-    private Wholeness.Found look(Run run) throws ProblemException {
-        Wholeness.Found found = wholeness.members(run);
-        boolean between =
-                !Renewing.due(run).isEmpty() && orders.find(run.restore()).isEmpty();
-        return found instanceof Wholeness.Found.Whole whole && !between ? wholeness.hashes(run, whole) : found;
+    private Wholeness.Found look(Run context) throws ProblemException {
+        Wholeness.Found found = wholeness.members(context);
+        boolean between = !Renewing.due(context).isEmpty()
+                && orders.find(context.restore()).isEmpty();
+        return found instanceof Wholeness.Found.Whole whole && !between ? wholeness.hashes(context, whole) : found;
     }
 
     /**
@@ -76,16 +76,16 @@ final class Completion implements RestoreStep {
      *
      * @param message what the cluster still lacks
      */
-    private StepResult scaleOut(Run run, String message) throws ProblemException {
-        if (!run.joiners().isEmpty()) {
-            orders.ensure(run.restore(), InjectionOrder.joiners(run));
+    private StepResult scaleOut(Run context, String message) throws ProblemException {
+        if (!context.joiners().isEmpty()) {
+            orders.ensure(context.restore(), InjectionOrder.joiners(context));
         }
-        orders.withdrawFirst(run.restore());
+        orders.withdrawFirst(context.restore());
         // A joiner that starts with its old data would wait for the old cluster forever.
-        watches.ensure(run, run.joiners(), List.of());
-        removal.deleteAll(run.uninjectedPods(run.joiners()), Haste.AT_ONCE);
-        updateJoiners(run, member -> latest(run, member));
-        return run.news().stream()
+        watches.ensure(context, context.joiners(), List.of());
+        removal.deleteAll(context.uninjectedPods(context.joiners()), Haste.AT_ONCE);
+        updateJoiners(context, member -> latest(context, member));
+        return context.news().stream()
                 .filter(news -> !news.isRestored())
                 .flatMap(news -> news.refusal().stream()
                         .<StepResult>map(end ->
@@ -97,32 +97,33 @@ final class Completion implements RestoreStep {
                                 + message));
     }
 
-    private StepResult whole(Run run, boolean guarded) {
-        release.injection(run.restore());
-        List<Pod> due = Renewing.due(run);
+    private StepResult finish(Run context, boolean guarded) {
+        release.injection(context.restore());
+        List<Pod> due = Renewing.due(context);
         if (!due.isEmpty()) {
-            return new StepResult.Wait(Reason.RUNNING, "the restored members are verified; " + renewing.take(run, due));
+            return new StepResult.Wait(
+                    Reason.RUNNING, "the restored members are verified; " + renewing.take(context, due));
         }
-        release.lock(run.restore(), run.target().reference());
-        updateJoiners(run, member -> joined(latest(run, member)));
-        run.status().aftermath(Aftermath.completed(run.status().aftermath(), guarded));
-        String message = "restored " + run.target().reference().text() + " at revision "
-                + run.snapshot().revision() + (run.bump() > 0 ? " raised by " + run.bump() : "")
+        release.lock(context.restore(), context.target().reference());
+        updateJoiners(context, member -> joined(latest(context, member)));
+        context.status().aftermath(Aftermath.completed(context.status().aftermath(), guarded));
+        String message = "restored " + context.target().reference().text() + " at revision "
+                + context.snapshot().revision() + (context.bump() > 0 ? " raised by " + context.bump() : "")
                 + "; see status.aftermath for the next steps";
-        run.draft().end(RestorePhase.COMPLETED, Reason.COMPLETED, message);
+        context.draft().end(RestorePhase.COMPLETED, Reason.COMPLETED, message);
         return new StepResult.Done();
     }
 
-    private static void updateJoiners(Run run, UnaryOperator<RestoredMember> update) {
-        run.status()
-                .members(run.status().members().stream()
+    private static void updateJoiners(Run context, UnaryOperator<RestoredMember> update) {
+        context.status()
+                .members(context.status().members().stream()
                         .map(member -> member.role() == Role.JOINER ? update.apply(member) : member)
                         .toList());
     }
 
     /** The last joiner may have reported its archive since the status was written. */
-    private static RestoredMember latest(Run run, RestoredMember member) {
-        return run.news().stream()
+    private static RestoredMember latest(Run context, RestoredMember member) {
+        return context.news().stream()
                 .filter(news -> news.role().pod().equals(member.pod()))
                 .findFirst()
                 .map(news -> news.report(Optional.of(member)))

@@ -26,9 +26,9 @@ final class Ending implements RestoreStep {
     }
 
     @Override
-    public StepResult run(Run run) {
-        StatusDraft draft = run.draft();
-        return cleanUp(run)
+    public StepResult run(Run context) {
+        StatusDraft draft = context.draft();
+        return cleanUp(context)
                 .map(state -> finish(draft, state))
                 .orElseGet(() -> new StepResult.Wait(draft.reason(), draft.message()));
     }
@@ -45,13 +45,13 @@ final class Ending implements RestoreStep {
     }
 
     /** Returns a description of the target's final state, or empty while the cleanup has to wait. */
-    private Optional<String> cleanUp(Run run) {
-        List<MemberNews> news = run.news();
+    private Optional<String> cleanUp(Run context) {
+        List<MemberNews> news = context.news();
         boolean restored = news.stream().anyMatch(one -> one.isRestored() && one.isDone());
         if (restored) {
-            guard.createIfWanted(run);
+            guard.createIfWanted(context);
         }
-        release.injection(run.restore());
+        release.injection(context.restore());
         List<MemberNews> injected =
                 news.stream().filter(one -> one.pod().isPresent()).toList();
         if (injected.stream()
@@ -59,37 +59,37 @@ final class Ending implements RestoreStep {
             return Optional.empty();
         }
         boolean changed = injected.stream().anyMatch(MemberNews::isDone);
-        if (!injected.isEmpty() && !changed && run.isInPlace()) {
-            if (!handshake.isForgotten(run)) {
+        if (!injected.isEmpty() && !changed && context.isInPlace()) {
+            if (!handshake.isForgotten(context)) {
                 return Optional.empty();
             }
             injected.forEach(one -> removal.remove(one.pod().orElseThrow(), Haste.ORDERLY));
         }
-        String state = state(run, injected, changed);
-        release.lock(run.restore(), run.target().reference());
+        String state = state(context, injected, changed);
+        release.lock(context.restore(), context.target().reference());
         return Optional.of(state);
     }
 
-    private static String state(Run run, List<MemberNews> injected, boolean changed) {
-        String target = run.target().reference().text();
-        if (run.attempts() == 0) {
+    private static String state(Run context, List<MemberNews> injected, boolean changed) {
+        String target = context.target().reference().text();
+        if (context.attempts() == 0) {
             return target + " was not touched";
         }
         String archives = ReturnInstructions.archives(
-                run, run.roles().stream().map(PodRole::pod).toList());
+                context, context.roles().stream().map(PodRole::pod).toList());
         if (changed || !archives.isEmpty()) {
             String done = injected.stream()
                     .filter(MemberNews::isDone)
                     .map(one -> one.role().pod())
                     .collect(Collectors.joining(", "));
             return target + ": " + (done.isEmpty() ? "none" : done) + " of "
-                    + run.roles().size()
+                    + context.roles().size()
                     + " members finished the init container; the others were not restored"
                     + archives
-                    + Renewing.left(run);
+                    + Renewing.left(context);
         }
-        if (run.isInPlace()) {
-            return target + ": no pod reported a change to its volume; " + ReturnInstructions.unchanged(run);
+        if (context.isInPlace()) {
+            return target + ": no pod reported a change to its volume; " + ReturnInstructions.unchanged(context);
         }
         return injected.isEmpty()
                 ? target + ": none of its pods had been created"

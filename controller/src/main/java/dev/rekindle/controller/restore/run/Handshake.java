@@ -45,17 +45,17 @@ final class Handshake {
      * @param role the role of all pods under template injection
      * @return the problem, or empty if there is none
      */
-    Optional<String> ask(Run run, RestoreInjection order, OrderedRole role) throws InterruptedException {
+    Optional<String> ask(Run context, RestoreInjection order, OrderedRole role) throws InterruptedException {
         Predicate<Pod> injected = role == OrderedRole.ROLLBACK
-                ? pod -> InjectedPod.isForWayBack(pod, run.token())
-                : pod -> InjectedPod.bears(pod, run.token());
-        String probe = InjectionOrder.probe(run.target());
-        return switch (run.way()) {
-            case ADMISSION -> ask(run.target().shape(), probe, injected);
+                ? pod -> InjectedPod.isForWayBack(pod, context.token())
+                : pod -> InjectedPod.bears(pod, context.token());
+        String probe = InjectionOrder.probe(context.target());
+        return switch (context.way()) {
+            case ADMISSION -> ask(context.target().shape(), probe, injected);
             case TEMPLATE -> {
                 try {
-                    Pod templated = PodShape.templated(template.tried(run.target(), order, role), 0);
-                    yield askGate(run.target().shape(), templated, probe, injected);
+                    Pod templated = PodShape.templated(template.tried(context.target(), order, role), 0);
+                    yield askGate(context.target().shape(), templated, probe, injected);
                 } catch (KubernetesClientException e) {
                     yield Optional.of(TemplateInjection.rejection(e));
                 }
@@ -134,12 +134,12 @@ final class Handshake {
      * Returns whether every API server has stopped applying the injection, so that a recreated pod matches its owner's
      * spec.
      */
-    boolean isForgotten(Run run) {
-        Pod pod = probe(run.target().shape(), InjectionOrder.probe(run.target()));
+    boolean isForgotten(Run context) {
+        Pod pod = probe(context.target().shape(), InjectionOrder.probe(context.target()));
         List<String> addresses = servers.addresses();
         for (String address : addresses.isEmpty() ? List.of("") : addresses) {
             try (KubernetesClient server = address.isEmpty() ? servers.anyOfThem() : servers.to(address)) {
-                Optional<String> refusal = refusal(server, pod, tried -> InjectedPod.bears(tried, run.token()));
+                Optional<String> refusal = refusal(server, pod, tried -> InjectedPod.bears(tried, context.token()));
                 if (refusal.isEmpty() || refusal.get().contains(GATE)) {
                     return false;
                 }

@@ -42,38 +42,45 @@ final class InjectionOrder {
         return target.podOwner().name() + PROBE;
     }
 
-    static RestoreInjection first(Run run) {
-        long members =
-                run.roles().stream().filter(role -> role.role() == Role.MEMBER).count();
+    static RestoreInjection first(Run context) {
+        long members = context.roles().stream()
+                .filter(role -> role.role() == Role.MEMBER)
+                .count();
         return of(
-                run,
-                run.restore().getMetadata().getName(),
-                ordered(run.roles()),
-                run.target().deadlockedBy(members),
-                held(run));
+                context,
+                context.restore().getMetadata().getName(),
+                ordered(context.roles()),
+                context.target().deadlockedBy(members),
+                held(context));
     }
 
     /**
      * Returns the joiners that keep their old data until the seed is verified, because a rollback could not recreate
      * their pods. A StatefulSet recreates all its pods, so it needs none.
      */
-    private static List<String> held(Run run) {
-        return run.target().layout() == OwnerLayout.OPERATOR_BARE_PODS
-                ? run.joiners().stream().map(PodRole::pod).toList()
+    private static List<String> held(Run context) {
+        return context.target().layout() == OwnerLayout.OPERATOR_BARE_PODS
+                ? context.joiners().stream().map(PodRole::pod).toList()
                 : List.of();
     }
 
-    static RestoreInjection joiners(Run run) {
-        return of(run, run.restore().getMetadata().getName() + JOINERS, ordered(run.joiners()), List.of(), List.of());
+    static RestoreInjection joiners(Run context) {
+        return of(
+                context,
+                context.restore().getMetadata().getName() + JOINERS,
+                ordered(context.joiners()),
+                List.of(),
+                List.of());
     }
 
-    static RestoreInjection wayBack(Run run) {
-        Stream<String> pods = Stream.concat(run.roles().stream().map(PodRole::pod), Stream.of(probe(run.target())));
+    static RestoreInjection wayBack(Run context) {
+        Stream<String> pods =
+                Stream.concat(context.roles().stream().map(PodRole::pod), Stream.of(probe(context.target())));
         return of(
-                run,
-                run.restore().getMetadata().getName() + WAY_BACK,
+                context,
+                context.restore().getMetadata().getName() + WAY_BACK,
                 pods.map(pod -> new OrderedPod(pod, OrderedRole.ROLLBACK)).toList(),
-                run.target().deadlockedBy(run.roles().size()),
+                context.target().deadlockedBy(context.roles().size()),
                 List.of());
     }
 
@@ -90,9 +97,9 @@ final class InjectionOrder {
     }
 
     private static RestoreInjection of(
-            Run run, String name, List<OrderedPod> roles, List<QuorumProbe> deadlock, List<String> held) {
-        EtcdRestore restore = run.restore();
-        TargetFacts target = run.target();
+            Run context, String name, List<OrderedPod> roles, List<QuorumProbe> deadlock, List<String> held) {
+        EtcdRestore restore = context.restore();
+        TargetFacts target = context.target();
         List<String> pods = Stream.concat(roles.stream().map(OrderedPod::pod), Stream.of(probe(target)))
                 .distinct()
                 .toList();
@@ -100,7 +107,7 @@ final class InjectionOrder {
         order.setMetadata(Owned.by(restore, name));
         order.setSpec(new RestoreInjectionSpec(
                 restore.getMetadata().getName(),
-                run.token(),
+                context.token(),
                 target.container(),
                 pods,
                 roles,

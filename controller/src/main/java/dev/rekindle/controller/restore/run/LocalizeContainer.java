@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param container the init container
  * @param ticket the volume with the ticket
  */
-record LocalizeContainer(Container container, Volume ticket) {
+public record LocalizeContainer(Container container, Volume ticket) {
     static final String TICKET = "rekindle-ticket";
     static final String TICKET_DIRECTORY = "/rekindle/ticket";
     static final int READABLE_BY_ALL = 0444;

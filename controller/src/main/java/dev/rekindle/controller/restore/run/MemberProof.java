@@ -24,8 +24,8 @@ record MemberProof(ExpectedData expected, Optional<String> clusterId) {
     private static final Duration HASHING = Duration.ofMinutes(5);
 
     /** Verifies the first or only member. */
-    ProofResult of(EtcdConnection etcd) throws EtcdException {
-        return of(etcd, expected.revision());
+    ProofResult verify(EtcdConnection etcd) throws EtcdException {
+        return verify(etcd, expected.revision());
     }
 
     /**
@@ -34,7 +34,7 @@ record MemberProof(ExpectedData expected, Optional<String> clusterId) {
      * @param hashed the revision at which another member was hashed; the latest revision keeps changing while clients
      *     write
      */
-    ProofResult of(EtcdConnection etcd, long hashed) throws EtcdException {
+    ProofResult verify(EtcdConnection etcd, long hashed) throws EtcdException {
         MemberStatus status = etcd.maintenance().status();
         String found = Long.toHexString(status.clusterId());
         if (clusterId.isPresent() && !clusterId.get().equals(found)) {

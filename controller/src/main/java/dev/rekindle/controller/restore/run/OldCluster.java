@@ -38,7 +38,7 @@ final class OldCluster {
      * @param size the size of the whole cluster
      * @param restored the restored cluster's ID in hex, if known
      */
-    Found look(Run run, List<Pod> pods, int size, Optional<String> restored) throws ProblemException {
+    Found look(Run context, List<Pod> pods, int size, Optional<String> restored) throws ProblemException {
         var answers = new ArrayList<Answer>();
         var failures = new ArrayList<String>();
         for (Pod pod : pods) {
@@ -49,8 +49,8 @@ final class OldCluster {
             }
             try {
                 MemberStatus status = etcd.ask(
-                        run.restore(),
-                        run.target(),
+                        context.restore(),
+                        context.target(),
                         pod,
                         connection -> connection.maintenance().status());
                 answers.add(new Answer(name, status.clusterId(), status.leader()));

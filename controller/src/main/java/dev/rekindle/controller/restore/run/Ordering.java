@@ -18,26 +18,26 @@ final class Ordering implements RestoreStep {
     }
 
     @Override
-    public StepResult run(Run run) throws ProblemException {
-        Optional<RestoreInjection> there = orders.find(run.restore());
+    public StepResult run(Run context) throws ProblemException {
+        Optional<RestoreInjection> there = orders.find(context.restore());
         if (there.isEmpty()) {
-            orders.ensure(run.restore(), InjectionOrder.first(run));
-        } else if (!InjectionOrder.fits(there.get(), run.target()) && run.isNewTarget()) {
+            orders.ensure(context.restore(), InjectionOrder.first(context));
+        } else if (!InjectionOrder.fits(there.get(), context.target()) && context.isNewTarget()) {
             // The owner was guessed before the target existed, and wrongly. The gate has rejected its pods so far.
-            orders.withdrawFirst(run.restore());
-            run.status().attempts(0);
+            orders.withdrawFirst(context.restore());
+            context.status().attempts(0);
             return new StepResult.Again();
-        } else if (!InjectionOrder.fits(there.get(), run.target())) {
+        } else if (!InjectionOrder.fits(there.get(), context.target())) {
             return new StepResult.Failed(
                     Reason.TARGET_CHANGED,
-                    "the pods of " + run.target().reference().text()
+                    "the pods of " + context.target().reference().text()
                             + " have a different owner than when the restore started (expected "
                             + there.get().getSpec().owner() + ", found "
-                            + run.target().podOwner()
+                            + context.target().podOwner()
                             + "); create another EtcdRestore");
         }
-        if (!run.joiners().isEmpty()) {
-            guard.forgetMembers(run.target());
+        if (!context.joiners().isEmpty()) {
+            guard.forgetMembers(context.target());
         }
         return new StepResult.Done();
     }

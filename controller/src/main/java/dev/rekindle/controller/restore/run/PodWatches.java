@@ -54,18 +54,18 @@ public final class PodWatches implements AutoCloseable {
      * @param pods the names of the pods that must be injected
      * @param old the UIDs of pods that predate the injection, which the watch does not delete
      */
-    private record Watched(Run run, Set<String> pods, Set<String> old, AtomicInteger slipped) {
+    private record Watched(Run context, Set<String> pods, Set<String> old, AtomicInteger slipped) {
 
         EtcdRestore restore() {
-            return run.restore();
+            return context.restore();
         }
 
         /** Returns whether the pod should have been injected but was not. */
         boolean hasSlipped(Pod pod) {
             return pod.getMetadata().getDeletionTimestamp() == null
                     && !old.contains(pod.getMetadata().getUid())
-                    && isOwned(pod, run.target().podOwner())
-                    && !InjectedPod.bears(pod, run.token());
+                    && isOwned(pod, context.target().podOwner())
+                    && !InjectedPod.bears(pod, context.token());
         }
 
         private static boolean isOwned(Pod pod, PodOwner owner) {
@@ -77,16 +77,16 @@ public final class PodWatches implements AutoCloseable {
     }
 
     /** Starts a watch unless one is running for the same pods. */
-    void ensure(Run run, List<PodRole> roles, List<Pod> old) {
+    void ensure(Run context, List<PodRole> roles, List<Pod> old) {
         Set<String> names = roles.stream().map(PodRole::pod).collect(Collectors.toSet());
-        String uid = run.restore().getMetadata().getUid();
+        String uid = context.restore().getMetadata().getUid();
         Watched there = watched.get(uid);
         if (there != null && there.pods().equals(names)) {
             return;
         }
-        end(run.restore());
+        end(context.restore());
         var one = new Watched(
-                run,
+                context,
                 names,
                 old.stream().map(pod -> pod.getMetadata().getUid()).collect(Collectors.toSet()),
                 new AtomicInteger());
@@ -94,7 +94,7 @@ public final class PodWatches implements AutoCloseable {
         handles.put(
                 one,
                 client.pods()
-                        .inNamespace(run.restore().getMetadata().getNamespace())
+                        .inNamespace(context.restore().getMetadata().getNamespace())
                         .watch(new Look(one)));
     }
 

@@ -25,15 +25,15 @@ final class Proving implements RestoreStep {
     }
 
     @Override
-    public StepResult run(Run run) throws ProblemException {
+    public StepResult run(Run context) throws ProblemException {
         var proofs = new ArrayList<ProofResult.Proved>();
         var members = new ArrayList<RestoredMember>();
-        for (MemberNews news : run.news()) {
+        for (MemberNews news : context.news()) {
             if (!news.isRestored()) {
-                members.add(run.report(news));
+                members.add(context.report(news));
                 continue;
             }
-            ProofResult result = prove(run, news.pod().orElseThrow(), proofs);
+            ProofResult result = prove(context, news.pod().orElseThrow(), proofs);
             switch (result) {
                 case ProofResult.Broken(Reason reason, String message) -> {
                     return new StepResult.Failed(reason, news.role().pod() + ": " + message);
@@ -43,14 +43,14 @@ final class Proving implements RestoreStep {
                 }
                 case ProofResult.Proved proved -> {
                     proofs.add(proved);
-                    members.add(proved(run.report(news), proved));
+                    members.add(proved(context.report(news), proved));
                 }
             }
         }
-        return agreed(run, proofs, members);
+        return agreed(context, proofs, members);
     }
 
-    private static StepResult agreed(Run run, List<ProofResult.Proved> proofs, List<RestoredMember> members) {
+    private static StepResult agreed(Run context, List<ProofResult.Proved> proofs, List<RestoredMember> members) {
         ProofResult.Proved first = proofs.getFirst();
         for (ProofResult.Proved other : proofs) {
             Hash hash = other.hash();
@@ -68,49 +68,49 @@ final class Proving implements RestoreStep {
                 return new StepResult.Wait(Reason.RUNNING, "the members were hashed at different revisions; retrying");
             }
         }
-        run.status().members(members);
-        restoredPods(run).findFirst().ifPresent(pod -> run.status().snapshot(contents(run, pod)));
-        run.news().stream()
+        context.status().members(members);
+        restoredPods(context).findFirst().ifPresent(pod -> context.status().snapshot(contents(context, pod)));
+        context.news().stream()
                 .flatMapToLong(news -> news.end().map(LocalizeEnd::elapsedMillis).orElse(OptionalLong.empty()).stream())
                 .max()
-                .ifPresent(slowest -> run.status()
+                .ifPresent(slowest -> context.status()
                         .timings(RestoreTimingsBuilder.builder()
                                 .localizeMilliseconds(slowest)
                                 .build()));
-        run.status().aftermath(Aftermath.restored(run.status().aftermath(), first));
+        context.status().aftermath(Aftermath.restored(context.status().aftermath(), first));
         String message = "the restored members are verified; waiting for the cluster to reach its full size";
-        run.draft().say(RestorePhase.PROVING, Reason.RUNNING, message);
+        context.draft().say(RestorePhase.PROVING, Reason.RUNNING, message);
         return new StepResult.Done();
     }
 
     /** Returns the snapshot as recorded with the backup, or else as the init container found it. */
-    private static SnapshotReport contents(Run run, Pod pod) {
+    private static SnapshotReport contents(Run context, Pod pod) {
         return RestoredBytes.of(pod)
-                .map(bytes -> bytes.complete(run.snapshot()))
-                .orElse(run.snapshot());
+                .map(bytes -> bytes.complete(context.snapshot()))
+                .orElse(context.snapshot());
     }
 
     /** All members are restored from the same bytes, so the result of one init container is valid for all. */
-    private static ExpectedData expected(Run run, Pod pod) {
-        return restoredPods(run)
+    private static ExpectedData expected(Run context, Pod pod) {
+        return restoredPods(context)
                 .flatMap(restored -> ExpectedData.of(restored).stream())
                 .findFirst()
-                .orElseGet(() -> ExpectedData.recorded(contents(run, pod), run.bump()));
+                .orElseGet(() -> ExpectedData.recorded(contents(context, pod), context.bump()));
     }
 
-    private ProofResult prove(Run run, Pod pod, List<ProofResult.Proved> before) throws ProblemException {
+    private ProofResult prove(Run context, Pod pod, List<ProofResult.Proved> before) throws ProblemException {
         if (pod.getStatus() == null || pod.getStatus().getPodIP() == null) {
             return new ProofResult.NotYet(Reason.WAITING_FOR_PODS, "has no address yet");
         }
-        var proof = new MemberProof(expected(run, pod), run.restoredClusterId());
+        var proof = new MemberProof(expected(context, pod), context.restoredClusterId());
         try {
             return etcd.ask(
-                    run.restore(),
-                    run.target(),
+                    context.restore(),
+                    context.target(),
                     pod,
                     member -> before.isEmpty()
-                            ? proof.of(member)
-                            : proof.of(member, before.getFirst().hash().revision()));
+                            ? proof.verify(member)
+                            : proof.verify(member, before.getFirst().hash().revision()));
         } catch (EtcdException e) {
             return new ProofResult.NotYet(Reason.RUNNING, String.valueOf(e.getMessage()));
         }
@@ -124,7 +124,7 @@ final class Proving implements RestoreStep {
                 .build();
     }
 
-    private static Stream<Pod> restoredPods(Run run) {
-        return run.news().stream().filter(MemberNews::isRestored).flatMap(news -> news.pod().stream());
+    private static Stream<Pod> restoredPods(Run context) {
+        return context.news().stream().filter(MemberNews::isRestored).flatMap(news -> news.pod().stream());
     }
 }

@@ -43,24 +43,24 @@ final class Recalling {
      *
      * @return what to wait for, or empty once only rollback pods are left
      */
-    Optional<String> take(Run run) throws ProblemException, InterruptedException {
+    Optional<String> take(Run context) throws ProblemException, InterruptedException {
         // Create before deleting. While both injections exist, the gate rejects every pod. With neither, a pod would
         // start uninjected.
-        RestoreInjection order = orders.ensure(run.restore(), InjectionOrder.wayBack(run));
-        orders.withdrawWayForth(run.restore());
-        tickets.remove(run.restore());
-        if (template.needsPatch(run, order, OrderedRole.ROLLBACK)) {
-            template.apply(run.target(), order, OrderedRole.ROLLBACK);
+        RestoreInjection order = orders.ensure(context.restore(), InjectionOrder.wayBack(context));
+        orders.withdrawWayForth(context.restore());
+        tickets.remove(context.restore());
+        if (template.needsPatch(context, order, OrderedRole.ROLLBACK)) {
+            template.apply(context.target(), order, OrderedRole.ROLLBACK);
             return Optional.of(
-                    "updating the template of " + run.target().reference().text() + " for the rollback");
+                    "updating the template of " + context.target().reference().text() + " for the rollback");
         }
-        List<Pod> others = run.pods()
-                .filter(pod -> !InjectedPod.isForWayBack(pod, run.token()))
+        List<Pod> others = context.pods()
+                .filter(pod -> !InjectedPod.isForWayBack(pod, context.token()))
                 .toList();
         if (others.isEmpty()) {
             return Optional.empty();
         }
-        Optional<String> problem = handshake.ask(run, order, OrderedRole.ROLLBACK);
+        Optional<String> problem = handshake.ask(context, order, OrderedRole.ROLLBACK);
         if (problem.isPresent()) {
             return Optional.of("the API server reports: " + problem.get());
         }

@@ -20,21 +20,21 @@ final class Renewing {
     }
 
     /** Returns this restore's pods that differ from their owner's spec, by ordinal. */
-    static List<Pod> due(Run run) {
-        return run.pods()
-                .filter(pod -> InjectedPod.bears(pod, run.token()))
-                .filter(pod -> run.way() == InjectionWay.TEMPLATE
-                        || !run.target().liftedFrom(pod).isEmpty())
+    static List<Pod> due(Run context) {
+        return context.pods()
+                .filter(pod -> InjectedPod.bears(pod, context.token()))
+                .filter(pod -> context.way() == InjectionWay.TEMPLATE
+                        || !context.target().liftedFrom(pod).isEmpty())
                 .toList();
     }
 
     /** Describes the outdated pods for the final message. Empty if there are none. */
-    static String left(Run run) {
-        String names = names(due(run));
+    static String left(Run context) {
+        String names = names(due(context));
         if (names.isEmpty()) {
             return "";
         }
-        return rolls(run)
+        return rolls(context)
                 ? "; its template is reverted, so its owner recreates: " + names
                 : "; these pods differ from their owner's spec until they are recreated: " + names
                         + "; delete them one at a time, each once all members serve";
@@ -46,15 +46,15 @@ final class Renewing {
      * @param due the outdated pods; not empty
      * @return what to wait for
      */
-    String take(Run run, List<Pod> due) {
-        List<Pod> going = run.pods().filter(Pod::isMarkedForDeletion).toList();
+    String take(Run context, List<Pod> due) {
+        List<Pod> going = context.pods().filter(Pod::isMarkedForDeletion).toList();
         if (!going.isEmpty()) {
             return "recreating pods from their owner's spec, one at a time; now " + names(going);
         }
-        if (rolls(run)) {
+        if (rolls(context)) {
             return "the owner is recreating pods, one at a time: " + names(due);
         }
-        if (!handshake.isForgotten(run)) {
+        if (!handshake.isForgotten(context)) {
             return "waiting to recreate pods: an API server still applies the deleted RestoreInjection";
         }
         removal.remove(due.getLast(), Haste.ORDERLY);
@@ -65,9 +65,9 @@ final class Renewing {
      * Returns whether the owner rolls the pods itself after a template change. A StatefulSet defaults to {@code
      * RollingUpdate}.
      */
-    private static boolean rolls(Run run) {
-        return run.way() == InjectionWay.TEMPLATE
-                && run.target()
+    private static boolean rolls(Run context) {
+        return context.way() == InjectionWay.TEMPLATE
+                && context.target()
                         .set()
                         .map(set -> set.getSpec().getUpdateStrategy())
                         .filter(strategy -> "OnDelete".equals(strategy.getType()))

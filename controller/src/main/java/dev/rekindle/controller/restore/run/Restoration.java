@@ -121,11 +121,11 @@ public final class Restoration {
 
     private StepResult runRound(EtcdRestore restore, StatusDraft draft) throws InterruptedException {
         try {
-            var run = new Run(restore, observation.observe(restore), draft);
+            var context = new Run(restore, observation.observe(restore), draft);
             return switch (draft.phase()) {
-                case ROLLING_BACK -> rollback.run(run);
-                case FAILED, CANCELLED -> TurningBack.begins(run) ? new StepResult.Again() : abort.run(run);
-                default -> TurningBack.decide(run, runSteps(run));
+                case ROLLING_BACK -> rollback.run(context);
+                case FAILED, CANCELLED -> TurningBack.begins(context) ? new StepResult.Again() : abort.run(context);
+                default -> TurningBack.decide(context, runSteps(context));
             };
         } catch (ProblemException e) {
             return switch (draft.phase()) {
@@ -137,12 +137,13 @@ public final class Restoration {
     }
 
     /** Runs the steps of the current phase up to the first that is not done. */
-    private StepResult runSteps(Run run) throws ProblemException, InterruptedException {
-        RestorePhase phase = run.draft().phase() == PROVING ? PROVING : RESTORING;
-        StepResult result = stopIfCancelledOrLate(run.restore(), run.draft()).orElseGet(StepResult.Done::new);
+    private StepResult runSteps(Run context) throws ProblemException, InterruptedException {
+        RestorePhase phase = context.draft().phase() == PROVING ? PROVING : RESTORING;
+        StepResult result =
+                stopIfCancelledOrLate(context.restore(), context.draft()).orElseGet(StepResult.Done::new);
         for (Stage stage : steps) {
             if (stage.phase() == phase && result instanceof StepResult.Done) {
-                result = stage.step().run(run);
+                result = stage.step().run(context);
             }
         }
         return result;

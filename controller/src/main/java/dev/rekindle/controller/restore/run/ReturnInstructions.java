@@ -16,27 +16,27 @@ final class ReturnInstructions {
      * copied init container reverts the volume even after the injections are deleted. The command has no backslash or
      * single quote, which YAML output would escape.
      */
-    static String command(Run run, String existing, List<String> missing) {
+    static String command(Run context, String existing, List<String> missing) {
         // Drop the ordinal label of a StatefulSet's pod instead of copying a wrong one.
-        String index = run.target().set().isPresent() ? "/pod-index:/d;" : "";
+        String index = context.target().set().isPresent() ? "/pod-index:/d;" : "";
         return "for pod in " + String.join(" ", missing) + "; do kubectl -n "
-                + run.target().reference().namespace() + " get pod " + existing
+                + context.target().reference().namespace() + " get pod " + existing
                 + " -o yaml | sed \"/^  resourceVersion:/d;/^  nodeName:/d;" + index
                 + "s/--role=.*/--role=Rollback/;s/ " + existing + "$/ $pod/;s/-" + existing
                 + "$/-$pod/\" | kubectl create -f -; done";
     }
 
     /** Describes where the old data of these pods is stored, as far as they reported it. */
-    static String places(Run run, List<String> pods) {
-        return pods.stream().map(pod -> pod + " " + place(run, pod)).collect(Collectors.joining(", "));
+    static String places(Run context, List<String> pods) {
+        return pods.stream().map(pod -> pod + " " + place(context, pod)).collect(Collectors.joining(", "));
     }
 
-    static String place(Run run, String pod) {
-        String directory = run.member(pod)
+    static String place(Run context, String pod) {
+        String directory = context.member(pod)
                 .map(RestoredMember::archive)
                 .map(archive -> "in " + archive)
                 .orElse("in its original place");
-        return run.target().volumes().stream()
+        return context.target().volumes().stream()
                 .filter(volume -> volume.pod().equals(pod))
                 .flatMap(volume -> volume.claim().stream())
                 .findFirst()
@@ -45,14 +45,14 @@ final class ReturnInstructions {
     }
 
     /** Explains how to put archived data back. Empty if no pod reported an archive. */
-    static String archives(Run run, List<String> pods) {
+    static String archives(Run context, List<String> pods) {
         List<String> archived = pods.stream()
-                .filter(pod -> run.member(pod).map(RestoredMember::archive).isPresent())
+                .filter(pod -> context.member(pod).map(RestoredMember::archive).isPresent())
                 .toList();
         return archived.isEmpty()
                 ? ""
-                : "; the old data is kept (" + places(run, archived) + "): "
-                        + moveBack(run.target().layout());
+                : "; the old data is kept (" + places(context, archived) + "): "
+                        + moveBack(context.target().layout());
     }
 
     /**
@@ -70,11 +70,12 @@ final class ReturnInstructions {
     }
 
     /** Describes what happens next to an etcd whose data the restore did not change. */
-    static String unchanged(Run run) {
-        List<String> pods = run.roles().stream().map(PodRole::pod).toList();
+    static String unchanged(Run context) {
+        List<String> pods = context.roles().stream().map(PodRole::pod).toList();
         List<String> alive = pods.stream()
-                .filter(name ->
-                        run.pod(name).filter(pod -> isItsOwners(run, pod)).isPresent())
+                .filter(name -> context.pod(name)
+                        .filter(pod -> isItsOwners(context, pod))
+                        .isPresent())
                 .toList();
         if (alive.size() == pods.size()) {
             return "its pods were left alone";
@@ -83,16 +84,16 @@ final class ReturnInstructions {
         List<String> missing = pods.stream()
                 .filter(pod -> !alive.contains(pod) && !pod.equals(first))
                 .toList();
-        return run.target().layout() != OwnerLayout.OPERATOR_BARE_PODS
+        return context.target().layout() != OwnerLayout.OPERATOR_BARE_PODS
                         || missing.isEmpty()
-                        || alive.size() >= OldCluster.quorum(run.size())
+                        || alive.size() >= OldCluster.quorum(context.size())
                 ? "its pods are recreated, and its old data comes back into service"
                 : "its operator creates no pod except " + first
                         + " until there is a quorum. Create another EtcdRestore, or bring the"
-                        + " old data back: when pod " + first + " exists, run: " + command(run, first, missing);
+                        + " old data back: when pod " + first + " exists, run: " + command(context, first, missing);
     }
 
-    private static boolean isItsOwners(Run run, Pod pod) {
-        return pod.getMetadata().getDeletionTimestamp() == null && !InjectedPod.bears(pod, run.token());
+    private static boolean isItsOwners(Run context, Pod pod) {
+        return pod.getMetadata().getDeletionTimestamp() == null && !InjectedPod.bears(pod, context.token());
     }
 }

@@ -12,10 +12,10 @@ import java.util.stream.Collectors;
  *
  * @param all one entry for each member of the restore
  */
-record ReturningMembers(Run run, List<MemberNews> all) {
+record ReturningMembers(Run context, List<MemberNews> all) {
 
-    static ReturningMembers of(Run run) {
-        return new ReturningMembers(run, run.wayBackNews());
+    static ReturningMembers of(Run context) {
+        return new ReturningMembers(context, context.wayBackNews());
     }
 
     /** Builds the status entries. A remaining pod of the failed restore can still report an archive. */
@@ -25,13 +25,14 @@ record ReturningMembers(Run run, List<MemberNews> all) {
 
     private RestoredMember report(MemberNews news) {
         String pod = news.role().pod();
-        MemberNews latest = news.pod().isPresent() ? news : MemberNews.of(news.role(), run.pod(pod), run.token());
-        var member = RestoredMemberBuilder.builder(run.report(latest));
+        MemberNews latest =
+                news.pod().isPresent() ? news : MemberNews.of(news.role(), context.pod(pod), context.token());
+        var member = RestoredMemberBuilder.builder(context.report(latest));
         if (news.isDone()) {
             member.state(MemberState.ROLLED_BACK.toString()).memberId(null).archive(null);
         }
         if (!comesByItself(news)) {
-            member.message("its old data is " + ReturnInstructions.place(run, pod));
+            member.message("its old data is " + ReturnInstructions.place(context, pod));
         }
         return member.build();
     }
@@ -45,7 +46,7 @@ record ReturningMembers(Run run, List<MemberNews> all) {
     }
 
     boolean areEnough() {
-        return back().size() >= OldCluster.quorum(run.size());
+        return back().size() >= OldCluster.quorum(context.size());
     }
 
     /** Returns the members that are not rolled back yet but need no help. */
@@ -66,9 +67,9 @@ record ReturningMembers(Run run, List<MemberNews> all) {
 
     private boolean comesByItself(MemberNews news) {
         return news.pod().isPresent()
-                || (run.target().layout() == OwnerLayout.OPERATOR_BARE_PODS
+                || (context.target().layout() == OwnerLayout.OPERATOR_BARE_PODS
                         ? operatorMakes(news)
-                        : run.target().management() == PodManagement.PARALLEL
+                        : context.target().management() == PodManagement.PARALLEL
                                 || all.stream()
                                         .takeWhile(before -> !before.equals(news))
                                         .noneMatch(before -> before.refusal().isPresent()));
@@ -85,7 +86,7 @@ record ReturningMembers(Run run, List<MemberNews> all) {
     }
 
     private boolean isArchived(MemberNews news) {
-        return run.member(news.role().pod()).map(RestoredMember::archive).isPresent();
+        return context.member(news.role().pod()).map(RestoredMember::archive).isPresent();
     }
 
     /** Describes the members whose rollback failed permanently. */
@@ -107,27 +108,30 @@ record ReturningMembers(Run run, List<MemberNews> all) {
                                 ? ""
                                 : ", and its old data is "
                                         + ReturnInstructions.place(
-                                                run, news.role().pod())))
+                                                context, news.role().pod())))
                 .collect(Collectors.joining());
     }
 
     /** Explains how the user can reach a quorum. Empty if nothing helps or nothing is needed. */
     String instructions() {
         if (underWay().stream().anyMatch(news -> news.pod().isEmpty() && isArchived(news))) {
-            return "; " + ReturnInstructions.moveBack(run.target().layout());
+            return "; " + ReturnInstructions.moveBack(context.target().layout());
         }
         List<String> missing = missing();
         List<String> there = all.stream()
                 .filter(news -> news.pod().isPresent())
                 .map(news -> news.role().pod())
                 .toList();
-        if (missing.isEmpty() || there.isEmpty() || back().size() + missing.size() < OldCluster.quorum(run.size())) {
+        if (missing.isEmpty()
+                || there.isEmpty()
+                || back().size() + missing.size() < OldCluster.quorum(context.size())) {
             return "";
         }
-        return (run.target().layout() == OwnerLayout.OPERATOR_BARE_PODS
+        return (context.target().layout() == OwnerLayout.OPERATOR_BARE_PODS
                         ? "; its operator creates no other pod without a quorum"
                         : "; its owner creates a pod only when all earlier pods are ready")
-                + ". Last reported location of the other members' old data: " + ReturnInstructions.places(run, missing)
-                + ". To bring it back, run: " + ReturnInstructions.command(run, there.getFirst(), missing);
+                + ". Last reported location of the other members' old data: "
+                + ReturnInstructions.places(context, missing)
+                + ". To bring it back, run: " + ReturnInstructions.command(context, there.getFirst(), missing);
     }
 }

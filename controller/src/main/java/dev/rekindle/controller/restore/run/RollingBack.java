@@ -50,62 +50,65 @@ final class RollingBack implements RestoreStep {
     }
 
     @Override
-    public StepResult run(Run run) throws ProblemException, InterruptedException {
-        switch (locks.acquire(run.target().reference(), run.lock())) {
+    public StepResult run(Run context) throws ProblemException, InterruptedException {
+        switch (locks.acquire(context.target().reference(), context.lock())) {
             case LockOutcome.Held() -> {}
             case LockOutcome.Busy(String holder) -> {
                 // The lock is released just before the final status write, so another restore can take it in between.
                 return failed(
-                        run, "restore " + holder + " has locked the target; see status.members" + Renewing.left(run));
+                        context,
+                        "restore " + holder + " has locked the target; see status.members" + Renewing.left(context));
             }
             case LockOutcome.Absent() -> {
-                return failed(run, run.target().reference().text() + " is gone or being deleted" + Renewing.left(run));
+                return failed(
+                        context,
+                        context.target().reference().text() + " is gone or being deleted" + Renewing.left(context));
             }
         }
-        return isBackInService(run) ? renew(run) : goBack(run);
+        return isBackInService(context) ? renew(context) : goBack(context);
     }
 
-    private StepResult goBack(Run run) throws ProblemException, InterruptedException {
-        Optional<String> others = recalling.take(run);
-        var members = ReturningMembers.of(run);
-        run.status().members(members.reports());
+    private StepResult goBack(Run context) throws ProblemException, InterruptedException {
+        Optional<String> others = recalling.take(context);
+        var members = ReturningMembers.of(context);
+        context.status().members(members.reports());
         if (others.isPresent()) {
-            return goOn(run.restore(), run.draft(), others.get());
+            return goOn(context.restore(), context.draft(), others.get());
         }
         List<MemberNews> underWay = members.underWay();
-        if (!underWay.isEmpty() && !isLate(run.restore(), run.draft())) {
-            return goOn(run.restore(), run.draft(), Watching.words(underWay));
+        if (!underWay.isEmpty() && !isLate(context.restore(), context.draft())) {
+            return goOn(context.restore(), context.draft(), Watching.words(underWay));
         }
-        return switch (look(run, members)) {
-            case OldCluster.Found.NotYet(String message) -> notInService(run, members, message);
+        return switch (look(context, members)) {
+            case OldCluster.Found.NotYet(String message) -> notInService(context, members, message);
             case OldCluster.Found.Serves(String id, List<String> silent) ->
-                Renewing.due(run).isEmpty()
-                                || members.back().size() < run.roles().size()
-                        ? served(run, id, silent, members.refusals() + members.late())
-                        : letGo(run);
+                Renewing.due(context).isEmpty()
+                                || members.back().size() < context.roles().size()
+                        ? served(context, id, silent, members.refusals() + members.late())
+                        : letGo(context);
         };
     }
 
-    private OldCluster.Found look(Run run, ReturningMembers members) throws ProblemException {
+    private OldCluster.Found look(Run context, ReturningMembers members) throws ProblemException {
         List<Pod> back = members.back();
         return members.areEnough()
-                ? cluster.look(run, back, run.size(), run.restoredClusterId())
-                : new OldCluster.Found.NotYet("the old data is back in place on " + back.size() + " of " + run.size()
-                        + " members, which is not a quorum" + members.refusals());
+                ? cluster.look(context, back, context.size(), context.restoredClusterId())
+                : new OldCluster.Found.NotYet("the old data is back in place on " + back.size() + " of "
+                        + context.size() + " members, so there is no quorum" + members.refusals());
     }
 
     /**
      * Waits while time or the user can help. If only the user can, cancelling ends the restore at once; the commands
      * still work afterwards.
      */
-    private StepResult notInService(Run run, ReturningMembers members, String message) {
+    private StepResult notInService(Run context, ReturningMembers members, String message) {
         String instructions = members.instructions();
         boolean isUnderWay = members.areEnough() || !members.underWay().isEmpty();
-        boolean isAwaited = !instructions.isEmpty() && !Run.isUnwanted(run.restore());
+        boolean isAwaited = !instructions.isEmpty() && !Run.isUnwanted(context.restore());
         String state = message + members.late();
         return isUnderWay || isAwaited
-                ? goOn(run.restore(), run.draft(), state + instructions)
-                : failed(run, state + Renewing.left(run) + instructions);
+                ? goOn(context.restore(), context.draft(), state + instructions)
+                : failed(context, state + Renewing.left(context) + instructions);
     }
 
     /** Handles an unreadable target: retries unless it is gone. */
@@ -119,18 +122,20 @@ final class RollingBack implements RestoreStep {
      * Deletes the injection so that the pods can get their probes back. The status must first record that all members
      * are rolled back, or the injection would be created again.
      */
-    private StepResult letGo(Run run) {
-        if (!allBack(run.restore())) {
+    private StepResult letGo(Run context) {
+        if (!allBack(context.restore())) {
             return new StepResult.Again();
         }
-        release.injection(run.restore());
+        release.injection(context.restore());
         return goOn(
-                run.restore(), run.draft(), "the old data is in service again; recreating its pods with their probes");
+                context.restore(),
+                context.draft(),
+                "the old data is in service again; recreating its pods with their probes");
     }
 
     /** Returns whether all members are rolled back and the injection is deleted. */
-    private boolean isBackInService(Run run) {
-        return allBack(run.restore()) && recalling.began(run.restore()).isEmpty();
+    private boolean isBackInService(Run context) {
+        return allBack(context.restore()) && recalling.began(context.restore()).isEmpty();
     }
 
     private static boolean allBack(EtcdRestore restore) {
@@ -143,39 +148,39 @@ final class RollingBack implements RestoreStep {
     }
 
     /** Recreates one pod at a time, each once all members follow one leader. */
-    private StepResult renew(Run run) throws ProblemException {
-        List<Pod> pods = run.pods().toList();
-        List<Pod> due = Renewing.due(run);
-        return switch (cluster.look(run, pods, run.size(), run.restoredClusterId())) {
-            case OldCluster.Found.NotYet(String message) -> goOn(run.restore(), run.draft(), message);
+    private StepResult renew(Run context) throws ProblemException {
+        List<Pod> pods = context.pods().toList();
+        List<Pod> due = Renewing.due(context);
+        return switch (cluster.look(context, pods, context.size(), context.restoredClusterId())) {
+            case OldCluster.Found.NotYet(String message) -> goOn(context.restore(), context.draft(), message);
             case OldCluster.Found.Serves(String id, List<String> silent) -> {
                 int serving = pods.size() - silent.size();
-                boolean whole = serving == run.roles().size();
-                if ((whole && due.isEmpty()) || isLate(run.restore(), run.draft())) {
-                    yield served(run, id, silent, "");
+                boolean whole = serving == context.roles().size();
+                if ((whole && due.isEmpty()) || isLate(context.restore(), context.draft())) {
+                    yield served(context, id, silent, "");
                 }
                 yield goOn(
-                        run.restore(),
-                        run.draft(),
+                        context.restore(),
+                        context.draft(),
                         "the old data is in service again; "
                                 + (whole
-                                        ? renewing.take(run, due)
-                                        : serving + " of " + run.roles().size() + " members serve"));
+                                        ? renewing.take(context, due)
+                                        : serving + " of " + context.roles().size() + " members serve"));
             }
         };
     }
 
-    private StepResult served(Run run, String id, List<String> silent, String refusals) {
+    private StepResult served(Run context, String id, List<String> silent, String refusals) {
         return end(
-                run.restore(),
-                run.draft(),
+                context.restore(),
+                context.draft(),
                 // A restore that was cancelled before it changed any data ends as Cancelled.
-                run.draft().reason() == Reason.CANCELLED ? RestorePhase.CANCELLED : RestorePhase.ROLLED_BACK,
+                context.draft().reason() == Reason.CANCELLED ? RestorePhase.CANCELLED : RestorePhase.ROLLED_BACK,
                 "It was rolled back: the old data is in service again, in cluster " + id
                         + (silent.isEmpty() ? "" : "; not answering yet: " + String.join(", ", silent))
                         + refusals
                         + "; any restored data is kept on the volumes, see status.members"
-                        + Renewing.left(run));
+                        + Renewing.left(context));
     }
 
     private StepResult goOn(EtcdRestore restore, StatusDraft draft, String message) {
@@ -201,8 +206,8 @@ final class RollingBack implements RestoreStep {
                 .orElseGet(() -> draft.isOlderThan(timeout.multipliedBy(WAYS)));
     }
 
-    private StepResult failed(Run run, String message) {
-        return end(run.restore(), run.draft(), RestorePhase.FAILED, "Its rollback did not finish: " + message);
+    private StepResult failed(Run context, String message) {
+        return end(context.restore(), context.draft(), RestorePhase.FAILED, "Its rollback did not finish: " + message);
     }
 
     private StepResult end(EtcdRestore restore, StatusDraft draft, RestorePhase how, String sentence) {

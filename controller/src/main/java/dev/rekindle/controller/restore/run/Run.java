@@ -136,8 +136,8 @@ record Run(EtcdRestore restore, TargetFacts target, StatusDraft draft) {
     }
 
     /** Builds a member's status entry from its pod and its previous entry. */
-    RestoredMember report(MemberNews news) {
-        return news.report(member(news.role().pod()));
+    RestoredMember report(MemberNews state) {
+        return state.report(member(state.role().pod()));
     }
 
     List<MemberNews> news() {

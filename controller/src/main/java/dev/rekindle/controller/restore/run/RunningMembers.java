@@ -36,9 +36,9 @@ final class RunningMembers {
     }
 
     /** Queries all members concurrently. */
-    Found look(Run run) throws InterruptedException {
-        List<Pod> asked = run.pods().filter(RunningMembers::isOnReadyNode).toList();
-        List<Answer> answers = ask(run, asked);
+    Found look(Run context) throws InterruptedException {
+        List<Pod> asked = context.pods().filter(RunningMembers::isOnReadyNode).toList();
+        List<Answer> answers = ask(context, asked);
         var running = new ArrayList<Pod>();
         for (int i = 0; i < asked.size(); i++) {
             if (answers.get(i) != Answer.SILENCE) {
@@ -46,12 +46,13 @@ final class RunningMembers {
             }
         }
         long led = answers.stream().filter(Answer.LEADER::equals).count();
-        return new Found(running, led * 2 > run.size());
+        return new Found(running, led * 2 > context.size());
     }
 
-    private List<Answer> ask(Run run, List<Pod> pods) throws InterruptedException {
-        List<Callable<Answer>> questions =
-                pods.stream().<Callable<Answer>>map(pod -> () -> ask(run, pod)).toList();
+    private List<Answer> ask(Run context, List<Pod> pods) throws InterruptedException {
+        List<Callable<Answer>> questions = pods.stream()
+                .<Callable<Answer>>map(pod -> () -> ask(context, pod))
+                .toList();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             return threads.invokeAll(questions, PATIENCE.toMillis(), TimeUnit.MILLISECONDS).stream()
                     .map(RunningMembers::answer)
@@ -67,11 +68,11 @@ final class RunningMembers {
         };
     }
 
-    private Answer ask(Run run, Pod pod) {
+    private Answer ask(Run context, Pod pod) {
         try {
             long leader = etcd.ask(
-                    run.restore(),
-                    run.target(),
+                    context.restore(),
+                    context.target(),
                     pod,
                     member -> member.maintenance().status().leader());
             return leader == 0 ? Answer.NO_LEADER : Answer.LEADER;

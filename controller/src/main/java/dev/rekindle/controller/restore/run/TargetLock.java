@@ -31,20 +31,20 @@ final class TargetLock {
     }
 
     /** Locks the target against other restores. A target that does not exist yet is locked as soon as it appears. */
-    StepResult lockTarget(Run run) {
-        return switch (acquire(run.target().reference(), run.lock())) {
+    StepResult lockTarget(Run context) {
+        return switch (acquire(context.target().reference(), context.lock())) {
             case LockOutcome.Held() -> new StepResult.Done();
             case LockOutcome.Busy(String holder) ->
                 new StepResult.Wait(
                         Reason.TARGET_BUSY,
-                        run.target().reference().text() + " is locked by restore " + holder
+                        context.target().reference().text() + " is locked by restore " + holder
                                 + "; wait for it, or cancel it");
             case LockOutcome.Absent() ->
-                run.isNewTarget()
+                context.isNewTarget()
                         ? new StepResult.Done()
                         : new StepResult.Failed(
                                 Reason.TARGET_CHANGED,
-                                run.target().reference().text()
+                                context.target().reference().text()
                                         + " is gone or being deleted; create another EtcdRestore once it exists");
         };
     }

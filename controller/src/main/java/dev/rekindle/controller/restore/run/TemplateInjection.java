@@ -68,8 +68,8 @@ public final class TemplateInjection {
     }
 
     /** Returns whether the restore uses template injection and the template is not up to date. */
-    boolean needsPatch(Run run, RestoreInjection order, OrderedRole role) {
-        return run.way() == InjectionWay.TEMPLATE && !stands(run.target(), order, role);
+    boolean needsPatch(Run context, RestoreInjection order, OrderedRole role) {
+        return context.way() == InjectionWay.TEMPLATE && !stands(context.target(), order, role);
     }
 
     /** Patches the template, which starts a rollout like any template change. */

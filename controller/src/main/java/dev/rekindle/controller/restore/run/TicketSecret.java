@@ -45,9 +45,9 @@ public final class TicketSecret {
     }
 
     /** Keeps a valid ticket in place for as long as a pod may still need it. */
-    StepResult issueTicket(Run run) throws ProblemException {
-        if (!run.news().stream().allMatch(MemberNews::isDone)) {
-            ensure(run.restore());
+    StepResult issueTicket(Run context) throws ProblemException {
+        if (!context.news().stream().allMatch(MemberNews::isDone)) {
+            ensure(context.restore());
         }
         return new StepResult.Done();
     }

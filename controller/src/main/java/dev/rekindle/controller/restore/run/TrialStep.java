@@ -49,65 +49,67 @@ public final class TrialStep implements RestoreStep {
     }
 
     @Override
-    public StepResult run(Run run) throws InterruptedException {
-        if (run.attempts() > 0
-                || TrialWarning.isIn(run.draft())
-                || orders.find(run.restore()).isPresent()) {
+    public StepResult run(Run context) throws InterruptedException {
+        if (context.attempts() > 0
+                || TrialWarning.isIn(context.draft())
+                || orders.find(context.restore()).isPresent()) {
             return new StepResult.Done();
         }
-        Found running = members.look(run);
+        Found running = members.look(context);
         if (running.pods().isEmpty()) {
-            return done(run);
+            return done(context);
         }
         if (images.isEmpty()) {
-            return goOn(run, TrialText.NO_IMAGES);
+            return goOn(context, TrialText.NO_IMAGES);
         }
-        StepResult read = judge(run, running, states(run, onNodes(run, running.pods(), images.get())));
+        StepResult read = judge(context, running, states(context, onNodes(context, running.pods(), images.get())));
         if (!(read instanceof StepResult.Done)) {
             return read;
         }
-        StepResult seen = judge(run, running, states(run, ofVolumes(run, running.pods(), images.get())));
-        return seen instanceof StepResult.Done ? done(run) : seen;
+        StepResult seen = judge(context, running, states(context, ofVolumes(context, running.pods(), images.get())));
+        return seen instanceof StepResult.Done ? done(context) : seen;
     }
 
     /** Plans one trial for each node. */
-    private static Collection<TrialPod> onNodes(Run run, List<Pod> running, LocalizeImages images) {
+    private static Collection<TrialPod> onNodes(Run context, List<Pod> running, LocalizeImages images) {
         Map<String, TrialPod> trials = new LinkedHashMap<>();
         for (Pod member : running) {
-            trials.putIfAbsent(member.getSpec().getNodeName(), trial(run, member, images, Optional.empty()));
+            trials.putIfAbsent(member.getSpec().getNodeName(), trial(context, member, images, Optional.empty()));
         }
         return trials.values();
     }
 
     /** Plans one trial for each member whose data is on a claim. */
-    private static Collection<TrialPod> ofVolumes(Run run, List<Pod> running, LocalizeImages images) {
+    private static Collection<TrialPod> ofVolumes(Run context, List<Pod> running, LocalizeImages images) {
         return running.stream()
-                .flatMap(member -> MemberVolume.of(run.target(), member).stream()
-                        .map(volume -> trial(run, member, images, Optional.of(volume))))
+                .flatMap(member -> MemberVolume.of(context.target(), member).stream()
+                        .map(volume -> trial(context, member, images, Optional.of(volume))))
                 .toList();
     }
 
-    private static TrialPod trial(Run run, Pod member, LocalizeImages images, Optional<MemberVolume> volume) {
-        return new TrialPod(run.restore(), member, run.target().container(), pullSecrets(run), images, volume);
+    private static TrialPod trial(Run context, Pod member, LocalizeImages images, Optional<MemberVolume> volume) {
+        return new TrialPod(
+                context.restore(), member, context.target().container(), pullSecrets(context), images, volume);
     }
 
     /**
      * Returns the template's pull secrets, not a running pod's. Those may be an old copy from the ServiceAccount, and a
      * pod that names any gets no more from it, so a secret that the user adds there would never be tried.
      */
-    private static List<LocalObjectReference> pullSecrets(Run run) {
-        return run.target()
+    private static List<LocalObjectReference> pullSecrets(Run context) {
+        return context.target()
                 .set()
                 .map(set -> set.getSpec().getTemplate().getSpec().getImagePullSecrets())
                 .orElse(List.of());
     }
 
-    private Map<TrialPod, TrialState> states(Run run, Collection<TrialPod> trials) {
-        Map<String, Pod> found = pods.byName(run.restore());
+    private Map<TrialPod, TrialState> states(Run context, Collection<TrialPod> trials) {
+        Map<String, Pod> found = pods.byName(context.restore());
         Map<TrialPod, TrialState> states = new LinkedHashMap<>();
         for (TrialPod trial : trials) {
             Optional<Pod> pod = Optional.ofNullable(found.get(trial.name()));
-            states.put(trial, trial.volume().isPresent() ? volumeState(run, trial, pod) : downloadState(trial, pod));
+            states.put(
+                    trial, trial.volume().isPresent() ? volumeState(context, trial, pod) : downloadState(trial, pod));
         }
         return states;
     }
@@ -117,7 +119,7 @@ public final class TrialStep implements RestoreStep {
     }
 
     /** A volume that cannot be measured does not fail the restore, because some drivers refuse a second mount. */
-    private TrialState volumeState(Run run, TrialPod trial, Optional<Pod> pod) {
+    private TrialState volumeState(Run context, TrialPod trial, Optional<Pod> pod) {
         if (trial.volume().filter(MemberVolume::exclusive).isPresent()) {
             return new TrialState.Unseen("only one pod at a time can use it (ReadWriteOncePod)");
         }
@@ -127,7 +129,7 @@ public final class TrialStep implements RestoreStep {
                     : new TrialState.Underway(MEASURING);
         }
         return switch (TrialState.of(pod.get(), clock.instant(), limits)) {
-            case TrialState.Passed() -> checkSpace(run, trial, pod.get());
+            case TrialState.Passed() -> checkSpace(context, trial, pod.get());
             case TrialState.Failed(Reason _, String cause) -> new TrialState.Unseen(cause);
             case TrialState.Underway(String words)
             when isLate(pod.get()) -> new TrialState.Unseen("its pod did not finish in time: " + words);
@@ -140,20 +142,20 @@ public final class TrialStep implements RestoreStep {
         return Duration.between(created, clock.instant()).compareTo(limits.failing()) >= 0;
     }
 
-    private static TrialState checkSpace(Run run, TrialPod trial, Pod pod) {
+    private static TrialState checkSpace(Run context, TrialPod trial, Pod pod) {
         Optional<VolumeRoom> room = PodTrouble.terminated(pod, InjectedPod.LOCALIZE)
                 .map(ContainerStateTerminated::getMessage)
                 .flatMap(VolumeRoom::of);
         if (room.isEmpty()) {
             return new TrialState.Unseen("its pod did not report the free space");
         }
-        long snapshot = run.snapshot().size();
+        long snapshot = context.snapshot().size();
         return room.get().needed(snapshot) <= room.get().free()
                 ? new TrialState.Passed()
                 : new TrialState.Failed(Reason.NO_SPACE, TrialText.noRoom(trial, room.get(), snapshot));
     }
 
-    private StepResult judge(Run run, Found running, Map<TrialPod, TrialState> states) throws InterruptedException {
+    private StepResult judge(Run context, Found running, Map<TrialPod, TrialState> states) throws InterruptedException {
         var open = new ArrayList<String>();
         var unseen = new ArrayList<String>();
         for (Map.Entry<TrialPod, TrialState> entry : states.entrySet()) {
@@ -163,12 +165,12 @@ public final class TrialStep implements RestoreStep {
                 case TrialState.Underway(String words) -> open.add("on node " + trial.node() + " " + words);
                 case TrialState.Unseen(String why) -> unseen.add(TrialText.unseen(trial, why));
                 case TrialState.Failed(Reason reason, String cause) -> {
-                    return failed(run, running, reason, TrialText.failed(trial, reason, cause));
+                    return failed(context, running, reason, TrialText.failed(trial, reason, cause));
                 }
                 case TrialState.Refused(String said) -> {
                     return TrialText.isByOurPolicy(said)
-                            ? goOn(run, TrialText.refusedByOurPolicy(said))
-                            : failed(run, running, Reason.WAITING_FOR_PODS, TrialText.refused(trial, said));
+                            ? goOn(context, TrialText.refusedByOurPolicy(said))
+                            : failed(context, running, Reason.WAITING_FOR_PODS, TrialText.refused(trial, said));
                 }
             }
         }
@@ -178,36 +180,36 @@ public final class TrialStep implements RestoreStep {
                     "nothing was touched yet; " + InjectedPod.LOCALIZE + " is being tried on the members' nodes: "
                             + String.join("; ", open));
         }
-        return unseen.isEmpty() ? new StepResult.Done() : goOn(run, String.join("; ", unseen));
+        return unseen.isEmpty() ? new StepResult.Done() : goOn(context, String.join("; ", unseen));
     }
 
-    private StepResult failed(Run run, Found running, Reason reason, String message) throws InterruptedException {
-        return hasQuorum(run, running)
+    private StepResult failed(Run context, Found running, Reason reason, String message) throws InterruptedException {
+        return hasQuorum(context, running)
                 ? new StepResult.Failed(reason, message)
-                : goOn(run, "this etcd has no quorum to protect; " + message);
+                : goOn(context, "this etcd has no quorum to protect; " + message);
     }
 
     /** Retries for a while, because a leader election may be in progress. */
-    private boolean hasQuorum(Run run, Found running) throws InterruptedException {
+    private boolean hasQuorum(Run context, Found running) throws InterruptedException {
         Found found = running;
         for (int looks = 0; looks < LOOKS && !found.hasQuorum(); looks++) {
             Thread.sleep(limits.election().dividedBy(LOOKS));
-            found = members.look(run);
+            found = members.look(context);
         }
         return found.hasQuorum();
     }
 
-    private StepResult done(Run run) {
-        pods.remove(run.restore());
+    private StepResult done(Run context) {
+        pods.remove(context.restore());
         return new StepResult.Done();
     }
 
     /**
      * Continues with a warning. It is written before the injection is created, so that it survives a controller crash.
      */
-    private StepResult goOn(Run run, String why) {
-        pods.remove(run.restore());
-        TrialWarning.add(run.draft(), why);
+    private StepResult goOn(Run context, String why) {
+        pods.remove(context.restore());
+        TrialWarning.add(context.draft(), why);
         return new StepResult.Again();
     }
 }

@@ -15,28 +15,28 @@ final class TurningBack {
      * Applies the decision to a step's result, so that {@code Failed} or {@code Cancelled} is never written if a
      * rollback follows.
      */
-    static StepResult decide(Run run, StepResult result) {
+    static StepResult decide(Run context, StepResult result) {
         if (result instanceof StepResult.Failed(Reason reason, String message)) {
-            run.draft().say(RestorePhase.FAILED, reason, message);
-            begins(run);
+            context.draft().say(RestorePhase.FAILED, reason, message);
+            begins(context);
             return new StepResult.Again();
         }
-        if (run.status().phase() == RestorePhase.CANCELLED) {
-            begins(run);
+        if (context.status().phase() == RestorePhase.CANCELLED) {
+            begins(context);
         }
         return result;
     }
 
     /** Sets the phase {@code RollingBack} if a rollback is due, and returns whether it is. */
-    static boolean begins(Run run) {
-        if (!isDue(run)) {
+    static boolean begins(Run context) {
+        if (!isDue(context)) {
             return false;
         }
-        run.draft()
+        context.draft()
                 .say(
                         RestorePhase.ROLLING_BACK,
-                        run.draft().reason(),
-                        run.draft().message());
+                        context.draft().reason(),
+                        context.draft().message());
         return true;
     }
 
@@ -45,31 +45,31 @@ final class TurningBack {
      * it, or after verification, because clients may rely on it. A rollback is impossible if the target changed or pods
      * are created without the init container.
      */
-    static boolean isDue(Run run) {
-        return isPossible(run) && (isToBeTakenBack(run) || wouldStandStill(run));
+    static boolean isDue(Run context) {
+        return isPossible(context) && (isToBeTakenBack(context) || wouldStandStill(context));
     }
 
-    private static boolean isPossible(Run run) {
-        return run.draft().reason() != Reason.TARGET_CHANGED
-                && run.draft().reason() != Reason.POD_SLIPPED_THROUGH
-                && run.isInPlace();
+    private static boolean isPossible(Run context) {
+        return context.draft().reason() != Reason.TARGET_CHANGED
+                && context.draft().reason() != Reason.POD_SLIPPED_THROUGH
+                && context.isInPlace();
     }
 
-    private static boolean isToBeTakenBack(Run run) {
-        return run.status().phase() == RestorePhase.FAILED
-                && run.restore().getSpec().rollback() != Rollback.NEVER
-                && run.status().members().stream().noneMatch(TurningBack::wasProved)
-                && (reports(run).anyMatch(member -> member.archive() != null)
-                        || run.news().stream().anyMatch(news -> mayChange(run, news)));
+    private static boolean isToBeTakenBack(Run context) {
+        return context.status().phase() == RestorePhase.FAILED
+                && context.restore().getSpec().rollback() != Rollback.NEVER
+                && context.status().members().stream().noneMatch(TurningBack::wasProved)
+                && (reports(context).anyMatch(member -> member.archive() != null)
+                        || context.news().stream().anyMatch(news -> mayChange(context, news)));
     }
 
     /**
      * Returns whether old data may be out of service although no archive was reported. A running init container can
      * move it at any moment, and joiners with old data wait for a seed that had none.
      */
-    private static boolean mayChange(Run run, MemberNews news) {
+    private static boolean mayChange(Run context, MemberNews news) {
         return news.pod().filter(InjectedPod::isRunning).isPresent()
-                || (news.isRestored() && news.isDone() && !run.joiners().isEmpty());
+                || (news.isRestored() && news.isDone() && !context.joiners().isEmpty());
     }
 
     /**
@@ -77,20 +77,20 @@ final class TurningBack {
      * for the others. A rollback recreates them without the blocking probe and leaves their data alone, however the
      * restore ended.
      */
-    private static boolean wouldStandStill(Run run) {
-        return run.attempts() > 0
-                && !run.target().deadlockedBy(run.roles().size()).isEmpty()
-                && run.roles().stream()
-                        .map(role -> run.pod(role.pod()))
+    private static boolean wouldStandStill(Run context) {
+        return context.attempts() > 0
+                && !context.target().deadlockedBy(context.roles().size()).isEmpty()
+                && context.roles().stream()
+                        .map(role -> context.pod(role.pod()))
                         .anyMatch(pod -> pod.filter(one -> one.getMetadata().getDeletionTimestamp() == null)
-                                .filter(one -> !InjectedPod.bears(one, run.token()))
+                                .filter(one -> !InjectedPod.bears(one, context.token()))
                                 .isEmpty())
-                && run.news().stream().noneMatch(MemberNews::isDone)
-                && reports(run).allMatch(member -> member.archive() == null);
+                && context.news().stream().noneMatch(MemberNews::isDone)
+                && reports(context).allMatch(member -> member.archive() == null);
     }
 
-    private static Stream<RestoredMember> reports(Run run) {
-        return run.news().stream().map(news -> run.report(news));
+    private static Stream<RestoredMember> reports(Run context) {
+        return context.news().stream().map(news -> context.report(news));
     }
 
     private static boolean wasProved(RestoredMember member) {

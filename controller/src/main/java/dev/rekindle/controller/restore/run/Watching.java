@@ -35,9 +35,9 @@ final class Watching implements RestoreStep {
     }
 
     @Override
-    public StepResult run(Run run) {
-        List<MemberNews> all = run.news();
-        report(run, all);
+    public StepResult run(Run context) {
+        List<MemberNews> all = context.news();
+        report(context, all);
         for (MemberNews news : all) {
             Optional<LocalizeEnd> refusal = news.refusal();
             if (refusal.isPresent()) {
@@ -48,20 +48,20 @@ final class Watching implements RestoreStep {
         }
         List<MemberNews> open =
                 all.stream().filter(news -> news.isRestored() && !news.isDone()).toList();
-        return open.isEmpty() ? booting(run, all) : waiting(open);
+        return open.isEmpty() ? booting(context, all) : waiting(open);
     }
 
-    private void report(Run run, List<MemberNews> all) {
-        run.status()
+    private void report(Run context, List<MemberNews> all) {
+        context.status()
                 .members(all.stream()
-                        .map(news -> withProgress(run, news, run.report(news)))
+                        .map(news -> withProgress(context, news, context.report(news)))
                         .toList());
-        run.status().progress(together(run.status().members()).orElse(null));
+        context.status().progress(together(context.status().members()).orElse(null));
         all.stream()
                 .flatMap(news -> news.end().flatMap(LocalizeEnd::clusterId).stream())
                 .findFirst()
-                .ifPresent(cluster ->
-                        run.status().aftermath(Aftermath.made(run.status().aftermath(), cluster)));
+                .ifPresent(cluster -> context.status()
+                        .aftermath(Aftermath.made(context.status().aftermath(), cluster)));
     }
 
     /** Sums the progress of the members that are restoring. */
@@ -88,8 +88,8 @@ final class Watching implements RestoreStep {
                         each.getFirst().time()));
     }
 
-    private StepResult booting(Run run, List<MemberNews> all) {
-        String container = run.target().container();
+    private StepResult booting(Run context, List<MemberNews> all) {
+        String container = context.target().container();
         for (MemberNews news : all) {
             if (news.doesNotBoot(container) && all.stream().allMatch(this::hasSettled)) {
                 Pod pod = news.pod().orElseThrow();
@@ -154,8 +154,8 @@ final class Watching implements RestoreStep {
                 });
     }
 
-    private RestoredMember withProgress(Run run, MemberNews news, RestoredMember member) {
-        Optional<Progress> last = run.member(member.pod()).map(RestoredMember::progress);
+    private RestoredMember withProgress(Run context, MemberNews news, RestoredMember member) {
+        Optional<Progress> last = context.member(member.pod()).map(RestoredMember::progress);
         Optional<Pod> running = news.pod().filter(InjectedPod::isRunning);
         if (running.isEmpty()) {
             return member;

@@ -41,15 +41,15 @@ final class Wholeness {
     }
 
     /** Checks the number of voters and makes a quorum read on every pod. Does not compare data. */
-    Found members(Run run) throws ProblemException {
-        List<Pod> pods = pods(run);
-        int wanted = run.size();
+    Found members(Run context) throws ProblemException {
+        List<Pod> pods = pods(context);
+        int wanted = context.size();
         if (pods.size() < wanted) {
             return new Found.Growing(pods.size() + " of " + wanted + " pods run");
         }
         try {
             MemberList members =
-                    ask(run, pods.getFirst(), etcd -> etcd.maintenance().members());
+                    ask(context, pods.getFirst(), etcd -> etcd.maintenance().members());
             long voters = members.members().stream()
                     .filter(member -> member.role() == EtcdMember.Role.VOTER
                             && !member.name().isEmpty())
@@ -58,7 +58,7 @@ final class Wholeness {
                 return new Found.Growing(voters + " of " + wanted + " members vote");
             }
             for (Pod pod : pods) {
-                if (!ask(run, pod, etcd -> serves(etcd, members.clusterId()))) {
+                if (!ask(context, pod, etcd -> serves(etcd, members.clusterId()))) {
                     return new Found.Growing(pod.getMetadata().getName() + " does not serve in this cluster yet");
                 }
             }
@@ -73,21 +73,21 @@ final class Wholeness {
      *
      * @param whole the result of {@link #members}
      */
-    Found hashes(Run run, Found.Whole whole) throws ProblemException {
+    Found hashes(Run context, Found.Whole whole) throws ProblemException {
         try {
-            return compared(run, whole);
+            return compared(context, whole);
         } catch (EtcdException e) {
             return new Found.Growing(String.valueOf(e.getMessage()));
         }
     }
 
-    private Found compared(Run run, Found.Whole whole) throws EtcdException, ProblemException {
-        List<Pod> pods = pods(run);
-        long revision =
-                ask(run, pods.getFirst(), etcd -> etcd.maintenance().status()).revision();
+    private Found compared(Run context, Found.Whole whole) throws EtcdException, ProblemException {
+        List<Pod> pods = pods(context);
+        long revision = ask(context, pods.getFirst(), etcd -> etcd.maintenance().status())
+                .revision();
         var hashes = new ArrayList<Hash>();
         for (Pod pod : pods) {
-            hashes.add(ask(run, pod, etcd -> MemberProof.hash(etcd, revision)));
+            hashes.add(ask(context, pod, etcd -> MemberProof.hash(etcd, revision)));
         }
         Hash first = hashes.getFirst();
         if (hashes.stream().anyMatch(hash -> !hash.comparesTo(first))) {
@@ -119,14 +119,14 @@ final class Wholeness {
         }
     }
 
-    private static List<Pod> pods(Run run) {
-        return run.target().podNames().stream()
-                .flatMap(name -> run.pod(name).stream())
+    private static List<Pod> pods(Run context) {
+        return context.target().podNames().stream()
+                .flatMap(name -> context.pod(name).stream())
                 .filter(pod -> pod.getStatus() != null && pod.getStatus().getPodIP() != null)
                 .toList();
     }
 
-    private <T> T ask(Run run, Pod pod, MemberEtcd.Question<T> question) throws EtcdException, ProblemException {
-        return etcd.ask(run.restore(), run.target(), pod, question);
+    private <T> T ask(Run context, Pod pod, MemberEtcd.Question<T> question) throws EtcdException, ProblemException {
+        return etcd.ask(context.restore(), context.target(), pod, question);
     }
 }

@@ -41,7 +41,7 @@ import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Where no manifest says what a snapshot holds, a restored etcd is compared with what the init container computed of the bytes. */
+/** Without a manifest, a restored etcd is compared with what the init container computed from the snapshot. */
 @ApiServer
 class RestoredBytesTest {
     private static final PreparedSnapshot SNAPSHOT = SnapshotShape.DELETES_AND_COMPACTIONS.of(EtcdVersion.V3_6);
@@ -53,7 +53,7 @@ class RestoredBytesTest {
     private Path work;
 
     @Test
-    void isToldByTheRealProgramAndIsWhatTheRealEtcdSays() throws Exception {
+    void initContainerReportMatchesRealEtcd() throws Exception {
         SnapshotReport told = restoredAndAsked(0);
 
         assertThat(told.revision()).isEqualTo(EXPECTED.revision());
@@ -63,14 +63,14 @@ class RestoredBytesTest {
     }
 
     @Test
-    void aRaisedRevisionChangesWhatTheRealEtcdSays() throws Exception {
+    void revisionBumpChangesWhatEtcdReports() throws Exception {
         SnapshotReport told = restoredAndAsked(MILLION);
 
         assertThat(told.revision()).as("of the snapshot itself").isEqualTo(EXPECTED.revision());
         assertThat(told.liveKeys()).isEqualTo(EXPECTED.liveKeys());
     }
 
-    /** What the init container told, after a proof with it, and one with each of its words changed. */
+    /** Returns the init container's report after checking that it verifies, and that changing any value fails. */
     private SnapshotReport restoredAndAsked(long bump) throws Exception {
         try (var plan = ClusterPlan.loopback(1)) {
             var localize = new LocalizeRun(work, plan);
@@ -96,7 +96,7 @@ class RestoredBytesTest {
                         .isEqualTo(EXPECTED.revision() + bump)
                         .isEqualTo(etcd.api().revision());
                 assertThat(told.keys()).hasValue(etcd.api().count("", 0));
-                assertThat(proof(told).of(connection))
+                assertThat(proof(told).verify(connection))
                         .isInstanceOfSatisfying(
                                 ProofResult.Proved.class,
                                 proved -> assertThat(proved.hash()).isEqualTo(hash));
@@ -111,7 +111,7 @@ class RestoredBytesTest {
     }
 
     private static void assertBroken(ExpectedData expected, EtcdConnection connection) throws EtcdException {
-        assertThat(proof(expected).of(connection))
+        assertThat(proof(expected).verify(connection))
                 .isInstanceOfSatisfying(
                         ProofResult.Broken.class,
                         broken -> assertThat(broken.reason()).isEqualTo(Reason.PROOF_FAILED));
@@ -122,7 +122,7 @@ class RestoredBytesTest {
     }
 
     @Test
-    void whatWasRecordedIsBelievedBeforeWhatAPodTells() {
+    void prefersManifestOverPodReport() {
         SnapshotReport recorded =
                 new SnapshotReport(1024, "ab", 7, null, "0000000a", null, 3, 3L, 0L, null, null, false, List.of());
 
@@ -131,13 +131,13 @@ class RestoredBytesTest {
     }
 
     @Test
-    void aRunThatHadNothingToDoTellsNothing() {
+    void isEmptyIfInitContainerHadNothingToDo() {
         assertThat(RestoredBytes.of(ended("{\"event\":\"end\",\"reason\":\"AlreadyDone\"}")))
                 .isEmpty();
     }
 
     @Test
-    void aRestoreWithoutManifestEndsWithWhatItLearned(KubernetesApi api, TestNamespace namespace) throws Exception {
+    void recordsComputedValuesWithoutManifest(KubernetesApi api, TestNamespace namespace) throws Exception {
         try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start()) {
             var scene = new SetScene(InstalledApi.complete(api, namespace), etcd);
             pinned(scene);
@@ -153,8 +153,7 @@ class RestoredBytesTest {
     }
 
     @Test
-    void aRestoreWithoutManifestFailsWhereEtcdSaysSomethingElse(KubernetesApi api, TestNamespace namespace)
-            throws Exception {
+    void failsWithoutManifestIfEtcdDiffers(KubernetesApi api, TestNamespace namespace) throws Exception {
         try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start()) {
             var scene = new SetScene(InstalledApi.complete(api, namespace), etcd);
             pinned(scene);
@@ -182,7 +181,7 @@ class RestoredBytesTest {
         new StatusStore(scene.installed().controller()).write(created, draft);
     }
 
-    /** The init container tells what this etcd holds, or another hash. */
+    /** The init container reports this etcd's hash, or {@code otherHash}. */
     private static void leadToItsEnd(SetScene scene, EtcdProcess etcd, String otherHash) throws InterruptedException {
         KvHash hash = etcd.api().maintenance().hashKv(etcd.api().revision());
         var client = scene.installed().controller();
