@@ -6,14 +6,14 @@ import io.fabric8.kubernetes.client.dsl.Resource;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
 
-/** Changes to what controllers write as well, if only its status. */
+/** Edits objects that controllers also write. */
 public final class Edits {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
     private static final int CONFLICT = 409;
 
     private Edits() {}
 
-    /** Changes an object; where somebody else was faster, it is what they left that is changed. */
+    /** Edits an object, and retries on a conflict. */
     public static <T> void edit(Resource<T> resource, UnaryOperator<T> change) {
         Await.patiently("a change without a conflict", DEADLINE, () -> {
             try {

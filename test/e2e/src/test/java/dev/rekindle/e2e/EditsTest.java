@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class EditsTest {
 
     @Test
-    void changesWhatSomebodyLeftWhoWasFaster(KubernetesClient client, TestNamespace namespace) {
+    void retriesOnConflict(KubernetesClient client, TestNamespace namespace) {
         client.resource(new ConfigMapBuilder()
                         .withNewMetadata()
                         .withName("paint")

@@ -11,20 +11,20 @@ import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
 
 /**
- * The pods {@code <name>-0}, {@code <name>-1}, ... that are one etcd cluster, and what is to be true of it.
+ * Operations and assertions on the etcd cluster in the pods {@code <name>-0}, {@code <name>-1} and so on.
  *
- * @param tls for one that serves TLS
+ * @param tls present if etcd serves TLS
  */
 public record EtcdPods(KubernetesClient client, String namespace, String name, Optional<SSLContext> tls) {
     private static final int CLIENT_PORT = 2379;
     private static final long GONE_SECONDS = 120;
 
-    /** The member in one pod. */
+    /** Returns the member in one pod. */
     public PodEtcd member(int ordinal) {
         return new PodEtcd(client, namespace, name + "-" + ordinal, CLIENT_PORT, tls);
     }
 
-    /** Waits until so many members vote, as each of them sees it. */
+    /** Waits until every member sees this many voters. */
     public void awaitVoters(int count) {
         IntStream.range(0, count)
                 .forEach(ordinal -> member(ordinal)
@@ -47,7 +47,7 @@ public record EtcdPods(KubernetesClient client, String namespace, String name, O
                         revision -> true);
     }
 
-    /** That each of so many members has all those keys, and the same of everything. */
+    /** Asserts that every member has all these keys and the same data. */
     public void proveThatAllHave(int keys, long revision, int members) {
         agreedHash(revision, members);
         for (int ordinal = 0; ordinal < members; ordinal++) {
@@ -56,7 +56,7 @@ public record EtcdPods(KubernetesClient client, String namespace, String name, O
         }
     }
 
-    /** HashKV at a revision, which has to be the same on each of so many members. */
+    /** Returns HashKV at a revision, and asserts that all members agree. */
     public KvHash agreedHash(long revision, int members) {
         KvHash first = hash(0, revision);
         for (int ordinal = 1; ordinal < members; ordinal++) {
@@ -67,7 +67,7 @@ public record EtcdPods(KubernetesClient client, String namespace, String name, O
         return first;
     }
 
-    /** Deletes a pod and waits until this very pod is gone; its owner makes another. */
+    /** Deletes a pod and waits until it is gone. Its owner creates a new one. */
     public void losePod(int ordinal) {
         var pod = client.pods().inNamespace(namespace).withName(name + "-" + ordinal);
         String uid = pod.get().getMetadata().getUid();

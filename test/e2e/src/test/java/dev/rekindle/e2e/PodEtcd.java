@@ -15,15 +15,15 @@ import java.util.function.Predicate;
 import javax.net.ssl.SSLContext;
 
 /**
- * The etcd in one pod, reached through the API server, which every sort of cluster allows.
+ * The etcd in one pod, reached by port-forward, which works on any cluster.
  *
- * @param port that it serves clients at
- * @param tls for an etcd that serves TLS
+ * @param port the client port
+ * @param tls present if etcd serves TLS
  */
 public record PodEtcd(KubernetesClient client, String namespace, String pod, int port, Optional<SSLContext> tls) {
     private static final Duration DEADLINE = Duration.ofMinutes(3);
 
-    /** Asks once. */
+    /** Sends one request. */
     public <T> T ask(Function<EtcdApi, T> question) throws IOException {
         try (LocalPortForward forward =
                         client.pods().inNamespace(namespace).withName(pod).portForward(port);
@@ -32,7 +32,7 @@ public record PodEtcd(KubernetesClient client, String namespace, String pod, int
         }
     }
 
-    /** Asks until it answers, and as it should; {@code what} completes the sentence "waited 10 s for ...". */
+    /** Retries until the response is as expected; {@code what} completes the sentence "waited 10 s for ...". */
     public <T> T await(String what, Function<EtcdApi, T> question, Predicate<T> expected) {
         var last = new AtomicReference<Object>("no answer");
         var answer = new AtomicReference<Optional<T>>(Optional.empty());
@@ -49,7 +49,7 @@ public record PodEtcd(KubernetesClient client, String namespace, String pod, int
                     }
                     return answer.get().isPresent();
                 },
-                () -> "; at last: " + last);
+                () -> "; last seen: " + last);
         return answer.get().orElseThrow();
     }
 

@@ -8,16 +8,16 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 
-/** A namespace that takes only pods of the profile {@code restricted} of Pod Security Admission. */
+/** A namespace that enforces the {@code restricted} level of Pod Security Admission. */
 public final class RestrictedNamespace {
-    /** What the API server says of a pod that may not be there. */
+    /** The API server's message for a rejected pod. */
     public static final String REFUSAL = "violates PodSecurity \"restricted:latest\"";
 
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 
     private RestrictedNamespace() {}
 
-    /** Makes one of a namespace, and proves that it is one. */
+    /** Restricts a namespace and verifies that this is enforced. */
     public static void make(KubernetesClient client, String namespace) {
         client.namespaces()
                 .withName(namespace)
@@ -26,7 +26,7 @@ public final class RestrictedNamespace {
                         .addToLabels("pod-security.kubernetes.io/enforce", "restricted")
                         .endMetadata()
                         .build());
-        // Admission hears of the label a moment after the namespace has it.
+        // Admission sees the label with a short delay.
         Await.until("pods without restrictions to be refused", DEADLINE, () -> refuses(client, careless(namespace)));
     }
 

@@ -1,4 +1,4 @@
-/** Tests against a whole cluster, and what they have in common. */
+/** Tests against a full cluster, and their shared helpers. */
 @NullMarked
 package dev.rekindle.e2e;
 

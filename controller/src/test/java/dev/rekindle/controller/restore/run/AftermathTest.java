@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class AftermathTest {
 
     @Test
-    void tellsWhatIsLostAndWhatWasReplacedToTheEnd() {
+    void keepsLostAndReplacedRevisionsUntilCompletion() {
         AftermathReport chosen =
                 Aftermath.chosen(of(OptionalLong.of(2), Optional.of(new EtcdState("cafe", 1_000_000_013))));
         AftermathReport made = Aftermath.made(chosen, "beef");
@@ -28,7 +28,7 @@ class AftermathTest {
     }
 
     @Test
-    void saysNothingOfWhatNobodyKnows() {
+    void omitsUnknownRevisions() {
         AftermathReport report = Aftermath.chosen(of(OptionalLong.empty(), Optional.empty()));
 
         assertThat(report.lostRevisions()).isNull();

@@ -26,7 +26,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An etcd whose operator makes its first pod alone as long as there is no quorum: only a person makes the others, by a command that the restore gives. */
+/**
+ * Rollback under an operator that creates only the first pod without a quorum. The user creates the others with a
+ * command from the status.
+ */
 @ApiServer
 class BarePodRollbackTest {
     private static final Duration SOON = Duration.ofMinutes(1);
@@ -59,9 +62,9 @@ class BarePodRollbackTest {
     }
 
     @Test
-    void bringsBackBarePodsByTheCommandOfItsMessage() {
+    void rollsBackBarePodsWithCommandFromMessage() {
         restore.until("the first to be restored", () -> scene.volume("ec-0").isRestored());
-        // The operator wants another member before anybody has looked at the restored data.
+        // The operator tries to add a member before the restored data is verified.
         scene.othersWork();
         scene.othersWork();
 
@@ -71,14 +74,14 @@ class BarePodRollbackTest {
         assertThat(restore.status().message())
                 .contains(
                         "1 of 3 members",
-                        "makes no other pod before there is one",
-                        "ec-1 in its place on claim etcd-data-ec-1, ec-2 in its place on claim etcd-data-ec-2");
+                        "creates no other pod without a quorum",
+                        "ec-1 in its original place on claim etcd-data-ec-1, ec-2 in its original place on claim etcd-data-ec-2");
         assertThat(restore.status().members())
                 .extracting(RestoredMember::message)
                 .containsExactly(
                         "the old data has its place again",
-                        "its old data lies in its place on claim etcd-data-ec-1",
-                        "its old data lies in its place on claim etcd-data-ec-2");
+                        "its old data is in its original place on claim etcd-data-ec-1",
+                        "its old data is in its original place on claim etcd-data-ec-2");
         assertThat(OwnedScene.names()).allMatch(pod -> scene.volume(pod).hasOldData());
         assertThat(scene.pods()).hasSize(1);
 
@@ -89,7 +92,7 @@ class BarePodRollbackTest {
     }
 
     @Test
-    void letsMembersJoinOnlyWhenTheFirstIsProved() {
+    void admitsJoinersOnlyAfterSeedIsVerified() {
         scene.restoresFitData();
 
         restore.until("the first to be restored", () -> scene.volume("ec-0").isRestored());
@@ -111,9 +114,9 @@ class BarePodRollbackTest {
                 .hasSize(OwnedScene.MEMBERS);
     }
 
-    /** Whoever cancels is not kept waiting for pods that only a person makes. Those that are made later find what they need all the same. */
+    /** A cancel does not wait for pods that only the user can create. Pods created later still roll back. */
     @Test
-    void leavesACommandThatWorksWhenItIsOver() {
+    void commandStillWorksAfterRestoreHasEnded() {
         restore.toACommand();
         scene.volume("ec-1").archive();
         restore.cancel();
@@ -134,14 +137,14 @@ class BarePodRollbackTest {
     }
 
     @Test
-    void saysHowPodsComeBackWhoseDataWasNotChanged() {
+    void explainsHowToRecreatePodsWithUnchangedData() {
         scene.refusesToRestore("ec-0");
 
         restore.toItsEnd();
 
         assertThat(restore.status().phase()).isEqualTo(RestorePhase.FAILED);
         assertThat(restore.status().message())
-                .contains("no pod told of a change", "makes no pod but ec-0 before there is a quorum");
+                .contains("no pod reported a change", "creates no pod except ec-0 until there is a quorum");
         Await.until("the operator to make its first pod again", SOON, () -> {
             scene.othersWork();
             return scene.pods().stream().anyMatch(pod -> !InjectedPod.bears(pod, OwnedScene.TOKEN));
@@ -151,9 +154,9 @@ class BarePodRollbackTest {
         assertThat(OwnedScene.names()).allMatch(pod -> scene.volume(pod).hasOldData());
     }
 
-    /** Such as one of the failed restore that is still ending when somebody pastes the command. */
+    /** The source may be a terminating pod of the failed restore. */
     @Test
-    void copiesAPodWithoutItsNodeAndItsPartInTheRestore() throws Exception {
+    void copiesPodWithoutNodeAndRestoreRole() throws Exception {
         Pod plain = scene.pods().getFirst();
         scene.pods().forEach(pod -> installed.admin().resource(pod).delete());
         installed.admin().resource(restoringOnANode(plain)).create();

@@ -19,7 +19,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A guard that stands already when its cluster is restored once more. */
+/** An existing guard during another restore of its cluster. */
 @ApiServer
 class ClusterGuardTest {
     private static final String MEMBERS = "ec-0=http://ec-0:2380,ec-1=http://ec-1:2380";
@@ -34,7 +34,7 @@ class ClusterGuardTest {
     }
 
     @Test
-    void namesNoMembersWhileItsClusterGrowsAnew() {
+    void clearsMemberListBeforeScaleOut() {
         guard.ensure(cluster("first"), Optional.of(MEMBERS));
 
         guard.forgetMembers(cluster("first"));
@@ -44,7 +44,7 @@ class ClusterGuardTest {
     }
 
     @Test
-    void staysAsItIsWhereItIsAnotherClusters() {
+    void leavesGuardOfAnotherClusterUnchanged() {
         guard.ensure(cluster("first"), Optional.of(MEMBERS));
 
         guard.forgetMembers(cluster("second"));

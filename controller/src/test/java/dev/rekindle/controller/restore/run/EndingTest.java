@@ -20,7 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A restore that ends before its end leaves nothing of itself, and says what state its target is in. */
+/** An aborted restore cleans up and reports the state of its target. */
 @ApiServer
 class EndingTest {
     private static final Duration SOON = Duration.ofMinutes(3);
@@ -46,7 +46,7 @@ class EndingTest {
     }
 
     @Test
-    void touchesNothingWhenItIsCancelledBeforeItsLock() {
+    void touchesNothingIfCancelledBeforeLocking() {
         String before = scene.pod().orElseThrow().getMetadata().getUid();
         cancel();
 
@@ -58,7 +58,7 @@ class EndingTest {
     }
 
     @Test
-    void bringsTheOldPodsBackWhenItIsCancelledBeforeAMemberIsRestored() {
+    void recreatesOldPodsIfCancelledBeforeAnyMemberIsRestored() {
         advanceUntil("its pod to be injected", () -> {
             scene.ownerMakesPod();
             return isInjected();
@@ -68,13 +68,13 @@ class EndingTest {
         advanceUntilOver();
 
         assertEnded(RestorePhase.CANCELLED, Reason.CANCELLED);
-        assertThat(scene.status().message()).contains("no pod told of a change", "old data comes back");
+        assertThat(scene.status().message()).contains("no pod reported a change", "old data comes back");
         scene.ownerMakesPod();
         assertThat(isInjected()).isFalse();
     }
 
     @Test
-    void leavesRestoredMembersAloneWhenItIsCancelledAndNamesTheirArchives() {
+    void keepsRestoredMembersAndNamesArchivesOnCancel() {
         advanceUntil("its pod to be injected", () -> {
             scene.ownerMakesPod();
             return isInjected();
@@ -95,7 +95,7 @@ class EndingTest {
     }
 
     @Test
-    void endsAtOnceWhereTheSnapshotIsBadAndBringsTheOldPodsBack() {
+    void failsAtOnceOnBadSnapshotAndRecreatesOldPods() {
         advanceUntil("its pod to be injected", () -> {
             scene.ownerMakesPod();
             return isInjected();
@@ -108,7 +108,7 @@ class EndingTest {
 
         assertEnded(RestorePhase.FAILED, Reason.HASH_KV_MISMATCH);
         assertThat(scene.status().message())
-                .contains("etcd-0: the keys differ; expected 1; found 2", "no pod told of a change");
+                .contains("etcd-0: the keys differ; expected 1; found 2", "no pod reported a change");
         assertThat(scene.status().members())
                 .singleElement()
                 .satisfies(member -> assertThat(member.reason()).isEqualTo("HashKvMismatch"));
@@ -117,7 +117,7 @@ class EndingTest {
     }
 
     @Test
-    void goesOnWhereTryingAgainMayHelp() {
+    void continuesAfterRetryableFailure() {
         advanceUntil("its pod to be injected", () -> {
             scene.ownerMakesPod();
             return isInjected();
@@ -137,7 +137,7 @@ class EndingTest {
     }
 
     @Test
-    void refusesAMemberOfAnotherClusterThanTheRestoredOne() {
+    void rejectsMemberOfAnotherCluster() {
         advanceUntil("its pod to be injected", () -> {
             scene.ownerMakesPod();
             return isInjected();
@@ -151,7 +151,7 @@ class EndingTest {
     }
 
     @Test
-    void leavesNothingWhenItIsDeletedInTheMiddle() {
+    void cleansUpIfDeletedMidway() {
         scene.installed().admin().resource(scene.restore()).edit(restore -> {
             restore.getMetadata().getFinalizers().add("rekindle.dev/restore");
             return restore;
@@ -194,7 +194,7 @@ class EndingTest {
                     }
                     return condition.getAsBoolean();
                 },
-                () -> "; at last: " + scene.status());
+                () -> "; last seen: " + scene.status());
     }
 
     private boolean isInjected() {

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 /** An API server with {@code config/crd} and {@code config/policy}, and a namespace that has opted in. */
 public record InstalledApi(KubernetesApi api, String namespace) {
     private static final String CONTROLLER = "system:serviceaccount:rekindle-system:rekindle-controller";
-    /** Those of {@code config/policy/values.yaml}. */
+    /** The images in {@code config/policy/values.yaml}. */
     public static final Optional<LocalizeImages> IMAGES = Optional.of(
             new LocalizeImages("rekindle/localize:0.1.0-SNAPSHOT", "rekindle/localize:0.1.0-SNAPSHOT-root"));
 
@@ -37,7 +37,7 @@ public record InstalledApi(KubernetesApi api, String namespace) {
     private static final String GATE = "rekindle.dev/restore-gate";
     private static final String TRIAL = "rekindle.dev/restore-trial";
 
-    /** Definitions and policies are installed and in force, and the namespace has opted in. */
+    /** Installs the CRDs and policies, and opts the namespace in. */
     public static InstalledApi complete(KubernetesApi api, TestNamespace namespace) {
         api.client()
                 .namespaces()
@@ -52,7 +52,7 @@ public record InstalledApi(KubernetesApi api, String namespace) {
         return installed;
     }
 
-    /** Installs what is missing, whatever earlier tests have left, and waits until it is in force in this namespace. */
+    /** Installs whatever earlier tests removed, and waits until it takes effect in this namespace. */
     public void install() {
         Definitions.install(api.client());
         if (!hasPolicies()) {
@@ -61,7 +61,10 @@ public record InstalledApi(KubernetesApi api, String namespace) {
         Await.until("the policies to be in force", SOON, this::areInForce);
     }
 
-    /** For a moment after they were made, the API server refuses every pod: it has not read the orders yet. */
+    /**
+     * Right after the policies are created, the API server rejects every pod, because it has not read the injections
+     * yet.
+     */
     private boolean areInForce() {
         return isRefused(Map.of(GATE, "none")) && !isRefused(Map.of()) && (!mutates() || isMarked());
     }
@@ -74,7 +77,7 @@ public record InstalledApi(KubernetesApi api, String namespace) {
         return tried(labels).isEmpty();
     }
 
-    /** Whether the last of the policies that change pods has changed one. */
+    /** Returns whether the last mutating policy has taken effect. */
     private boolean isMarked() {
         return tried(Map.of(TRIAL, "none"))
                 .map(pod -> pod.getMetadata().getAnnotations())
@@ -82,7 +85,7 @@ public record InstalledApi(KubernetesApi api, String namespace) {
                 .isPresent();
     }
 
-    /** What would become of a pod with these labels; empty where it is refused. */
+    /** Creates a pod with these labels in a dry run. Empty if it is rejected. */
     private Optional<Pod> tried(Map<String, String> labels) {
         Pod pod = new PodBuilder()
                 .withNewMetadata()
@@ -104,7 +107,7 @@ public record InstalledApi(KubernetesApi api, String namespace) {
         }
     }
 
-    /** Applies {@code config/policy}, as far as this API server knows it. */
+    /** Applies the parts of {@code config/policy} that this API server supports. */
     public void applyPolicies() {
         try {
             String policies = kustomized();
@@ -116,7 +119,6 @@ public record InstalledApi(KubernetesApi api, String namespace) {
         Await.until("policies", SOON, this::hasPolicies);
     }
 
-    /** Of {@code config/policy} what this API server knows. */
     private String kustomized() {
         boolean mutating = mutates();
         return Stream.of(kubectl("kustomize", CONFIG.resolve("policy").toString())
@@ -138,7 +140,7 @@ public record InstalledApi(KubernetesApi api, String namespace) {
                 != null;
     }
 
-    /** Takes them away, and waits until the API server has forgotten them. */
+    /** Deletes the policies and waits until the API server stops applying them. */
     void removePolicies() {
         kubectl(
                 "delete",
@@ -147,7 +149,7 @@ public record InstalledApi(KubernetesApi api, String namespace) {
         Await.until("the policies to be forgotten", SOON, this::areForgotten);
     }
 
-    /** Takes the gate away, and waits until the API server has forgotten it. */
+    /** Deletes the gate and waits until the API server stops applying it. */
     void removeGate() {
         RestoreInjection order = Serialization.unmarshal("""
                 apiVersion: internal.rekindle.dev/v1alpha1
@@ -168,22 +170,20 @@ public record InstalledApi(KubernetesApi api, String namespace) {
         controller().resource(order).delete();
     }
 
-    /** An administrator's. */
     KubernetesClient admin() {
         return api.client();
     }
 
-    /** Who the controller is: its name is what the policies look at. */
+    /** Returns the controller's user, whose name the policies match. */
     public ApiUser user() {
         return api.user(CONTROLLER, "system:masters");
     }
 
-    /** The controller's. */
     KubernetesClient controller() {
         return api.server().client(user());
     }
 
-    /** The controller's, until it is killed before the write after so many. The caller closes it. */
+    /** Returns a controller client that dies after this many writes. The caller closes it. */
     MortalClient mortal(int writes) {
         return MortalClient.of(api.server().config(user()), writes);
     }

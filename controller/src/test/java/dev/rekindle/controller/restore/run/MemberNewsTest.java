@@ -24,14 +24,14 @@ class MemberNewsTest {
     private static final String TOKEN = "t1";
 
     @Test
-    void awaitsAPodThatIsNotThereOrNotThisRestores() {
+    void awaitsMissingOrForeignPod() {
         assertThat(MemberNews.of(ROLE, Optional.empty(), TOKEN).state()).isEqualTo(MemberState.AWAITED);
         assertThat(MemberNews.of(ROLE, Optional.of(pod("another")), TOKEN).state())
                 .isEqualTo(MemberState.AWAITED);
     }
 
     @Test
-    void seesAPodOnItsWay() {
+    void followsPodThroughItsStates() {
         assertThat(of(pod(TOKEN)).state()).isEqualTo(MemberState.INJECTED);
         assertThat(of(localize(new ContainerStateBuilder()
                                 .withNewRunning()
@@ -44,13 +44,13 @@ class MemberNewsTest {
 
     @ParameterizedTest
     @CsvSource({"10, RESTORING", "20, FAILED", "30, FAILED", "40, FAILED", "137, RESTORING"})
-    void tellsAnEndThatIsFinalFromOneThatIsNot(int exitCode, MemberState state) {
+    void distinguishesPermanentFromRetryableFailure(int exitCode, MemberState state) {
         assertThat(of(localize(ended(exitCode, "{\"reason\":\"NoSpace\"}"))).state())
                 .isEqualTo(state);
     }
 
     @Test
-    void seesTheLastEndOfOneThatWaitsToRunAgain() {
+    void readsLastResultDuringBackOff() {
         Pod pod = new PodBuilder(localize(new ContainerStateBuilder()
                         .withNewWaiting()
                         .withReason("CrashLoopBackOff")
@@ -71,7 +71,7 @@ class MemberNewsTest {
     }
 
     @Test
-    void keepsWhatAnEarlierRunToldWhenALaterOneHasNothingToDo() {
+    void keepsEarlierResultIfRerunHasNothingToDo() {
         var before = new RestoredMember(
                 "etcd-0", Role.MEMBER, "Booting", null, "Restored", null, "8e9e", null, "/data/archive");
 
@@ -84,7 +84,7 @@ class MemberNewsTest {
     }
 
     @Test
-    void readsALogWhereTheTerminationMessageWasNotWritten() {
+    void readsLogIfTerminationMessageIsMissing() {
         LocalizeEnd end = LocalizeEnd.of(ended(
                         10,
                         "{\"event\":\"step\",\"step\":\"STREAM\"}\n{\"event\":\"end\",\"reason\":\"DownloadFailed\",\"message\":\"no route\"}\n")
@@ -98,7 +98,7 @@ class MemberNewsTest {
     @CsvSource(
             delimiter = '|',
             value = {"137 | OOMKilled", "1 | Error"})
-    void saysWhatItCanOfAnEndWithoutAWord(int exitCode, String reason) {
+    void reportsExitWithoutMessage(int exitCode, String reason) {
         var state = ended(exitCode, null);
         state.getTerminated().setReason(reason);
 
@@ -117,7 +117,7 @@ class MemberNewsTest {
                 "CreateContainerConfigError | container has runAsNonRoot and image will run as root   | NO_USER",
                 "CreateContainerConfigError | secret \"a\" not found                                    | SECRET_NOT_FOUND"
             })
-    void namesWhatKeepsAPodFromStarting(String why, String message, Reason reason) {
+    void reportsWhyPodCannotStart(String why, String message, Reason reason) {
         Pod pod = localize(new ContainerStateBuilder()
                 .withNewWaiting()
                 .withReason(why)
@@ -138,7 +138,7 @@ class MemberNewsTest {
                 "0/3 nodes are available: 3 Insufficient memory.                                   | POD_UNSCHEDULABLE",
                 "0/1 nodes are available: pod has unbound immediate PersistentVolumeClaims.        | VOLUME_NOT_BOUND"
             })
-    void namesWhyNoNodeTakesAPod(String message, Reason reason) {
+    void reportsWhyPodIsUnschedulable(String message, Reason reason) {
         Pod pod = new PodBuilder(pod(TOKEN))
                 .withNewStatus()
                 .addNewCondition()

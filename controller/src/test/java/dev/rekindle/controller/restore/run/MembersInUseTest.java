@@ -57,7 +57,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Restored members are proved whether nobody uses them yet, or clients write and somebody compacts before the controller has looked. */
+/** Verification passes on idle members, and also while clients write and compact. */
 class MembersInUseTest {
     private static final String TOKEN = "fresh";
     private static final long BUMP = 1_000_000;
@@ -75,17 +75,17 @@ class MembersInUseTest {
         plan.close();
     }
 
-    /** It is the one that has no hash of the revision that it was compacted at. */
+    /** Only 3.4 cannot hash its compaction revision. */
     @ParameterizedTest
     @EnumSource(names = "V3_4")
-    void areProved(EtcdVersion version) throws Exception {
+    void verifiesIdleAndBusyMembers(EtcdVersion version) throws Exception {
         proveIdleAndBusy(version);
     }
 
     @Tag("soak")
     @ParameterizedTest
     @EnumSource
-    void areProvedInEachVersion(EtcdVersion version) throws Exception {
+    void verifiesIdleAndBusyMembersOfEachVersion(EtcdVersion version) throws Exception {
         proveIdleAndBusy(version);
     }
 
@@ -115,7 +115,7 @@ class MembersInUseTest {
         }
     }
 
-    /** Both steps of a restore that ask the members, each as often as a controller may have to. */
+    /** Runs both checks that query members, with retries as in the controller. */
     private void assertProved(List<Pod> pods, PreparedSnapshot snapshot) {
         Run run = run(pods, snapshot.expected().revision());
         var proving = new Proving(new TheseMembers());
@@ -124,7 +124,7 @@ class MembersInUseTest {
                 "the members to be proved",
                 SOON,
                 () -> last.updateAndGet(_ -> take(proving, run)) instanceof StepResult.Done,
-                () -> "; at last " + last);
+                () -> "; last seen: " + last);
         assertThat(run.status().members())
                 .hasSize(3)
                 .allMatch(member -> "Proved".equals(member.state()))
@@ -137,7 +137,7 @@ class MembersInUseTest {
                 "the cluster to be whole",
                 SOON,
                 () -> last.updateAndGet(_ -> look(wholeness, run)) instanceof Wholeness.Found.Whole,
-                () -> "; at last " + last);
+                () -> "; last seen: " + last);
     }
 
     private static StepResult take(Proving proving, Run run) {
@@ -158,7 +158,7 @@ class MembersInUseTest {
         }
     }
 
-    /** Restores each member as its init container does, with a raised revision, and starts them; their pods as the kubelet shows them. */
+    /** Restores each member with a revision bump as the init container does, starts it, and returns the pods. */
     private List<Pod> restore(PreparedSnapshot snapshot) throws IOException {
         var pods = new ArrayList<Pod>();
         for (MemberPlan member : plan.members()) {
@@ -213,7 +213,7 @@ class MembersInUseTest {
                 .build();
     }
 
-    /** A restore whose pods have done their part. */
+    /** Builds a restore whose init containers have finished. */
     private static Run run(List<Pod> pods, long revision) {
         List<PodRole> roles = pods.stream()
                 .map(pod -> new PodRole(pod.getMetadata().getName(), Role.MEMBER))
@@ -259,7 +259,7 @@ class MembersInUseTest {
         return requireNonNull(members.get(name));
     }
 
-    /** A pod is the etcd of its name. */
+    /** Maps each pod to the member of the same name. */
     private final class TheseMembers implements MemberEtcd {
         @Override
         public <T> T ask(EtcdRestore restore, TargetFacts target, Pod pod, Question<T> question) throws EtcdException {

@@ -14,7 +14,7 @@ class OldClusterTest {
     private static final long OLD = 0x01d;
 
     @Test
-    void servesOnceMoreThanHalfFollowOneLeader() {
+    void servesOnceMajorityFollowsOneLeader() {
         assertThat(verdict(answer(0, OLD, 7), answer(1, OLD, 7))).isEqualTo(new Found.Serves("1d", List.of("etcd-2")));
         assertThat(verdict(answer(0, OLD, 7), answer(1, OLD, 7), answer(2, OLD, 0)))
                 .isEqualTo(new Found.Serves("1d", List.of("etcd-2")));
@@ -31,14 +31,14 @@ class OldClusterTest {
     }
 
     @Test
-    void isNotTheRestoredOne() {
+    void ignoresMembersOfRestoredCluster() {
         assertThat(verdict(answer(0, 0xbad, 7), answer(1, 0xbad, 7), answer(2, 0xbad, 7)))
                 .isInstanceOf(Found.NotYet.class);
         assertThat(verdict(answer(0, 0xbad, 7), answer(1, OLD, 7))).isInstanceOf(Found.NotYet.class);
     }
 
     @Test
-    void hasAQuorumOfItsWholeSizeAndNotOfThoseThatCameBack() {
+    void computesQuorumFromFullSize() {
         Found found = OldCluster.verdict(List.of("etcd-0"), List.of(answer(0, OLD, 7)), 3, RESTORED);
 
         assertThat(found)

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Pods that come one by one, and are ready only with a quorum: they come without that probe, and have it again before the restore is over. */
+/** OrderedReady pods whose readiness needs a quorum start without the probe and get it back before the restore ends. */
 @ApiServer
 class OrderedRestoreTest {
     private static final Duration SOON = Duration.ofMinutes(3);
@@ -37,7 +37,7 @@ class OrderedRestoreTest {
     /** More than any of these tests needs. */
     private static final int LOOKS = 60;
 
-    /** Some have done no more than say that the API server does not act on the order yet. */
+    /** Some controllers only report that the API server does not apply the injection yet. */
     private static final int MOST_CONTROLLERS = 100;
 
     private static final List<String> ONE_AFTER_THE_OTHER =
@@ -50,7 +50,7 @@ class OrderedRestoreTest {
     static void start(@TempDir Path data) {
         etcd = EtcdCluster.start(EtcdVersion.V3_6, 3, data);
         etcd.member(0).api().put("key", "value");
-        // A follower may not have applied it, and each is asked what it holds; a linearizable read waits until it has.
+        // Each member is queried later, and a follower may lag. A linearizable read waits until it has caught up.
         assertThat(etcd.members()).allMatch(member -> member.api().get("key").isPresent());
     }
 
@@ -64,9 +64,9 @@ class OrderedRestoreTest {
         scene = new OrderedScene(InstalledApi.complete(api, namespace), etcd);
     }
 
-    /** What all others are about. */
+    /** Shows the problem that the other tests solve. */
     @Test
-    void waitsForItselfWhereNobodyHelps() {
+    void deadlocksWithoutHelp() {
         scene.pods().forEach(pod -> scene.installed().admin().resource(pod).delete());
 
         for (int i = 0; i < LOOKS; i++) {
@@ -77,7 +77,7 @@ class OrderedRestoreTest {
     }
 
     @Test
-    void comesUpWithoutItsProbeAndGetsItBackOnePodAfterTheOther() throws InterruptedException {
+    void startsWithoutProbeAndRestoresItPodByPod() throws InterruptedException {
         scene.pinned();
 
         leadUntil(1000, () -> scene.made().size() == 3);
@@ -102,7 +102,7 @@ class OrderedRestoreTest {
     }
 
     @Test
-    void goesBackTheSameWay() throws InterruptedException {
+    void rollsBackTheSameWay() throws InterruptedException {
         scene.pinned();
         scene.kubelet(Kubelet.RESTORES_UNFIT);
 
@@ -116,9 +116,9 @@ class OrderedRestoreTest {
         assertThat(scene.status().message()).contains("in service again, in cluster " + scene.clusterId());
     }
 
-    /** Without its way back the set would stand still, though its data is what it was. */
+    /** Without a rollback the StatefulSet would deadlock, although its data is unchanged. */
     @Test
-    void bringsTheOldPodsBackWhenItIsCancelledBeforeAMemberIsChanged() throws InterruptedException {
+    void recreatesOldPodsIfCancelledBeforeAnyChange() throws InterruptedException {
         scene.pinned();
         scene.kubelet(Kubelet.WAITS);
         leadUntil(1000, () -> scene.made().contains("etcd-0 injected bare"));
@@ -131,7 +131,7 @@ class OrderedRestoreTest {
     }
 
     @Test
-    void bringsTheOldPodsBackWhereTheSnapshotIsBad() throws InterruptedException {
+    void recreatesOldPodsIfSnapshotIsBad() throws InterruptedException {
         scene.pinned();
         scene.kubelet(Kubelet.REFUSES_SNAPSHOT);
 
@@ -141,7 +141,7 @@ class OrderedRestoreTest {
     }
 
     @Test
-    void endsWhenItIsCancelledWhereTheFirstPodCannotGoBackForWhichAllOthersWait() throws InterruptedException {
+    void endsOnCancelIfFirstPodBlocksRollback() throws InterruptedException {
         scene.pinned();
         scene.kubelet(Kubelet.REFUSES_WAY_BACK);
         leadUntil(1000, () -> String.valueOf(scene.status().message()).contains("To bring it back, run: "));
@@ -154,17 +154,17 @@ class OrderedRestoreTest {
                 .contains(
                         "etcd-0 refused: held no member",
                         "0 of 3 members",
-                        "no pod before all pods before it are ready");
+                        "a pod only when all earlier pods are ready");
     }
 
     @Test
-    void goesOnWhereverItsControllerIsKilled() throws InterruptedException {
+    void resumesAfterSampledKills() throws InterruptedException {
         goesOn(Sample.oneIn(5));
     }
 
     @Tag("soak")
     @Test
-    void goesOnAfterAKillAtEverySecondOrThirdWrite() throws InterruptedException {
+    void resumesAfterKillAtEverySecondOrThirdWrite() throws InterruptedException {
         goesOn(Sample.ALL);
     }
 
@@ -179,13 +179,13 @@ class OrderedRestoreTest {
     }
 
     @Test
-    void goesBackWhereverItsControllerIsKilled() throws InterruptedException {
+    void rollsBackAfterSampledKills() throws InterruptedException {
         goesBack(Sample.oneIn(5, 1));
     }
 
     @Tag("soak")
     @Test
-    void goesBackAfterAKillAtEverySecondOrThirdWrite() throws InterruptedException {
+    void rollsBackAfterKillAtEverySecondOrThirdWrite() throws InterruptedException {
         goesBack(Sample.ALL);
     }
 
@@ -209,15 +209,18 @@ class OrderedRestoreTest {
                 .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\":{\"cancel\":true}}");
     }
 
-    /** One or two, and as many more as the sample leaves out. With one alone some would do no more than delete what is gone already. */
+    /**
+     * Allows one or two writes, plus those the sample skips. With only one, some controllers would just repeat a
+     * deletion.
+     */
     private static int writes(Sample sample, int killed) {
         return sample.step() + killed % 2 + (killed == 0 ? sample.first() : 0);
     }
 
     /**
-     * With controllers that are killed one after the other; the pods and the status tell the next one what is left to do.
+     * Runs to the end while killing one controller after another.
      *
-     * @param fewest that are killed where each has one or two writes
+     * @param fewest the minimum number of kills if each controller has one or two writes
      */
     private void leadByManyToItsEnd(Sample sample, int fewest) throws InterruptedException {
         int killed = 0;
@@ -249,7 +252,7 @@ class OrderedRestoreTest {
         assertThat(isOver()).as("%s", scene.status()).isTrue();
     }
 
-    /** With one controller, until something is so or the controller is killed; whether it is so. */
+    /** Runs one controller until the condition holds or it is killed. Returns whether the condition holds. */
     private boolean leadUntil(int writes, BooleanSupplier condition) throws InterruptedException {
         try (MortalClient mortal = scene.installed().mortal(writes);
                 var watches = new PodWatches(mortal.client(), (namespace, name) -> {})) {
@@ -274,7 +277,7 @@ class OrderedRestoreTest {
         }
     }
 
-    /** Nothing is left of it, and every pod is what its owner declares. */
+    /** Also asserts that nothing is left behind and that every pod matches its owner's spec. */
     private void assertEnded(RestorePhase phase, Reason reason) {
         assertThat(scene.status().phase()).as("%s", scene.status()).isEqualTo(phase);
         assertThat(StatusDraft.of(scene.restore(), Clock.systemUTC()).reason()).isEqualTo(reason);

@@ -36,8 +36,8 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * A StatefulSet of three whose pods come one by one and are ready only with a quorum: its controller and a kubelet are played, one step at a time, its
- * members are a real etcd cluster, one for each pod. No data is restored: the cluster runs all the time, and the report of the snapshot says what it holds.
+ * An OrderedReady StatefulSet of three whose readiness needs a quorum. Its controller and the kubelet are simulated
+ * step by step. No data is restored: a real etcd cluster runs throughout, and the snapshot report describes its data.
  */
 final class OrderedScene {
     static final String SET = "etcd";
@@ -73,17 +73,17 @@ final class OrderedScene {
     private int fewest = 3;
     private Optional<LocalizeImages> images = Optional.empty();
 
-    /** What becomes of pods with our init container. */
+    /** What the init containers report. */
     enum Kubelet {
-        /** They say that they have restored, or taken back. */
+        /** Restore and rollback succeed. */
         RESTORES,
-        /** They say that they have restored another cluster, or taken back. */
+        /** The restore reports a wrong cluster ID; the rollback succeeds. */
         RESTORES_UNFIT,
-        /** They say that the snapshot is bad, or that they have taken back. */
+        /** The snapshot is bad; the rollback succeeds. */
         REFUSES_SNAPSHOT,
-        /** They say that they have restored another cluster, and the first cannot take it back. */
+        /** The restore reports a wrong cluster ID; the first pod's rollback fails. */
         REFUSES_WAY_BACK,
-        /** They wait for a node. */
+        /** The pods stay unscheduled. */
         WAITS
     }
 
@@ -100,7 +100,7 @@ final class OrderedScene {
         made.clear();
     }
 
-    /** Each member runs on a node of its own, {@code node-0} to {@code node-2}, and the install names the images that are to be tried there. */
+    /** Places the members on {@code node-0} to {@code node-2} and configures the images for trial pods. */
     OrderedScene runsOnNodes() {
         images = InstalledApi.IMAGES;
         for (int ordinal = 0; ordinal < 3; ordinal++) {
@@ -122,19 +122,19 @@ final class OrderedScene {
         return this;
     }
 
-    /** Of the pods since the beginning, in their order: {@code etcd-0 injected bare}, {@code etcd-2 plain probed}. */
+    /** Lists all pods created so far, in order: {@code etcd-0 injected bare}, {@code etcd-2 plain probed}. */
     List<String> made() {
         return List.copyOf(made);
     }
 
-    /** How many pods ran at the same time, at the least, since this was last called. */
+    /** Returns the lowest number of running pods since the last call. */
     int fewest() {
         int found = fewest;
         fewest = 3;
         return found;
     }
 
-    /** One step of everybody else: the first pod in order that is missing or not ready gets its turn, and no other. */
+    /** Advances only the first pod that is missing or not ready. */
     void othersWork() {
         List<Pod> running = pods().stream().filter(OrderedScene::isRunning).toList();
         fewest = Math.min(fewest, running.size());
@@ -243,7 +243,7 @@ final class OrderedScene {
                 .get());
     }
 
-    /** An EtcdRestore whose preflight is over, and nothing else. */
+    /** Creates an EtcdRestore that has just passed its preflight. */
     EtcdRestore pinned() {
         EtcdRestore created = installed
                 .admin()
@@ -279,7 +279,7 @@ final class OrderedScene {
         return new StatusStore(installed.controller()).write(created, draft);
     }
 
-    /** A controller that has just been started. */
+    /** Returns a freshly started controller. */
     Restoration controller(KubernetesClient client, PodWatches watches) {
         return new Restoration(
                 new Targets(installed.admin())::observe,
@@ -336,7 +336,7 @@ final class OrderedScene {
         return Long.toHexString(cluster.member(0).api().maintenance().status().clusterId());
     }
 
-    /** Each pod is the member with its ordinal. */
+    /** Maps each pod to the member with its ordinal. */
     private final class OwnEtcd implements MemberEtcd {
         @Override
         public <T> T ask(EtcdRestore restore, TargetFacts target, Pod pod, Question<T> question) throws EtcdException {

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * An etcd of three members in place, under each sort of owner. Owner, kubelet and volumes are played, one step at a time; the members are a real etcd
- * cluster, one for each pod.
+ * A three-member etcd under any kind of owner. Owner, kubelet and volumes are simulated step by step; the members are a
+ * real etcd cluster.
  */
 final class OwnedScene {
     static final String NAME = "ec";
@@ -44,11 +44,11 @@ final class OwnedScene {
         }
     }
 
-    /** The members, which all know of one key. */
+    /** Starts members that all have one key. */
     static EtcdCluster members(EtcdVersion version, Path data) {
         EtcdCluster started = EtcdCluster.start(version, MEMBERS, data);
         started.member(0).api().put("key", "value");
-        // A follower may not have applied it, and each is asked what it holds; a linearizable read waits until it has.
+        // Each member is queried later, and a follower may lag. A linearizable read waits until it has caught up.
         assertThat(started.members()).allMatch(member -> member.api().get("key").isPresent());
         return started;
     }
@@ -57,18 +57,18 @@ final class OwnedScene {
         return IntStream.range(0, MEMBERS).mapToObj(i -> NAME + "-" + i).toList();
     }
 
-    /** What is restored is what it should be. */
+    /** Makes the restored data pass verification. */
     void restoresFitData() {
         restoredCluster =
                 Long.toHexString(cluster.member(0).api().maintenance().status().clusterId());
     }
 
-    /** The init container of this pod finds that the snapshot is damaged. */
+    /** Makes this pod's init container report a damaged snapshot. */
     void refusesToRestore(String pod) {
         refusing = pod;
     }
 
-    /** The owner cannot make these pods, as where a quota is used up. */
+    /** Prevents the owner from creating these pods, as an exhausted quota would. */
     void ownerCannotMake(List<String> pods) {
         unmade = pods;
     }
@@ -77,12 +77,12 @@ final class OwnedScene {
         return volumes.get(names().indexOf(pod));
     }
 
-    /** Why the API server did not take pods of the owner. */
+    /** Returns the API server's rejections of the owner's pods. */
     List<String> refused() {
         return List.copyOf(refused);
     }
 
-    /** One step of everybody else: the owner makes a pod that it misses, and a kubelet runs one that waits. */
+    /** Lets the owner create one missing pod and the kubelet run one pending pod. */
     void othersWork() {
         List<Pod> pods = pods();
         Optional<Pod> waiting =
@@ -104,7 +104,7 @@ final class OwnedScene {
                 .ifPresent(this::ownerMakes);
     }
 
-    /** As etcd-operator finds it: the restored first member is a cluster by itself, the old ones need each other. */
+    /** As etcd-operator sees it: a restored seed is a cluster on its own, while old members need each other. */
     private boolean hasQuorum(List<Pod> pods) {
         List<PlayedVolume> data =
                 pods.stream().map(pod -> volume(pod.getMetadata().getName())).toList();

@@ -9,11 +9,11 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The command of a message, as a person pastes it into a shell. */
+/** A command from a status message, run as the user would paste it into a shell. */
 record PastedCommand(String text) {
     private static final Pattern LOOP = Pattern.compile("for pod in .*; done$");
 
-    /** What the status says that is to be run; it has to be the last that it says. */
+    /** Extracts the command, which must end the message. */
     static Optional<PastedCommand> of(EtcdRestoreStatus status) {
         return Optional.ofNullable(status.message())
                 .map(LOOP::matcher)

@@ -10,28 +10,28 @@ import java.net.HttpURLConnection;
 import java.time.Instant;
 import java.util.List;
 
-/** What a kubelet does beside running etcd, where there is none: it ends pods that were deleted, and runs trials of {@code restore-localize}. */
+/** Simulates a kubelet: finishes terminating pods and runs trial pods. */
 public record PlayedNode(KubernetesClient admin, String namespace) {
-    /** Of the one node. */
+    /** The name of the only node. */
     public static final String NAME = "node-1";
 
-    /** Of a trial that has read the snapshot, or has found plenty of room. */
+    /** The state of a trial that read the snapshot or found enough space. */
     static final String PASSED = """
             {"terminated": {"exitCode": 0, "reason": "Completed", "message": "{\\"event\\":\\"end\\",\\"reason\\":\\"Completed\\",\\"freeBytes\\":1000000000,\\"exitCode\\":0}"}}""";
 
-    /** A pod that has a node stays until its kubelet has ended it. */
+    /** Finishes terminating pods. A scheduled pod remains until its kubelet does this. */
     public void endsDeletedPods() {
         admin.pods().inNamespace(namespace).list().getItems().stream()
                 .filter(pod -> pod.getMetadata().getDeletionTimestamp() != null)
                 .forEach(pod -> admin.resource(pod).withGracePeriod(0).delete());
     }
 
-    /** Every trial ends well. */
+    /** Lets every trial pass. */
     public void runsTrials() {
         trialsShow(PASSED);
     }
 
-    /** Every trial that has not ended shows this state of its container. */
+    /** Sets this container state on every unfinished trial. */
     void trialsShow(String state) {
         trials().stream()
                 .filter(pod -> TrialState.of(pod, Instant.now(), TrialLimits.USUAL) instanceof TrialState.Underway)
@@ -42,7 +42,7 @@ public record PlayedNode(KubernetesClient admin, String namespace) {
                         """.formatted(state)));
     }
 
-    /** The status of a trial, as YAML. */
+    /** Sets a trial pod's status from YAML. */
     void tell(Pod pod, String status) {
         try {
             admin.resource(new PodBuilder(pod)
@@ -50,7 +50,7 @@ public record PlayedNode(KubernetesClient admin, String namespace) {
                             .build())
                     .updateStatus();
         } catch (KubernetesClientException e) {
-            // Whoever has deleted or changed it meanwhile is looked at again the next time.
+            // A concurrent change or deletion is handled on the next call.
             if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND && e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
                 throw e;
             }

@@ -8,15 +8,15 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
 
-/** Who makes the pods of an etcd, and what these look like. */
+/** The kinds of owner of etcd pods. */
 enum PlayedOwner {
-    /** A StatefulSet that nobody overwrites. */
+    /** A StatefulSet without an operator. */
     PLAIN_SET,
-    /** The same, which makes a pod only when all before it are ready. */
+    /** A StatefulSet with OrderedReady pod management. */
     ORDERED_SET,
     /** etcd-operator with a StatefulSet. */
     OPERATOR_SET,
-    /** etcd-operator without one: the first pod by itself, and others only with a quorum. */
+    /** etcd-operator with bare pods. Without a quorum it creates only the first. */
     BARE_PODS;
 
     private static final String ETCD = """
@@ -31,7 +31,7 @@ enum PlayedOwner {
               volumeMounts: [{name: etcd-data, mountPath: /var/lib/etcd}]
             """;
 
-    /** The field of an EtcdRestore that names it. */
+    /** Returns the matching target of an EtcdRestore. */
     String target() {
         return isOperators() ? "etcdCluster" : "statefulSet";
     }
@@ -77,7 +77,7 @@ enum PlayedOwner {
         }
     }
 
-    /** One of its pods, not created yet. */
+    /** Builds a pod without creating it. */
     Pod pod(KubernetesClient client, String namespace, String name) {
         HasMetadata owner = this == BARE_PODS
                 ? client.genericKubernetesResources("operator.etcd.io/v1alpha1", "EtcdCluster")

@@ -35,8 +35,8 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
 /**
- * A restore of an {@link OwnedScene} that a real controller leads, in turns with everybody else, who are played. No data is restored: the etcds run all the time,
- * and the report of the snapshot says what the first one holds.
+ * Runs a real controller against an {@link OwnedScene}, alternating with the simulation. No data is restored: etcd runs
+ * throughout, and the snapshot report describes the first member's data.
  */
 final class PlayedRestore implements AutoCloseable {
     private static final Duration SOON = Duration.ofMinutes(3);
@@ -45,7 +45,7 @@ final class PlayedRestore implements AutoCloseable {
     private final PodWatches watches;
     private Clock clock = Clock.systemUTC();
 
-    /** Begins when the preflight is over. */
+    /** Starts after the preflight. */
     PlayedRestore(OwnedScene scene) throws ProblemException {
         pin(scene);
         this.scene = scene;
@@ -56,13 +56,13 @@ final class PlayedRestore implements AutoCloseable {
         until("it to be over", () -> Boolean.TRUE.equals(status().terminal()));
     }
 
-    /** Until its message has a command. */
+    /** Runs until the status message has a command. */
     PastedCommand toACommand() {
         until("a command", () -> PastedCommand.of(status()).isPresent());
         return PastedCommand.of(status()).orElseThrow();
     }
 
-    /** With a controller that has just been started. */
+    /** Runs a freshly started controller until the condition holds. */
     void until(String what, BooleanSupplier condition) {
         Restoration controller = controller();
         Await.until(
@@ -80,14 +80,14 @@ final class PlayedRestore implements AutoCloseable {
                     scene.othersWork();
                     return condition.getAsBoolean();
                 },
-                () -> "; at last: " + status());
+                () -> "; last seen: " + status());
     }
 
     void cancel() {
         resource().patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\":{\"cancel\":true}}");
     }
 
-    /** Controllers that start from now on find that so much time has gone. */
+    /** Advances the clock of controllers that start from now on. */
     void timeGoes(Duration time) {
         clock = Clock.offset(clock, time);
     }
@@ -100,7 +100,7 @@ final class PlayedRestore implements AutoCloseable {
                 .withName("back");
     }
 
-    /** An EtcdRestore whose preflight is over, with the roles that it finds. */
+    /** Creates an EtcdRestore that has passed its preflight, with the roles of the observed target. */
     private static void pin(OwnedScene scene) throws ProblemException {
         InstalledApi installed = scene.installed();
         EtcdRestore created = installed
@@ -132,7 +132,6 @@ final class PlayedRestore implements AutoCloseable {
         new StatusStore(installed.controller()).write(created, draft);
     }
 
-    /** One that has just been started. */
     private Restoration controller() {
         KubernetesClient client = scene.installed().controller();
         return new Restoration(
@@ -154,7 +153,7 @@ final class PlayedRestore implements AutoCloseable {
         return Optional.ofNullable(restore().getStatus()).orElseThrow();
     }
 
-    /** These members have their old data again, and serve. */
+    /** Asserts that these members serve their old data again. */
     void assertRolledBack(List<String> pods) {
         assertThat(status().phase()).as("%s", status()).isEqualTo(RestorePhase.ROLLED_BACK);
         assertThat(status().message()).contains("in service again, in cluster ");
@@ -165,7 +164,7 @@ final class PlayedRestore implements AutoCloseable {
         assertThat(pods).allMatch(pod -> scene.volume(pod).hasOldData());
     }
 
-    /** Each pod is the member with its ordinal. */
+    /** Maps each pod to the member with its ordinal. */
     private final class OwnEtcd implements MemberEtcd {
         @Override
         public <T> T ask(EtcdRestore restore, TargetFacts target, Pod pod, Question<T> question) throws EtcdException {

@@ -4,7 +4,9 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 
-/** The data of one member, and what {@code restore-localize} does to it, in its own words: the old data is in its place, in the archive, or was never there. */
+/**
+ * Simulates what {@code restore-localize} does to one member's volume. The old data is in place, archived or absent.
+ */
 final class PlayedVolume {
     private enum Place {
         OLD,
@@ -15,10 +17,9 @@ final class PlayedVolume {
     private Place place = Place.OLD;
     private boolean archived;
 
-    /** How the init container ends. */
+    /** The init container's result. */
     record End(int exitCode, String message) {}
 
-    /** Loses everything. */
     void lose() {
         place = Place.NOTHING;
         archived = false;
@@ -32,7 +33,7 @@ final class PlayedVolume {
         return place == Place.RESTORED;
     }
 
-    /** What becomes of it when the init container of a pod runs; nothing where the pod has none. */
+    /** Runs the pod's init container, if it has one. */
     End localize(Pod pod, String restoredCluster) {
         return switch (role(pod)) {
             case "Seed", "Member" -> {
@@ -61,7 +62,7 @@ final class PlayedVolume {
         return archived ? ",\"archived\":\"/data/archive-x\"" : "";
     }
 
-    /** The old data is moved aside, and nothing takes its place. */
+    /** Archives the old data without replacing it. */
     void archive() {
         archived = true;
         place = Place.NOTHING;

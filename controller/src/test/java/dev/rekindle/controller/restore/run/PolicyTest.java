@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a restore does about an API server that does not inject, or not always. */
+/** A restore on an API server that injects unreliably or not at all. */
 @ApiServer
 class PolicyTest {
     private static final Duration SOON = Duration.ofMinutes(3);
@@ -43,7 +43,7 @@ class PolicyTest {
     }
 
     @Test
-    void touchesNoPodBeforeThePolicyActs() throws InterruptedException {
+    void touchesNoPodBeforePolicyTakesEffect() throws InterruptedException {
         installed.removePolicies();
         String before = uid(scene.pod().orElseThrow());
         try (var watches = new PodWatches(installed.controller(), (namespace, name) -> {})) {
@@ -63,7 +63,7 @@ class PolicyTest {
     }
 
     @Test
-    void deletesAPodThatSlippedThroughAndGivesUpAfterSeveral() throws InterruptedException {
+    void deletesUninjectedPodsAndEventuallyFails() throws InterruptedException {
         try (var watches = new PodWatches(installed.controller(), (namespace, name) -> {})) {
             Restoration controller = scene.controller(installed.controller(), watches);
             advanceUntil(
@@ -91,9 +91,9 @@ class PolicyTest {
         }
     }
 
-    /** Nobody but the watch has a chance here: the restore is not looked at. */
+    /** The restore is not reconciled here, so only the watch can delete the pod. */
     @Test
-    void deletesAPodThatSlippedThroughWithoutBeingAskedTo() throws InterruptedException {
+    void deletesUninjectedPodBetweenReconciles() throws InterruptedException {
         try (var watches = new PodWatches(installed.controller(), (namespace, name) -> {})) {
             Restoration controller = scene.controller(installed.controller(), watches);
             advanceUntil(
@@ -126,7 +126,7 @@ class PolicyTest {
                     }
                     return condition.getAsBoolean();
                 },
-                () -> "; at last: " + scene.status());
+                () -> "; last seen: " + scene.status());
     }
 
     private Reason reason() {

@@ -77,7 +77,7 @@ class ReconcilerTest {
     }
 
     @Test
-    void goesFromItsCreationToItsEndAndLetsItselfBeDeleted() {
+    void completesAndCanBeDeleted() {
         scene.create(SetScene.RESTORE, "30m", false);
 
         awaitStatus("it to complete", status -> {
@@ -110,7 +110,7 @@ class ReconcilerTest {
     }
 
     @Test
-    void refusesWithEverythingThatStandsInTheWay() {
+    void refusesWithAllObstacles() {
         verdict.set(restore -> new Verdict.Refused(new PreflightReport(
                 null,
                 false,
@@ -131,7 +131,7 @@ class ReconcilerTest {
     }
 
     @Test
-    void waitsAndSaysForWhat() {
+    void reportsWhatItWaitsFor() {
         verdict.set(restore -> new Verdict.Waiting(Reason.TARGET_BUSY, "another one holds it", OptionalInt.of(1)));
 
         scene.create(SetScene.RESTORE, "30m", false);
@@ -168,7 +168,7 @@ class ReconcilerTest {
                         .flatMap(restore -> Optional.ofNullable(restore.getStatus()))
                         .map(condition)
                         .orElse(false),
-                () -> "; at last: " + scene.restore().getStatus());
+                () -> "; last seen: " + scene.restore().getStatus());
         return scene.status();
     }
 }

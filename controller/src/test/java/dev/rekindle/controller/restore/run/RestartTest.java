@@ -23,15 +23,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A controller that is killed before any of its writes leaves the next one everything that it needs. */
+/** If a controller is killed before any one of its writes, the next one can finish the restore. */
 @ApiServer
 class RestartTest {
     private static final Duration SOON = Duration.ofMinutes(3);
 
-    /** Status, lock, ticket, order and pod. */
+    /** Status, lock, ticket, injection and pod. */
     private static final int WRITES = 11;
 
-    /** The same, with another order and pod, and what takes the first ones away. */
+    /** Adds a second injection and pod, and the deletion of the first ones. */
     private static final int WRITES_THERE_AND_BACK = 15;
 
     private static EtcdProcess etcd;
@@ -46,9 +46,9 @@ class RestartTest {
         etcd.close();
     }
 
-    /** So that a controller that has fewer is killed. */
+    /** Ensures that a controller with fewer allowed writes is really killed. */
     @Test
-    void needsSoManyWrites(KubernetesApi api, TestNamespace namespace) throws InterruptedException {
+    void restoreNeedsExpectedWrites(KubernetesApi api, TestNamespace namespace) throws InterruptedException {
         SetScene scene = pinned(api, namespace);
 
         assertThat(leadToItsEnd(scene, 1000, scene::othersWork)).hasValue(WRITES);
@@ -57,7 +57,7 @@ class RestartTest {
     }
 
     @Test
-    void needsSoManyWritesForThereAndBack(KubernetesApi api, TestNamespace namespace) throws InterruptedException {
+    void rollbackNeedsExpectedWrites(KubernetesApi api, TestNamespace namespace) throws InterruptedException {
         SetScene scene = pinned(api, namespace);
 
         assertThat(leadToItsEnd(scene, 1000, scene::othersWorkOnUnfitData)).hasValue(WRITES_THERE_AND_BACK);
@@ -83,7 +83,7 @@ class RestartTest {
 
     @ParameterizedTest
     @MethodSource("someWrites")
-    void endsTheSameWhereverItsFirstControllerIsKilled(int writes, KubernetesApi api, TestNamespace namespace)
+    void completesAfterSampledKills(int writes, KubernetesApi api, TestNamespace namespace)
             throws InterruptedException {
         SetScene scene = pinned(api, namespace);
 
@@ -95,14 +95,14 @@ class RestartTest {
     @Tag("soak")
     @ParameterizedTest
     @MethodSource("writes")
-    void endsTheSameAfterAKillAtEachWrite(int writes, KubernetesApi api, TestNamespace namespace)
+    void completesAfterKillAtEachWrite(int writes, KubernetesApi api, TestNamespace namespace)
             throws InterruptedException {
-        endsTheSameWhereverItsFirstControllerIsKilled(writes, api, namespace);
+        completesAfterSampledKills(writes, api, namespace);
     }
 
     @ParameterizedTest
     @MethodSource("someWritesThereAndBack")
-    void rollsBackTheSameWhereverItsFirstControllerIsKilled(int writes, KubernetesApi api, TestNamespace namespace)
+    void rollsBackAfterSampledKills(int writes, KubernetesApi api, TestNamespace namespace)
             throws InterruptedException {
         SetScene scene = pinned(api, namespace);
 
@@ -114,9 +114,9 @@ class RestartTest {
     @Tag("soak")
     @ParameterizedTest
     @MethodSource("writesThereAndBack")
-    void rollsBackTheSameAfterAKillAtEachWrite(int writes, KubernetesApi api, TestNamespace namespace)
+    void rollsBackAfterKillAtEachWrite(int writes, KubernetesApi api, TestNamespace namespace)
             throws InterruptedException {
-        rollsBackTheSameWhereverItsFirstControllerIsKilled(writes, api, namespace);
+        rollsBackAfterSampledKills(writes, api, namespace);
     }
 
     private static SetScene pinned(KubernetesApi api, TestNamespace namespace) {
@@ -133,8 +133,8 @@ class RestartTest {
     }
 
     /**
-     * With one controller, until it is over or the controller is killed; how many writes that took, or empty where it was killed. Those are not
-     * counted that only say that the API server does not act on an order yet: there are none where it is quick.
+     * Runs one controller to the end and returns its number of writes, or empty if it was killed. Writes that only
+     * report waiting for the API server depend on timing and are not counted.
      */
     private static OptionalInt leadToItsEnd(SetScene scene, int writes, Runnable others) throws InterruptedException {
         try (MortalClient mortal = scene.installed().mortal(writes);
@@ -155,7 +155,7 @@ class RestartTest {
                     throw e;
                 }
                 String now = String.valueOf(scene.status().message());
-                if (now.contains("the API server says") && !now.equals(told)) {
+                if (now.contains("the API server reports") && !now.equals(told)) {
                     waits++;
                 }
                 told = now;
@@ -168,7 +168,7 @@ class RestartTest {
     private static void assertRolledBack(SetScene scene) {
         assertThat(scene.status().phase()).as("%s", scene.status()).isEqualTo(RestorePhase.ROLLED_BACK);
         assertThat(scene.status().terminal()).isTrue();
-        assertThat(scene.status().message()).contains("the restored one is 1", "in service again");
+        assertThat(scene.status().message()).contains("the restored cluster is 1", "in service again");
         assertThat(scene.status().members())
                 .singleElement()
                 .satisfies(member -> assertThat(member.state()).isEqualTo("RolledBack"));

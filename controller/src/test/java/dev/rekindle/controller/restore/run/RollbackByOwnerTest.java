@@ -28,7 +28,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A restore in place of three members that fails half-way: whoever makes their pods, the old data is in service again, or the message says where it lies. */
+/**
+ * An in-place restore of three members fails midway. Under every owner, the old data serves again or the message gives
+ * its location.
+ */
 @ApiServer
 class RollbackByOwnerTest {
     private static final Duration SOON = Duration.ofMinutes(1);
@@ -53,7 +56,7 @@ class RollbackByOwnerTest {
 
     @ParameterizedTest
     @EnumSource(names = {"PLAIN_SET", "OPERATOR_SET"})
-    void bringsBackMembersOfASetWhenTwoWereRestoredAndTheThirdRefuses(PlayedOwner owner) throws Exception {
+    void rollsBackIfThirdMemberFails(PlayedOwner owner) throws Exception {
         var scene = new OwnedScene(installed, etcd, owner);
         scene.refusesToRestore("ec-2");
         var phases = new CopyOnWriteArrayList<RestorePhase>();
@@ -70,10 +73,10 @@ class RollbackByOwnerTest {
 
     @ParameterizedTest
     @CsvSource({
-        "BARE_PODS,   makes no other pod before there is one,                  in its place",
-        "ORDERED_SET, makes no pod before all pods before it are ready, in /data/archive-x"
+        "BARE_PODS,   creates no other pod without a quorum,                  in its original place",
+        "ORDERED_SET, creates a pod only when all earlier pods are ready, in /data/archive-x"
     })
-    void bringsBackTheOthersWhereTheFirstHadLostItsData(PlayedOwner owner, String why, String place) throws Exception {
+    void rollsBackOthersIfFirstHadLostItsData(PlayedOwner owner, String why, String place) throws Exception {
         var scene = new OwnedScene(installed, etcd, owner);
         scene.volume("ec-0").lose();
         try (var restore = new PlayedRestore(scene)) {
@@ -93,7 +96,7 @@ class RollbackByOwnerTest {
     }
 
     @Test
-    void endsWithTheOldDataInServiceWhenAPodDoesNotComeInTime() throws Exception {
+    void servesOldDataIfOnePodTimesOut() throws Exception {
         var scene = new OwnedScene(installed, etcd, PlayedOwner.PLAIN_SET);
         try (var restore = new PlayedRestore(scene)) {
             rollBackInVain(scene, restore, List.of("ec-2"));
@@ -101,12 +104,12 @@ class RollbackByOwnerTest {
             restore.assertRolledBack(List.of("ec-0", "ec-1"));
             assertThat(restore.status().message())
                     .contains(
-                            "ec-2 has not come yet, and its old data lies in /data/archive-x on claim etcd-data-ec-2");
+                            "ec-2 has not been created yet, and its old data is in /data/archive-x on claim etcd-data-ec-2");
         }
     }
 
     @Test
-    void saysWhereTheOldDataLiesWhenTooManyPodsDoNotComeInTime() throws Exception {
+    void reportsOldDataLocationIfTooManyPodsTimeOut() throws Exception {
         var scene = new OwnedScene(installed, etcd, PlayedOwner.PLAIN_SET);
         try (var restore = new PlayedRestore(scene)) {
             rollBackInVain(scene, restore, List.of("ec-1", "ec-2"));
@@ -116,12 +119,12 @@ class RollbackByOwnerTest {
                     .contains(
                             "took longer than 30m",
                             "1 of 3 members",
-                            "ec-1 has not come yet, and its old data lies in /data/archive-x on claim etcd-data-ec-1",
-                            "to go back, scale the owner of the pods to 0");
+                            "ec-1 has not been created yet, and its old data is in /data/archive-x on claim etcd-data-ec-1",
+                            "to roll back, scale the owner of the pods to 0");
         }
     }
 
-    /** Until the time is up for those that have no pods. */
+    /** Runs until the rollback times out on the missing pods. */
     private static void rollBackInVain(OwnedScene scene, PlayedRestore restore, List<String> unmade) {
         restore.until("it to turn back", () -> restore.status().phase() == RestorePhase.ROLLING_BACK);
         scene.ownerCannotMake(unmade);

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A restore in place whose data is not what it should be: the old data comes back, unless somebody wants it otherwise. */
+/** An in-place restore that fails verification is rolled back, unless the spec disables that. */
 @ApiServer
 class RollingBackTest {
     private static final Duration SOON = Duration.ofMinutes(3);
@@ -54,14 +54,16 @@ class RollingBackTest {
     }
 
     @Test
-    void bringsTheOldDataBackIntoService() {
+    void servesOldDataAgain() {
         scene.pinned();
 
         advanceUntilOver(scene::othersWorkOnUnfitData);
 
         assertEnded(RestorePhase.ROLLED_BACK, Reason.PROOF_FAILED);
         assertThat(scene.status().message())
-                .contains("the restored one is 1", "the old data is in service again, in cluster " + scene.clusterId());
+                .contains(
+                        "the restored cluster is 1",
+                        "the old data is in service again, in cluster " + scene.clusterId());
         assertThat(scene.status().conditions())
                 .filteredOn(condition -> condition.status() == ConditionStatus.TRUE)
                 .extracting(Condition::type)
@@ -72,7 +74,7 @@ class RollingBackTest {
             assertThat(member.archive()).isNull();
         });
         assertThat(isForWayBack()).isTrue();
-        // The API server hears a little later that the order is gone.
+        // The API server sees the injection's deletion with a delay.
         Await.patiently("a pod that is its owner's alone", SOON, () -> {
             scene.pod().ifPresent(pod -> scene.installed().admin().resource(pod).delete());
             scene.ownerMakesPod();
@@ -82,9 +84,9 @@ class RollingBackTest {
         });
     }
 
-    /** An etcd whose quota is used up takes no write, and is in service all the same. */
+    /** An etcd over its quota rejects writes but still counts as serving. */
     @Test
-    void bringsBackAnEtcdThatRanFull() {
+    void rollsBackEtcdOverQuota() {
         etcd.api().maintenance().raiseNoSpace(etcd.api().maintenance().status().memberId());
         assertThatThrownBy(() -> etcd.api().put("key", "value")).hasMessageContaining("space exceeded");
         scene.pinned();
@@ -96,7 +98,7 @@ class RollingBackTest {
     }
 
     @Test
-    void letsNoPodComeWithoutTheWayBackAndNoneRestoreAgain() {
+    void admitsOnlyRollbackPods() {
         scene.pinned();
         advanceUntil(
                 "a pod to restore",
@@ -123,18 +125,18 @@ class RollingBackTest {
     }
 
     @Test
-    void leavesEverythingAsItIsWhereNobodyWantsItBack() {
+    void changesNothingIfRollbackIsDisabled() {
         scene.pinnedForGood();
 
         advanceUntilOver(scene::othersWorkOnUnfitData);
 
         assertEnded(RestorePhase.FAILED, Reason.PROOF_FAILED);
-        assertThat(scene.status().message()).contains("/data/archive-x", "to go back");
+        assertThat(scene.status().message()).contains("/data/archive-x", "to roll back");
         assertThat(isForWayBack()).isFalse();
     }
 
     @Test
-    void goesOnWhenAPersonCancelsItHalfWay() {
+    void continuesIfCancelledMidway() {
         scene.pinned();
         advanceUntil("it to turn back", scene::othersWorkOnUnfitData, this::isTurningBack);
         scene.installed()
@@ -150,7 +152,7 @@ class RollingBackTest {
     }
 
     @Test
-    void saysWhichMemberCannotGoBackAndWhy() {
+    void reportsMemberWhoseRollbackFails() {
         scene.pinned();
         advanceUntil("it to turn back", scene::othersWorkOnUnfitData, this::isTurningBack);
 
@@ -164,14 +166,15 @@ class RollingBackTest {
 
         assertEnded(RestorePhase.FAILED, Reason.PROOF_FAILED);
         assertThat(scene.status().message())
-                .contains("the restored one is 1", "etcd-0 refused: held no member before the restore", "no quorum");
+                .contains(
+                        "the restored cluster is 1", "etcd-0 refused: held no member before the restore", "no quorum");
         assertThat(scene.status().members())
                 .singleElement()
                 .satisfies(member -> assertThat(member.reason()).isEqualTo("TargetNotEmpty"));
     }
 
     @Test
-    void saysWhatItWaitsFor() {
+    void reportsWhatItWaitsFor() {
         scene.pinned();
         advanceUntil("it to turn back", scene::othersWorkOnUnfitData, this::isTurningBack);
 
@@ -180,12 +183,12 @@ class RollingBackTest {
 
         assertThat(scene.status().phase()).isEqualTo(RestorePhase.ROLLING_BACK);
         assertThat(scene.status().message())
-                .contains("the restored one is 1", "Rolling back: etcd-0 has come, and waits for its turn");
+                .contains("the restored cluster is 1", "Rolling back: etcd-0 is created, waiting to start");
         assertThat(scene.status().terminal()).isNull();
     }
 
     @Test
-    void isNotTakenBackOnceItsMembersWereProved() {
+    void doesNotRollBackVerifiedMembers() {
         EtcdRestore restore = scene.pinned();
         StatusDraft draft = StatusDraft.of(restore, Clock.systemUTC());
         draft.say(RestorePhase.FAILED, Reason.DEADLINE_EXCEEDED, "it took too long");
@@ -199,9 +202,9 @@ class RollingBackTest {
         assertThat(after).isFalse();
     }
 
-    /** Nobody waits for hours until a download has ended that came too late. */
+    /** After the deadline, a download that may take hours is not awaited. */
     @Test
-    void isTakenBackAtOnceWhileAnInitContainerRuns() {
+    void rollsBackAtOnceWhileInitContainerRuns() {
         EtcdRestore restore = scene.pinned();
         advanceUntil(
                 "a pod to restore",
@@ -283,7 +286,7 @@ class RollingBackTest {
                     others.run();
                     return condition.getAsBoolean();
                 },
-                () -> "; at last: " + scene.status());
+                () -> "; last seen: " + scene.status());
     }
 
     private void advance() {

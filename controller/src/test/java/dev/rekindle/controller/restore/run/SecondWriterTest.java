@@ -20,7 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Somebody else writes the StatefulSet all the time while a restore has its init container in the template. */
+/** Another writer keeps updating the StatefulSet during template injection. */
 @ApiServer(mutation = ApiServer.Mutation.UNKNOWN)
 class SecondWriterTest {
     private static final Duration SOON = Duration.ofMinutes(3);
@@ -39,9 +39,9 @@ class SecondWriterTest {
         etcd.close();
     }
 
-    /** Such as GitOps. What it does not declare itself stays, and to put another object in place of this one is refused. */
+    /** For example GitOps. Fields that it does not declare are kept, and replacing the object is rejected. */
     @Test
-    void mayDeclareItAgain() throws InterruptedException {
+    void toleratesReapplyingTheStatefulSet() throws InterruptedException {
         var writer = new SecondWriter(scene.installed().admin(), scene.set());
         scene.pinnedByTemplate();
 
@@ -59,9 +59,12 @@ class SecondWriterTest {
                 .isEmpty();
     }
 
-    /** Such as an operator that reads the set and writes it with a template of its own. Until that is said, no pod comes, and etcd is down. */
+    /**
+     * For example an operator that overwrites the template. Until the restore fails, no pod is created and etcd is
+     * down.
+     */
     @Test
-    void isNamedWhereItTakesTheInitContainerAway() throws InterruptedException {
+    void reportsWriterThatRemovesInitContainer() throws InterruptedException {
         scene.pinnedByTemplate();
 
         leadToItsEnd(() -> {
@@ -72,12 +75,12 @@ class SecondWriterTest {
         assertThat(StatusDraft.of(scene.restore(), Clock.systemUTC()).reason())
                 .as("%s", scene.status())
                 .isEqualTo(Reason.POD_SLIPPED_THROUGH);
-        assertThat(scene.status().message()).contains("took restore-localize out of the template", "managedFields");
+        assertThat(scene.status().message()).contains("removed restore-localize from the template", "managedFields");
         ownerWorks();
         assertThat(scene.pod()).isPresent();
     }
 
-    /** The pod is of the template, or there is none, since the gate refuses it. */
+    /** Creates the pod from the template, unless the gate rejects it. */
     private void ownerWorks() {
         scene.pod().ifPresent(pod -> scene.installed().admin().resource(pod).delete());
         try {

@@ -59,8 +59,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A StatefulSet of one etcd for whose restore everything but the controller is played: its pod as the StatefulSet controller makes it, and what a kubelet says of
- * it. No data is restored: a real etcd runs all the time, and the report of the snapshot says what it holds. Real data is what {@code RestoreChainTest} restores.
+ * A single-member StatefulSet with a simulated StatefulSet controller and kubelet. No data is restored: a real etcd
+ * runs throughout, and the snapshot report describes its data. {@code RestoreChainTest} restores real data.
  */
 final class SetScene {
     static final String SET = "etcd";
@@ -97,7 +97,7 @@ final class SetScene {
         ownerMakesPod();
     }
 
-    /** What a manifest would say of a snapshot of this etcd. */
+    /** Describes this etcd's data as a manifest would. */
     static SnapshotReport report(EtcdProcess etcd) {
         long revision = etcd.api().revision();
         KvHash hash = etcd.api().maintenance().hashKv(revision);
@@ -117,15 +117,15 @@ final class SetScene {
                 List.of());
     }
 
-    /** Its member runs on a node that is ready; the next pods have none, so that they go as soon as they are deleted. */
+    /** Places the member on a ready node. Later pods have no node, so their deletion is immediate. */
     SetScene runsOnNode() {
         return runsOnNode(podOf(set(), POD));
     }
 
     /**
-     * The same with its data on the claim {@code data-etcd-0}.
+     * Also puts the data on the claim {@code data-etcd-0}.
      *
-     * @param exclusive whether only one pod at a time can use that
+     * @param exclusive whether only one pod at a time can use the claim
      */
     SetScene runsOnNodeWithClaim(boolean exclusive) {
         String claim = "data-" + POD;
@@ -160,7 +160,6 @@ final class SetScene {
         return this;
     }
 
-    /** What the install says of the init container. */
     SetScene images(Optional<LocalizeImages> named) {
         images = named;
         return this;
@@ -170,7 +169,7 @@ final class SetScene {
         return new PlayedNode(installed.admin(), installed.namespace());
     }
 
-    /** Whether its controller makes pods anew that are not of its template. */
+    /** Sets whether the StatefulSet controller replaces outdated pods. */
     void rolls(boolean does) {
         rolls = does;
     }
@@ -179,7 +178,7 @@ final class SetScene {
         return installed;
     }
 
-    /** An EtcdRestore as a person creates it. */
+    /** Creates an EtcdRestore without a status. */
     EtcdRestore create(String name, String timeout, boolean dryRun) {
         return create(name, timeout, dryRun, null);
     }
@@ -204,12 +203,11 @@ final class SetScene {
         return installed.admin().resource(restore).create();
     }
 
-    /** An EtcdRestore whose preflight is over: everything of it is settled. */
+    /** Creates an EtcdRestore that has passed its preflight. */
     EtcdRestore pinned(String name, String token, String timeout) {
         return pinned(create(name, timeout, false), token);
     }
 
-    /** One that is not to be taken back. */
     EtcdRestore pinnedForGood() {
         return pinned(create(RESTORE, "30m", false, Rollback.NEVER), TOKEN);
     }
@@ -233,7 +231,6 @@ final class SetScene {
         return new StatusStore(installed.controller()).write(created, draft);
     }
 
-    /** One whose init container is to stand in the template. */
     EtcdRestore pinnedByTemplate() {
         return pinned(create(RESTORE, "30m", false), TOKEN, InjectionWay.TEMPLATE);
     }
@@ -242,12 +239,11 @@ final class SetScene {
         return pinned(RESTORE, TOKEN, "30m");
     }
 
-    /** A controller that has just been started. */
+    /** Returns a freshly started controller. */
     Restoration controller(KubernetesClient client, PodWatches watches) {
         return controller(client, watches, Clock.systemUTC());
     }
 
-    /** The same at another time. */
     Restoration controller(KubernetesClient client, PodWatches watches, Clock clock) {
         return new Restoration(
                 this::observe,
@@ -260,7 +256,7 @@ final class SetScene {
                 clock);
     }
 
-    /** Everything that others do meanwhile: the owner makes its pod, the kubelet runs trials, what is injected, and what is the owner's alone. */
+    /** Lets the owner create its pod and the kubelet run trial, injected and plain pods. */
     void othersWork() {
         node().endsDeletedPods();
         node().runsTrials();
@@ -271,7 +267,7 @@ final class SetScene {
                 """.formatted(clusterId()));
     }
 
-    /** The same where the restored data is not what it should be, and a rollback finds the old data. */
+    /** Like {@link #othersWork}, but the restored data fails verification and a rollback finds the old data. */
     void othersWorkOnUnfitData() {
         ownerMakesPod();
         kubeletRunsPlain();
@@ -284,14 +280,14 @@ final class SetScene {
         }
     }
 
-    /** What the StatefulSet controller does about a pod that is missing, or not of its template. */
+    /** Creates a missing pod or replaces an outdated one, as the StatefulSet controller does. */
     void ownerMakesPod() {
         pod().filter(pod -> !isOfTemplate(pod))
                 .ifPresent(pod -> installed.admin().resource(pod).delete());
         Await.until("the owner's pod to be taken", SOON, () -> pod().isPresent() || isTaken(podOf(set(), POD)));
     }
 
-    /** The gate may refuse it for a moment more, as the API server hears a little later that an order is gone. */
+    /** The gate may briefly keep rejecting the pod after an injection is deleted. */
     private boolean isTaken(Pod pod) {
         try {
             installed.admin().resource(pod).create();
@@ -315,7 +311,7 @@ final class SetScene {
                 .build();
     }
 
-    /** As a kubelet does: what somebody has deleted or changed meanwhile is looked at again the next time. */
+    /** Like a kubelet, leaves a concurrent change or deletion to the next call. */
     private void tell(Pod pod) {
         try {
             installed.admin().resource(pod).updateStatus();
@@ -326,7 +322,7 @@ final class SetScene {
         }
     }
 
-    /** Only where init containers stand in the template: what admission adds is no reason for its owner to make a pod anew. */
+    /** Matters only for template injection: what admission adds does not make a pod outdated. */
     private boolean isOfTemplate(Pod pod) {
         List<List<String>> templated = arguments(set().getSpec().getTemplate().getSpec());
         return way() != InjectionWay.TEMPLATE
@@ -342,7 +338,7 @@ final class SetScene {
         return spec.getInitContainers().stream().map(Container::getArgs).toList();
     }
 
-    /** The kubelet has run the init container of the pod, which ended so. */
+    /** Reports this result for the pod's init container. */
     void kubeletRuns(int exitCode, String message) {
         pod().filter(pod -> InjectedPod.bears(pod, String.valueOf(status().token())))
                 .ifPresent(pod -> tell(new PodBuilder(pod)
@@ -515,7 +511,7 @@ final class SetScene {
                 .build();
     }
 
-    /** Every pod is this etcd. */
+    /** Maps every pod to this etcd. */
     private final class ThisEtcd implements MemberEtcd {
         @Override
         public <T> T ask(EtcdRestore restore, TargetFacts target, Pod pod, Question<T> question) throws EtcdException {

@@ -17,9 +17,9 @@ import org.junit.jupiter.api.Test;
 
 @ApiServer
 class StatusStoreTest {
-    /** Or one of them would undo what the other has settled. */
+    /** Otherwise one would undo the other's decisions. */
     @Test
-    void letsOneOfTwoControllersWriteThatHaveReadTheSame(KubernetesApi api, TestNamespace namespace) {
+    void rejectsSecondWriteOfSameVersion(KubernetesApi api, TestNamespace namespace) {
         try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start()) {
             var scene = new SetScene(InstalledApi.complete(api, namespace), etcd);
             EtcdRestore read = scene.pinned();

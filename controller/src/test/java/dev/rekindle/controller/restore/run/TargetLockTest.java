@@ -41,7 +41,7 @@ class TargetLockTest {
     }
 
     @Test
-    void oneOfManyThatAskAtOnceHasIt() throws Exception {
+    void grantsLockToOneOfConcurrentCallers() throws Exception {
         List<RestoreLock> wanted = new ArrayList<>();
         for (int i = 0; i < 8; i++) {
             wanted.add(lockOf(scene.pinned("r-" + i, "token-" + i, "30m")));
@@ -68,7 +68,7 @@ class TargetLockTest {
     }
 
     @Test
-    void isHeldHoweverOftenItsHolderAsks() {
+    void isReentrant() {
         RestoreLock lock = lockOf(scene.pinned());
 
         assertThat(locks.acquire(scene.target(), lock)).isEqualTo(new LockOutcome.Held());
@@ -76,7 +76,7 @@ class TargetLockTest {
     }
 
     @Test
-    void isGivenBackByItsHolderAlone() {
+    void isReleasedOnlyByHolder() {
         RestoreLock mine = lockOf(scene.pinned());
         RestoreLock other = lockOf(scene.pinned("other", "other", "30m"));
         locks.acquire(scene.target(), mine);
@@ -89,7 +89,7 @@ class TargetLockTest {
     }
 
     @Test
-    void isTakenFromARestoreThatIsGoneOrOver() {
+    void takesOverLockOfDeletedOrFinishedRestore() {
         EtcdRestore gone = scene.pinned("gone", "gone", "30m");
         locks.acquire(scene.target(), lockOf(gone));
         scene.installed().admin().resource(gone).delete();

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What stands in a template is what the policy would add to its pods, and nothing of it stays. */
+/** Template injection adds what the policy would add, and reverts all of it. */
 @ApiServer
 class TemplateInjectionTest {
     private static final Path SETS = Path.of("..", "test", "e2e", "src", "test", "resources", "plain");
@@ -56,7 +56,7 @@ class TemplateInjectionTest {
         template = new TemplateInjection(installed.controller(), InstalledApi.IMAGES);
     }
 
-    /** On an API server that has both ways: pods by the one and by the other are the same, word for word. */
+    /** On an API server that supports both methods, they produce identical pods. */
     @ParameterizedTest
     @ValueSource(strings = {"flags", "environment", "tls", "wal-dir", "restricted"})
     void addsWhatThePolicyAdds(String file) throws ProblemException, IOException {
@@ -75,7 +75,7 @@ class TemplateInjectionTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"flags", "environment", "tls", "wal-dir", "restricted"})
-    void givesAllOfItBack(String file) throws ProblemException, IOException {
+    void revertsTemplateCompletely(String file) throws ProblemException, IOException {
         StatefulSet before = create(file);
         TargetFacts target = observed();
 
@@ -94,9 +94,9 @@ class TemplateInjectionTest {
                         .toList());
     }
 
-    /** Those before it may give the volume to etcd's user; what others write meanwhile stays. */
+    /** Earlier init containers may chown the volume to etcd's user. */
     @Test
-    void comesLastAndLeavesAloneWhatOthersWrite() throws ProblemException, IOException {
+    void runsLastAndKeepsChangesOfOthers() throws ProblemException, IOException {
         create("flags");
         edit(set -> new StatefulSetBuilder(set)
                 .editSpec()
@@ -129,7 +129,7 @@ class TemplateInjectionTest {
     }
 
     @Test
-    void becomesTheWayBack() throws ProblemException, IOException {
+    void switchesToRollbackRole() throws ProblemException, IOException {
         StatefulSet before = create("flags");
         TargetFacts target = observed();
         template.apply(target, order(target), OrderedRole.MEMBER);
@@ -238,7 +238,7 @@ class TemplateInjectionTest {
         }
     }
 
-    /** Without what is another one for every request, and without the place at which the API server has put the token of the service account. */
+    /** Omits values that differ per request, and the position of the service account token. */
     private static String text(Pod pod) {
         Pod copy = new PodBuilder(pod)
                 .editMetadata()
@@ -259,7 +259,7 @@ class TemplateInjectionTest {
         return volume.getName().replaceAll("^kube-api-access.*", "kube-api-access");
     }
 
-    /** All that an owner says of a set. */
+    /** Returns everything that the owner declares. */
     private static String declared(StatefulSet set) {
         return Serialization.asYaml(new StatefulSetBuilder(set)
                 .editMetadata()

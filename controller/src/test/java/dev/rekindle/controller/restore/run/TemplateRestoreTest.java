@@ -30,12 +30,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A restore by the template of a StatefulSet, on an API server that knows no mutating policy: it is as others are, and leaves nothing in the template. */
+/**
+ * Template injection on an API server without mutating policies behaves like any restore and leaves the template
+ * unchanged.
+ */
 @ApiServer(mutation = ApiServer.Mutation.UNKNOWN)
 class TemplateRestoreTest {
     private static final Duration SOON = Duration.ofMinutes(3);
 
-    /** Some have done no more than say that the API server does not act on the order yet. */
+    /** Some controllers only report that the API server does not apply the injection yet. */
     private static final int MOST_CONTROLLERS = 100;
 
     private EtcdProcess etcd;
@@ -54,10 +57,10 @@ class TemplateRestoreTest {
         etcd.close();
     }
 
-    /** With {@code OnDelete} nobody else makes pods anew. */
+    /** With {@code OnDelete}, the restore has to recreate the pods itself. */
     @ParameterizedTest
     @ValueSource(strings = {"RollingUpdate", "OnDelete"})
-    void leadsToItsEndAndGivesThePodsBackToTheirOwner(String strategy) throws InterruptedException {
+    void completesAndRecreatesPodsFromOriginalTemplate(String strategy) throws InterruptedException {
         updateBy(strategy);
         scene.pinnedByTemplate();
 
@@ -79,14 +82,14 @@ class TemplateRestoreTest {
     }
 
     @Test
-    void touchesNothingBeforeTheGateActs() throws InterruptedException {
+    void touchesNothingBeforeGateTakesEffect() throws InterruptedException {
         scene.installed().removeGate();
         scene.pinnedByTemplate();
         String before = scene.pod().orElseThrow().getMetadata().getUid();
         try {
             leadUntil(1000, () -> {}, () -> reason() == Reason.WAITING_FOR_POLICY);
 
-            assertThat(scene.status().message()).contains("nothing was touched yet", "not be refused");
+            assertThat(scene.status().message()).contains("nothing was touched yet", "instead of being rejected");
             assertThat(declared()).isEqualTo(declared);
             assertThat(scene.pod().orElseThrow().getMetadata().getUid()).isEqualTo(before);
         } finally {
@@ -95,7 +98,7 @@ class TemplateRestoreTest {
     }
 
     @Test
-    void goesBackTheSameWay() throws InterruptedException {
+    void rollsBackTheSameWay() throws InterruptedException {
         scene.pinnedByTemplate();
 
         leadToItsEnd(1000, scene::othersWorkOnUnfitData);
@@ -104,7 +107,7 @@ class TemplateRestoreTest {
     }
 
     @Test
-    void leavesNothingWhereItIsCancelled() throws InterruptedException {
+    void cleansUpIfCancelled() throws InterruptedException {
         scene.pinnedByTemplate();
         leadUntil(
                 1000,
@@ -125,9 +128,9 @@ class TemplateRestoreTest {
         assertEnded(RestorePhase.CANCELLED, Reason.CANCELLED);
     }
 
-    /** Such as an operator that writes the whole object over and over. */
+    /** For example an operator that keeps overwriting the object. */
     @Test
-    void givesUpWhereSomebodyTakesItOutOfTheTemplateEachTime() throws InterruptedException {
+    void failsIfInitContainerIsRepeatedlyRemoved() throws InterruptedException {
         scene.pinnedByTemplate();
 
         leadToItsEnd(1000, () -> {
@@ -137,17 +140,17 @@ class TemplateRestoreTest {
         scene.othersWork();
 
         assertEnded(RestorePhase.FAILED, Reason.POD_SLIPPED_THROUGH);
-        assertThat(scene.status().message()).contains("took restore-localize out of the template");
+        assertThat(scene.status().message()).contains("removed restore-localize from the template");
     }
 
     @Test
-    void goesOnWhereverItsControllerIsKilled() throws InterruptedException {
+    void resumesAfterSampledKills() throws InterruptedException {
         goesOn(Sample.oneIn(5));
     }
 
     @Tag("soak")
     @Test
-    void goesOnAfterAKillAtEverySecondOrThirdWrite() throws InterruptedException {
+    void resumesAfterKillAtEverySecondOrThirdWrite() throws InterruptedException {
         goesOn(Sample.ALL);
     }
 
@@ -160,13 +163,13 @@ class TemplateRestoreTest {
     }
 
     @Test
-    void goesBackWhereverItsControllerIsKilled() throws InterruptedException {
+    void rollsBackAfterSampledKills() throws InterruptedException {
         goesBack(Sample.oneIn(5, 1));
     }
 
     @Tag("soak")
     @Test
-    void goesBackAfterAKillAtEverySecondOrThirdWrite() throws InterruptedException {
+    void rollsBackAfterKillAtEverySecondOrThirdWrite() throws InterruptedException {
         goesBack(Sample.ALL);
     }
 
@@ -178,15 +181,18 @@ class TemplateRestoreTest {
         assertEnded(RestorePhase.ROLLED_BACK, Reason.PROOF_FAILED);
     }
 
-    /** One or two, and as many more as the sample leaves out. With one alone some would do no more than delete what is gone already. */
+    /**
+     * Allows one or two writes, plus those the sample skips. With only one, some controllers would just repeat a
+     * deletion.
+     */
     private static int writes(Sample sample, int killed) {
         return sample.step() + killed % 2 + (killed == 0 ? sample.first() : 0);
     }
 
     /**
-     * With controllers that are killed one after the other.
+     * Runs to the end while killing one controller after another.
      *
-     * @param fewest that are killed where each has one or two writes
+     * @param fewest the minimum number of kills if each controller has one or two writes
      */
     private void leadByManyToItsEnd(Sample sample, int fewest, Runnable others) throws InterruptedException {
         int killed = 0;
@@ -203,7 +209,7 @@ class TemplateRestoreTest {
         assertThat(isOver()).as("%s", scene.status()).isTrue();
     }
 
-    /** With one controller, until something is so or the controller is killed; whether it is so. */
+    /** Runs one controller until the condition holds or it is killed. Returns whether the condition holds. */
     private boolean leadUntil(int writes, Runnable others, BooleanSupplier condition) throws InterruptedException {
         try (MortalClient mortal = scene.installed().mortal(writes);
                 var watches = new PodWatches(mortal.client(), (namespace, name) -> {})) {

@@ -24,10 +24,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/**
- * Where the init container stands in the template of a StatefulSet, a restore and its way back need no right but those of an install. {@code RightsTest} shows it for
- * API servers that inject.
- */
+/** The installed RBAC rules suffice for template injection. {@code RightsTest} covers admission injection. */
 @ApiServer(mutation = ApiServer.Mutation.UNKNOWN)
 class TemplateRightsTest {
     private static final String SYSTEM = "rekindle-system";
@@ -35,7 +32,7 @@ class TemplateRightsTest {
     private static final Duration SOON = Duration.ofMinutes(3);
 
     @Test
-    void sufficeForBothWays(KubernetesApi api, TestNamespace namespace) throws Exception {
+    void permissionsSufficeForRestoreAndRollback(KubernetesApi api, TestNamespace namespace) throws Exception {
         InstalledApi installed = InstalledApi.complete(api, namespace);
         KubernetesClient controller = controller(api, namespace);
         try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start()) {
@@ -63,7 +60,7 @@ class TemplateRightsTest {
         return scene.status();
     }
 
-    /** Its account, with the rights that an install and an enabled namespace grant. */
+    /** Returns a client with the permissions of the installed controller in an enabled namespace. */
     private static KubernetesClient controller(KubernetesApi api, TestNamespace namespace) throws IOException {
         KubernetesClient admin = api.client();
         admin.resource(new NamespaceBuilder()

@@ -6,18 +6,18 @@ import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
-/** Until when the ticket of a restore is not written anew. */
+/** When a ticket is renewed. */
 class TicketLifeTest {
     private static final Instant SIGNED = Instant.parse("2026-11-27T03:00:00Z");
 
     @Test
-    void untilHalfOfItsLifeIsOver() {
+    void isFreshForHalfItsLifetime() {
         assertThat(isFresh(SIGNED.plus(Duration.ofMinutes(29)))).isTrue();
         assertThat(isFresh(SIGNED.plus(Duration.ofMinutes(30)))).isFalse();
     }
 
     @Test
-    void itsRealLifeCounts() {
+    void usesGrantedLifetime() {
         Instant end = SIGNED.plus(Duration.ofMinutes(15));
 
         assertThat(TicketSecret.isFresh(SIGNED, end, SIGNED.plus(Duration.ofMinutes(7))))
@@ -26,9 +26,9 @@ class TicketLifeTest {
                 .isFalse();
     }
 
-    /** Stores refuse what was signed in the future, and the pods of the restore would fail until then. */
+    /** Stores reject a signature from the future, so the pods would fail until then. */
     @Test
-    void notWhereItWasSignedByAClockThatWasAhead() {
+    void isStaleIfSignedInTheFuture() {
         assertThat(isFresh(SIGNED.minus(Duration.ofMinutes(1)))).isTrue();
         assertThat(isFresh(SIGNED.minus(Duration.ofHours(5)))).isFalse();
     }

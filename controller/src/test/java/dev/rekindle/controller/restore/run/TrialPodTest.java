@@ -16,14 +16,14 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** A trial starts wherever the member could that it is made for. */
+/** A trial pod can start wherever its member can. */
 @ApiServer
 class TrialPodTest {
     private static final String RESTRICTED = """
             securityContext: {runAsNonRoot: true, runAsUser: 1000}""";
 
     @Test
-    void isTakenByANamespaceThatIsStrict(KubernetesApi api, TestNamespace namespace) {
+    void isAdmittedToRestrictedNamespace(KubernetesApi api, TestNamespace namespace) {
         InstalledApi installed = InstalledApi.complete(api, namespace);
         installed
                 .admin()
@@ -58,9 +58,9 @@ class TrialPodTest {
                 .isEqualTo(InstalledApi.IMAGES.orElseThrow().usual());
     }
 
-    /** Where etcd names no user, the platform may choose one, and refuses one that is named (OpenShift). */
+    /** If etcd sets no user, the platform may assign one and reject any other (OpenShift). */
     @Test
-    void hasEtcdsUserAndTheImageOfTheInitContainer() {
+    void usesEtcdUserAndInitContainerImage() {
         var named = container(trial("ns", RESTRICTED));
         var nobody = container(trial("ns", "securityContext: {runAsNonRoot: true}"));
         var root = container(trial("ns", "terminationGracePeriodSeconds: 30"));
@@ -76,7 +76,7 @@ class TrialPodTest {
     }
 
     @Test
-    void bringsAlongWhatLetsAPodOntoTheNodeAndNothingOfEtcd() {
+    void copiesOnlySchedulingSettings() {
         Pod pod = trial("ns", RESTRICTED).object();
 
         assertThat(pod.getSpec().getTolerations())
@@ -96,9 +96,9 @@ class TrialPodTest {
                 .satisfies(owner -> assertThat(owner.getKind()).isEqualTo("EtcdRestore"));
     }
 
-    /** A kubelet gives the files of a volume another group or SELinux label for a pod that has an fsGroup or may write. */
+    /** The kubelet changes a volume's group or SELinux label for a pod with an fsGroup or write access. */
     @Test
-    void looksAtAVolumeAndLeavesItsFilesToEtcd() {
+    void mountsVolumeWithoutChangingOwnership() {
         TrialPod reader = trial("ns", "securityContext: {runAsUser: 1000, fsGroup: 2000, supplementalGroups: [3000]}");
         TrialPod trial = new TrialPod(
                 reader.restore(),
@@ -133,7 +133,7 @@ class TrialPodTest {
                 kind: EtcdRestore
                 metadata: {name: back, namespace: %s, uid: 55555555-5555-5555-5555-555555555555}
                 """.formatted(namespace), EtcdRestore.class);
-        // What only an API server with such classes would take is left out where it is asked.
+        // Omitted for the real API server, which does not have these classes.
         String classes = namespace.equals("ns") ? """
                   serviceAccountName: etcd
                   runtimeClassName: gvisor

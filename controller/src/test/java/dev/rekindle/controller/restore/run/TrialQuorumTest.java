@@ -42,7 +42,7 @@ class TrialQuorumTest {
     }
 
     @Test
-    void triesEachNodeWhereAMemberAnswersAndProtectsTwoOfThree() throws InterruptedException {
+    void triesEachRespondingNodeAndProtectsTwoOfThree() throws InterruptedException {
         etcd.member(2).stop();
         advance();
         assertThat(node().trials()).hasSize(2);
@@ -57,7 +57,7 @@ class TrialQuorumTest {
     }
 
     @Test
-    void isNotHeldUpWithoutAQuorum() throws InterruptedException {
+    void continuesWithoutQuorum() throws InterruptedException {
         etcd.member(1).stop();
         etcd.member(2).stop();
         Await.until(

@@ -12,17 +12,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a trial pod shows, in the words of schedulers and kubelets. */
+/** Trial states for pod statuses as schedulers and kubelets write them. */
 class TrialStateTest {
     private static final Instant CREATED = Instant.parse("2026-12-01T10:00:00Z");
     private static final Duration LONG = Duration.ofHours(1);
 
     @Test
-    void passesWhenTheProgramHasEndedWell() {
+    void passesOnExitCodeZero() {
         assertThat(after(Duration.ZERO, "node-1", container(PlayedNode.PASSED))).isEqualTo(new TrialState.Passed());
     }
 
-    /** Such as one that a service mesh has put beside it. */
+    /** For example a service mesh sidecar. */
     @Test
     void passesWhileAnotherContainerRuns() {
         assertThat(after(LONG, "node-1", """
@@ -34,14 +34,14 @@ class TrialStateTest {
     }
 
     @Test
-    void failsAtOnceWithWhatTheProgramSaid() {
+    void failsAtOnceWithProgramMessage() {
         assertThat(after(Duration.ZERO, "node-1", container("""
                 {terminated: {exitCode: 20, reason: Error, message: '{"event":"end","reason":"DecryptionFailed","message":"the key is another object''s"}'}}""")))
                 .isEqualTo(new TrialState.Failed(Reason.DECRYPTION_FAILED, "the key is another object's"));
     }
 
     @Test
-    void failsAtOnceWithTheRuntimesWordsWhereTheProgramDidNotStart() {
+    void failsAtOnceWithRuntimeMessageIfProgramDidNotStart() {
         assertThat(after(Duration.ZERO, "node-1", container("""
                 {terminated: {exitCode: 255, reason: Error, message: "exec /jre/bin/java: exec format error"}}""")))
                 .isEqualTo(
@@ -53,12 +53,12 @@ class TrialStateTest {
     }
 
     @Test
-    void failsAtOnceWhereTheKubeletTurnsThePodAway() {
+    void failsAtOnceIfKubeletRejectsPod() {
         assertThat(after(Duration.ZERO, "node-1", "phase: Failed\nreason: OutOfcpu\nmessage: Node has no cpu"))
                 .isEqualTo(new TrialState.Failed(Reason.POD_UNSCHEDULABLE, "OutOfcpu: Node has no cpu"));
     }
 
-    /** Registries have bad moments, and the kubelet tries again. */
+    /** Registry errors can be transient, and the kubelet retries. */
     @ParameterizedTest
     @CsvSource({
         "ErrImagePull, IMAGE_PULL_FAILED",
@@ -78,7 +78,7 @@ class TrialStateTest {
     }
 
     @Test
-    void failsWithoutANodeForTwoMinutesInTheSchedulersWords() {
+    void failsIfUnschedulableForTwoMinutes() {
         String status =
                 "conditions: [{type: PodScheduled, status: 'False', reason: Unschedulable, message: '1 Insufficient cpu'}]";
 
@@ -88,22 +88,21 @@ class TrialStateTest {
     }
 
     @Test
-    void failsWhereNothingBeginsForTwoMinutes() {
+    void failsIfNothingStartsForTwoMinutes() {
         String noNetwork = container("{waiting: {reason: ContainerCreating}}")
                 + "conditions: [{type: PodReadyToStartContainers, status: 'False', reason: PodSandboxNotReady, message: pod sandbox has no IP address}]";
 
         assertThat(after(Duration.ofSeconds(119), "node-1", "phase: Pending")).isInstanceOf(TrialState.Underway.class);
         assertThat(after(Duration.ofMinutes(2), "node-1", "phase: Pending"))
-                .isEqualTo(new TrialState.Failed(Reason.WAITING_FOR_PODS, "the kubelet has not begun to start it"));
+                .isEqualTo(new TrialState.Failed(Reason.WAITING_FOR_PODS, "the kubelet has not started it"));
         assertThat(after(Duration.ofMinutes(2), "", "phase: Pending"))
-                .isEqualTo(new TrialState.Failed(Reason.POD_UNSCHEDULABLE, "no scheduler has given it a node"));
+                .isEqualTo(new TrialState.Failed(Reason.POD_UNSCHEDULABLE, "no scheduler has assigned it a node"));
         assertThat(after(Duration.ofMinutes(2), "node-1", noNetwork))
                 .isEqualTo(new TrialState.Failed(
-                        Reason.WAITING_FOR_PODS,
-                        "its volume or its network does not come: pod sandbox has no IP address"));
+                        Reason.WAITING_FOR_PODS, "its volume or network is not ready: pod sandbox has no IP address"));
     }
 
-    /** A kubelet before 1.36 says of a pod whose image it pulls what it says of one that has no network yet. */
+    /** Before 1.36, a kubelet reports the same during an image pull as for a pod without a network. */
     @ParameterizedTest
     @CsvSource({"'True'", "'False'"})
     void waitsForAPullHoweverLongItTakes(String readyToStart) {

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A restore in place takes no living etcd down before its image has read the snapshot on the member's node. */
+/** An in-place restore does not stop a running etcd before a trial pod has read the snapshot on the member's node. */
 @ApiServer
 class TrialTest {
     private static final Duration SOON = Duration.ofMinutes(3);
@@ -55,7 +55,7 @@ class TrialTest {
     }
 
     @Test
-    void triesTheImageOnTheMembersNodeAndOnlyThenLetsTheOldPodGo() throws InterruptedException {
+    void runsTrialOnMemberNodeBeforeDeletingOldPod() throws InterruptedException {
         advance(Duration.ZERO);
 
         assertThat(scene.node().trials()).singleElement().satisfies(TrialTest::assertThatItRunsWhereTheMemberDoes);
@@ -85,7 +85,7 @@ class TrialTest {
     }
 
     @Test
-    void endsWithTheOldClusterAsItWasWhereTheImageCannotBePulled() throws InterruptedException {
+    void failsWithoutTouchingClusterIfImagePullFails() throws InterruptedException {
         advance(Duration.ZERO);
         scene.node().trialsShow("{waiting: {reason: ImagePullBackOff, message: 'Back-off pulling image: 401'}}");
         advance(Duration.ofSeconds(50));
@@ -99,7 +99,7 @@ class TrialTest {
     }
 
     @Test
-    void endsAtOnceWithWhatTheProgramFound() throws InterruptedException {
+    void failsAtOnceWithProgramMessage() throws InterruptedException {
         advance(Duration.ZERO);
         scene.node()
                 .trialsShow(
@@ -112,7 +112,7 @@ class TrialTest {
     }
 
     @Test
-    void endsWhereNoNodeTakesTheTrial() throws InterruptedException {
+    void failsIfTrialIsUnschedulable() throws InterruptedException {
         advance(Duration.ofSeconds(110));
         assertThat(scene.status().terminal()).isNull();
 
@@ -134,7 +134,7 @@ class TrialTest {
     }
 
     @Test
-    void endsWithTheRestoreWhenThatIsCancelled() throws InterruptedException {
+    void endsTrialOnCancel() throws InterruptedException {
         advance(Duration.ZERO);
         scene.installed()
                 .admin()
@@ -165,7 +165,7 @@ class TrialTest {
                 "phase: Pending\npodIP: 127.0.0.1",
                 "phase: Running\npodIP: 127.0.0.1\nconditions: [{type: Ready, status: 'False'}, {type: ContainersReady, status: 'True'}]"
             })
-    void triesNothingWhereNoMemberRuns(String status) throws InterruptedException {
+    void skipsTrialIfNoMemberRuns(String status) throws InterruptedException {
         scene.node().tell(scene.pod().orElseThrow(), status);
 
         advance(Duration.ZERO);
@@ -176,7 +176,7 @@ class TrialTest {
     }
 
     @Test
-    void goesOnWithAWarningWhereTheInstallNamesNoImages() throws InterruptedException {
+    void warnsIfNoImagesAreConfigured() throws InterruptedException {
         scene.images(Optional.empty());
 
         advance(Duration.ZERO);
@@ -188,9 +188,9 @@ class TrialTest {
                 .contains("without a successful trial", "REKINDLE_LOCALIZE_IMAGE");
     }
 
-    /** As that of an older release does, or one with other images than the Deployment's. */
+    /** The policy of an older release does this, as does one with other images than the Deployment's. */
     @Test
-    void goesOnWithAWarningWhereOurOwnPolicyRefusesThePod() throws InterruptedException {
+    void warnsIfOwnPolicyRejectsPod() throws InterruptedException {
         scene.images(Optional.of(new LocalizeImages("other/localize:1", "other/localize:1-root")));
 
         advance(Duration.ZERO);
@@ -200,7 +200,7 @@ class TrialTest {
     }
 
     @Test
-    void endsWhereAnybodyElseRefusesThePod() throws InterruptedException {
+    void failsIfThirdPartyRejectsPod() throws InterruptedException {
         scene.installed()
                 .admin()
                 .resource("""
@@ -227,9 +227,9 @@ class TrialTest {
         assertThat(scene.status().message()).contains("exceeded quota: full");
     }
 
-    /** An older release has begun it. */
+    /** An older release started the restore. */
     @Test
-    void doesNotHoldUpARestoreWhoseOrderStands() throws ProblemException, InterruptedException {
+    void skipsTrialIfInjectionExists() throws ProblemException, InterruptedException {
         EtcdRestore restore = scene.restore();
         var run = new Run(restore, scene.observe(restore), StatusDraft.of(restore, Clock.systemUTC()));
         new InjectionOrder(scene.installed().controller()).ensure(restore, InjectionOrder.first(run));
@@ -241,10 +241,10 @@ class TrialTest {
         assertThat(scene.node().trials()).isEmpty();
     }
 
-    /** Lock, ticket, trial, its end, order and what is written between them. */
+    /** Lock, ticket, trial pod, its deletion, injection, and the status writes in between. */
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7})
-    void goesOnWhereverItsFirstControllerIsKilled(int writes) throws InterruptedException {
+    void resumesAfterControllerIsKilled(int writes) throws InterruptedException {
         try (MortalClient mortal = scene.installed().mortal(writes);
                 var itsWatches = new PodWatches(mortal.client(), (namespace, name) -> {})) {
             Restoration first = scene.controller(mortal.client(), itsWatches);
@@ -278,7 +278,7 @@ class TrialTest {
         return Objects.requireNonNull(status.preflight()).warnings();
     }
 
-    /** One look of a controller, so much later than now. */
+    /** Reconciles once, with the clock advanced by {@code later}. */
     private void advance(Duration later) throws InterruptedException {
         scene.controller(scene.installed().controller(), watches, Clock.offset(Clock.systemUTC(), later))
                 .advance(scene.restore());
@@ -296,10 +296,10 @@ class TrialTest {
                     }
                     return condition.getAsBoolean();
                 },
-                () -> "; at last: " + scene.status());
+                () -> "; last seen: " + scene.status());
     }
 
-    /** A member's pod that starts again by itself meanwhile would be restored. */
+    /** Otherwise a member's pod that happened to be recreated would be restored. */
     private void assertThatNoOrderStandsDuringATrial() {
         assertThat(scene.order().isPresent() && !scene.node().trials().isEmpty())
                 .isFalse();

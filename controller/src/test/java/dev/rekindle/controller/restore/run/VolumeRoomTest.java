@@ -10,27 +10,29 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What is made of a look at a member's volume. */
+/** Locating a member's volume and interpreting its space report. */
 class VolumeRoomTest {
     private static final List<Kept> KEPT =
             List.of(new Kept("archive-c", 40), new Kept("rolled-back-b", 40), new Kept("archive-a", 40));
 
     @ParameterizedTest
     @CsvSource({"100, 0", "90, 1", "60, 1", "59, 2", "1, 3"})
-    void namesNoMoreOfTheOldestThanMakeRoom(long free, int directories) {
+    void suggestsOnlyAsManyOldestArchivesAsNeeded(long free, int directories) {
         var room = new VolumeRoom(free, 10, KEPT);
 
         assertThat(room.enoughToDelete(90)).isEqualTo(KEPT.subList(0, directories));
     }
 
     @Test
-    void namesNoneWhereAllOfThemAreTooFew() {
+    void suggestsNothingIfAllArchivesAreNotEnough() {
         assertThat(new VolumeRoom(0, 10, KEPT).enoughToDelete(111)).isEmpty();
     }
 
-    /** Whoever can write to the volume may have made such a directory, and the command is for somebody else's shell. */
+    /**
+     * Anyone with write access to the volume can create such a directory, and the command runs in another user's shell.
+     */
     @Test
-    void takesNoNameThatAShellWouldRead() {
+    void ignoresNamesWithShellMetacharacters() {
         var room = VolumeRoom.of("""
                 {"freeBytes": 1, "kept": [{"name": "archive-a;reboot", "bytes": 1}, {"name": "archive-$(reboot)", "bytes": 1},\
                  {"name": "archive-a b", "bytes": 1}, {"name": "archive-/../..", "bytes": 1}, {"name": "archive-7f3k-etcd", "bytes": 1}]}""");
@@ -39,7 +41,7 @@ class VolumeRoomTest {
     }
 
     @Test
-    void knowsNothingFromAMessageWithoutNumbers() {
+    void isEmptyForMessageWithoutNumbers() {
         assertThat(VolumeRoom.of("{\"reason\": \"Completed\"}")).isEmpty();
         assertThat(VolumeRoom.of("Killed")).isEmpty();
     }
@@ -63,9 +65,9 @@ class VolumeRoomTest {
                 .contains(new MemberVolume("data-etcd-0", "/var/lib/etcd/data", path, false));
     }
 
-    /** It goes with the pod, and so does what earlier restores have left there. */
+    /** Such a volume is deleted with the pod, including any archives. */
     @Test
-    void looksAtNoVolumeOfThePodsOwn() {
+    void skipsEphemeralVolume() {
         assertThat(MemberVolume.of(
                         member("mountPath: /var/lib/etcd", "emptyDir: {}"), "etcd", "/var/lib/etcd/data", false))
                 .isEmpty();

@@ -15,7 +15,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A restore in place takes no living etcd down whose volume has no room for the snapshot. Where nobody can look at the volume, the restore goes on. */
+/**
+ * An in-place restore does not stop a running etcd whose volume lacks space for the snapshot. It continues if the
+ * volume cannot be measured.
+ */
 @ApiServer
 class VolumeTrialsTest {
     private static final String TOO_LITTLE = """
@@ -40,7 +43,7 @@ class VolumeTrialsTest {
     }
 
     @Test
-    void endsBeforeTheOldPodGoesWhereTheVolumeHasTooLittleRoom() throws InterruptedException {
+    void failsBeforeDeletingOldPodIfVolumeIsTooSmall() throws InterruptedException {
         String old = triesTheSnapshot(false);
         assertThat(scene.node().trials()).hasSize(2);
         assertThat(scene.order()).isEmpty();
@@ -52,7 +55,7 @@ class VolumeTrialsTest {
         assertThat(StatusDraft.of(scene.restore(), Clock.systemUTC()).reason()).isEqualTo(Reason.NO_SPACE);
         assertThat(scene.status().message())
                 .contains(
-                        "PersistentVolumeClaim/data-etcd-0 has too little room",
+                        "PersistentVolumeClaim/data-etcd-0 has too little space",
                         "needs 2024 bytes, and 1500 are free",
                         "at least 524 bytes",
                         "600 bytes of old data",
@@ -66,9 +69,9 @@ class VolumeTrialsTest {
         assertThat(scene.node().trials()).isEmpty();
     }
 
-    /** Some drivers mount no volume a second time. */
+    /** Some drivers refuse a second mount. */
     @Test
-    void goesOnWithAWarningWhereTheVolumeIsNotMountedWithinAMinute() throws InterruptedException {
+    void warnsIfVolumeIsNotMountedWithinAMinute() throws InterruptedException {
         triesTheSnapshot(false);
         scene.node().trialsShow("{waiting: {reason: ContainerCreating}}");
         advance(Duration.ofSeconds(50));
@@ -76,11 +79,11 @@ class VolumeTrialsTest {
 
         advance(Duration.ofSeconds(61));
 
-        assertWarned("has not ended in time");
+        assertWarned("did not finish in time");
     }
 
     @Test
-    void goesOnWithAWarningWhereNoOtherPodCanUseTheVolume() throws InterruptedException {
+    void warnsIfVolumeIsExclusive() throws InterruptedException {
         triesTheSnapshot(true);
 
         assertWarned("ReadWriteOncePod");
@@ -92,10 +95,10 @@ class VolumeTrialsTest {
         assertThat(TrialTest.warnings(scene.status()))
                 .singleElement()
                 .asString()
-                .contains("nobody could see whether PersistentVolumeClaim/data-etcd-0 has room", why);
+                .contains("could not check whether PersistentVolumeClaim/data-etcd-0 has space", why);
     }
 
-    /** Until the program has read it on the node; what the pod of etcd has for a uid. */
+    /** Runs until the snapshot trial has passed, and returns the etcd pod's UID. */
     private String triesTheSnapshot(boolean exclusive) throws InterruptedException {
         scene.runsOnNodeWithClaim(exclusive);
         scene.pinned();
@@ -107,7 +110,7 @@ class VolumeTrialsTest {
         return uid;
     }
 
-    /** One look of a controller, so much later than now. */
+    /** Reconciles once, with the clock advanced by {@code later}. */
     private void advance(Duration later) throws InterruptedException {
         scene.controller(scene.installed().controller(), watches, Clock.offset(Clock.systemUTC(), later))
                 .advance(scene.restore());

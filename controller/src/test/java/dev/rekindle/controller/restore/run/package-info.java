@@ -1,4 +1,4 @@
-/** A restore from its lock on, against a real API server; pods are what their owner and a kubelet would make of them, by hand. */
+/** Tests of the restore steps against a real API server, with simulated owners and kubelets. */
 @NullMarked
 package dev.rekindle.controller.restore.run;
 

@@ -20,18 +20,18 @@ import java.util.stream.StreamSupport;
 import java.util.zip.GZIPInputStream;
 
 /**
- * What {@code hack/images} wrote to {@code target/images/NAME.tar}: an image layout of OCI, with the {@code manifest.json} of {@code docker save}.
+ * An archive that {@code hack/images} wrote to {@code target/images/NAME.tar}: an OCI image layout with the {@code
+ * manifest.json} of {@code docker save}.
  *
- * @param name as {@code hack/images} calls it, such as {@code cli}
- * @param files what the archive holds, by name
+ * @param name the name in {@code hack/images}, such as {@code cli}
  */
 record ImageArchive(String name, Map<String, TarEntry> files) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /**
-     * The one that was built last.
+     * Reads the latest build.
      *
-     * @throws IllegalStateException if there is none; a test that lacks what it is about fails, it is never skipped
+     * @throws IllegalStateException if there is none, so that the test fails instead of being skipped
      */
     static ImageArchive built(String name) {
         Path archive = built().resolve(name + ".tar");
@@ -45,12 +45,12 @@ record ImageArchive(String name, Map<String, TarEntry> files) {
                         .collect(Collectors.toMap(TarEntry::name, Function.identity())));
     }
 
-    /** The bill of materials that lies beside the archive. */
+    /** Returns the SBOM stored next to the archive. */
     byte[] materialsBeside() {
         return bytes(built().resolve(name + ".cdx.json"));
     }
 
-    /** Manifests in the order of the index. */
+    /** Returns the manifests in index order. */
     List<JsonNode> manifests() {
         return StreamSupport.stream(json("index.json").path("manifests").spliterator(), false)
                 .map(found -> blob(found.path("digest").textValue()))
@@ -58,7 +58,7 @@ record ImageArchive(String name, Map<String, TarEntry> files) {
                 .toList();
     }
 
-    /** What {@code docker load} reads. */
+    /** Returns the manifest that {@code docker load} reads. */
     JsonNode loadable() {
         return json("manifest.json");
     }
@@ -67,7 +67,7 @@ record ImageArchive(String name, Map<String, TarEntry> files) {
         return json(blob(manifest.path("config").path("digest").textValue()));
     }
 
-    /** The layers of an image as unpacked tar archives, the lowest first. */
+    /** Returns an image's layers as uncompressed tar archives, lowest first. */
     List<byte[]> layers(JsonNode manifest) {
         return StreamSupport.stream(manifest.path("layers").spliterator(), false)
                 .map(layer -> unpacked(blob(layer.path("digest").textValue())))
@@ -122,7 +122,7 @@ record ImageArchive(String name, Map<String, TarEntry> files) {
         }
     }
 
-    /** {@code target/images} of the repository that this runs in. */
+    /** Finds {@code target/images} in this repository. */
     private static Path built() {
         return Stream.iterate(Path.of("").toAbsolutePath(), directory -> directory != null, Path::getParent)
                 .filter(directory ->

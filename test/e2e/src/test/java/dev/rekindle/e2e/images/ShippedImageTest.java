@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** That the images that are shipped hold what a restore or a backup needs, and nothing else. */
+/** The shipped images contain what a restore or backup needs, and nothing else. */
 @Tag("images")
 @ParameterizedClass
 @ValueSource(strings = {"localize", "cli", "controller"})
@@ -41,7 +41,7 @@ class ShippedImageTest {
     }
 
     @Test
-    void holdsNoProgramButJava() {
+    void containsNoProgramExceptJava() {
         assertThat(files)
                 .filteredOn(file -> file.isFile() && (file.mode() & ANY_MAY_RUN) != 0)
                 .extracting(TarEntry::name)
@@ -50,7 +50,7 @@ class ShippedImageTest {
     }
 
     @Test
-    void holdsNoFileThatOthersMayChangeOrThatGivesRights() {
+    void containsNoWritableOrPrivilegedFile() {
         assertThat(files)
                 .filteredOn(file -> file.type() != LINK && !file.name().equals("tmp"))
                 .allSatisfy(file -> assertThat(file.mode() & (OTHERS_MAY_WRITE | RIGHTS_OF_ITS_OWN))
@@ -60,7 +60,7 @@ class ShippedImageTest {
     }
 
     @Test
-    void holdsFilesAndDirectoriesOfRootAloneInTheirOrder() {
+    void containsOnlyRootOwnedEntriesInOrder() {
         assertThat(files)
                 .allSatisfy(file -> assertThat(List.of(file.uid(), file.gid(), file.stamp()))
                         .as(file.name())
@@ -74,7 +74,7 @@ class ShippedImageTest {
     }
 
     @Test
-    void namesWhatItIs() {
+    void hasIdentifyingLabels() {
         JsonNode labels = configured(0).path("Labels");
 
         assertThat(labels.properties())
@@ -87,7 +87,7 @@ class ShippedImageTest {
     }
 
     @Test
-    void startsJavaAsAUserWithoutRights() {
+    void startsJavaAsUnprivilegedUser() {
         assertThat(configured(0).path("User").textValue()).isEqualTo("65532:65532");
         assertThat(configured(0).path("Entrypoint"))
                 .extracting(JsonNode::textValue)
@@ -101,7 +101,7 @@ class ShippedImageTest {
 
     /** docs/decisions/0008: for members that run as root. */
     @Test
-    void runsAsRootUnderASecondNameWhereItRestores() {
+    void restoreImageHasRootVariant() {
         String first = references().getFirst();
 
         assertThat(references())
@@ -118,7 +118,7 @@ class ShippedImageTest {
     }
 
     @Test
-    void isMadeOfWhatItsDigestsSay() {
+    void contentsMatchDigests() {
         assertThat(archive.files().values())
                 .filteredOn(file -> file.name().startsWith("blobs/sha256/"))
                 .isNotEmpty()
@@ -132,7 +132,7 @@ class ShippedImageTest {
     }
 
     @Test
-    void listsItsMaterialsInsideAndBeside() {
+    void hasSbomInsideAndAlongside() {
         TarEntry inside = file("sbom/" + archive.name() + ".cdx.json");
 
         assertThat(archive.materialsBeside()).isEqualTo(inside.bytes());
@@ -148,7 +148,7 @@ class ShippedImageTest {
     }
 
     @Test
-    void listsEveryJarAndLibraryAndNothingThatIsNotInside() {
+    void sbomListsExactlyTheJarsAndLibraries() {
         JsonNode materials = ImageArchive.json(file("sbom/" + archive.name() + ".cdx.json"));
         List<String> listed = components(materials)
                 .flatMap(component -> elements(component.path("hashes")))
@@ -171,7 +171,7 @@ class ShippedImageTest {
     }
 
     @Test
-    void listsTheModulesOfJavaAndTheJarsByTheirNames() {
+    void sbomNamesJavaModulesAndJars() {
         JsonNode materials = ImageArchive.json(file("sbom/" + archive.name() + ".cdx.json"));
         String modules = text("jre/release")
                 .lines()
@@ -207,7 +207,7 @@ class ShippedImageTest {
         return archive.configuration(manifests.get(image)).path("config");
     }
 
-    /** Those at the top, and those that are parts of others. */
+    /** Returns top-level and nested components. */
     private static Stream<JsonNode> components(JsonNode parent) {
         return elements(parent.path("components")).flatMap(found -> Stream.concat(Stream.of(found), components(found)));
     }

@@ -6,19 +6,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One entry of a tar archive as GNU tar writes it (tar/src/tar.h, {@code OLDGNU_MAGIC}): a block of 512 bytes, then what is in the file, padded to
- * whole blocks. Numbers are octal. A name of more than 100 bytes is the content of an entry of type {@code L} before it.
+ * One entry of a GNU tar archive (tar/src/tar.h, {@code OLDGNU_MAGIC}): a 512-byte header, then the content padded to
+ * whole blocks. Numbers are octal. A name over 100 bytes is stored in a preceding entry of type {@code L}.
  *
- * @param name without a slash at its end
+ * @param name without a trailing slash
  * @param type {@code 0} a file, {@code 5} a directory, {@code 2} a symbolic link
- * @param mode the rights, with the bits for setuid (04000), setgid (02000) and sticky (01000)
+ * @param mode the permissions, including setuid (04000), setgid (02000) and sticky (01000)
  * @param stamp in seconds since the epoch
  */
 record TarEntry(String name, char type, int mode, long uid, long gid, long stamp, ByteBuffer content) {
     private static final int BLOCK = 512;
     private static final char LONG_NAME = 'L';
 
-    /** All entries in their order. */
     static List<TarEntry> read(ByteBuffer tar) {
         List<TarEntry> entries = new ArrayList<>();
         String longName = "";
@@ -69,7 +68,7 @@ record TarEntry(String name, char type, int mode, long uid, long gid, long stamp
         return Long.parseLong(text(tar, at, length).trim(), 8);
     }
 
-    /** Up to the first zero byte. */
+    /** Reads up to the first zero byte. */
     private static String text(ByteBuffer tar, int at, int length) {
         int end = at;
         while (end < at + length && tar.get(end) != 0) {

@@ -1,4 +1,4 @@
-/** What is in the images that {@code hack/images} built, read from their archives. */
+/** Tests of the image archives that {@code hack/images} builds. */
 @NullMarked
 package dev.rekindle.e2e.images;
 

@@ -7,11 +7,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Texts about a node's own etcd, told of another one beside it: the same files with other paths and ports. A cluster that tests run in may have an etcd where
- * these texts look for it, which is nobody's to rehearse with.
+ * Rewrites the paths and ports in texts about a node's etcd so that they address a second one. The test cluster may
+ * have its own etcd at the original locations, which tests must not touch.
  */
 final class Elsewhere {
-    /** All of it lies here. */
+    /** The parent of all rewritten paths. */
     static final String ROOT = "/var/lib/rekindle/rehearsal";
 
     static final int CLIENT_PORT = 12379;
@@ -30,7 +30,7 @@ final class Elsewhere {
             Map.entry("/var/lib/rancher", ROOT + "/rancher"),
             Map.entry("/var/lib/etcd", ROOT + "/etcd"),
             Map.entry("10.0.0.1", "127.0.0.2"),
-            // No backup but the first, whenever the test runs.
+            // Only the initial backup runs, whatever the time of the test.
             Map.entry("17 * * * *", "@yearly"),
             Map.entry("2379", String.valueOf(CLIENT_PORT)),
             Map.entry("2380", "12380"),
@@ -44,12 +44,12 @@ final class Elsewhere {
 
     private Elsewhere() {}
 
-    /** The names that the API has of the static pods of a node. */
+    /** Returns the names of a node's mirror pods. */
     static List<String> pods(String node) {
         return List.of(ETCD + "-" + node, CLIENT + "-" + node);
     }
 
-    /** The text with all places changed at once. */
+    /** Replaces all paths and ports in one pass. */
     static String told(String text) {
         return PLACE.matcher(text).replaceAll(found -> Matcher.quoteReplacement(PLACES.get(found.group())));
     }

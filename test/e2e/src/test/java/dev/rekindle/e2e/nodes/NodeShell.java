@@ -9,20 +9,21 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Root's shell on a node, whatever sort of cluster it is in: a pod that enters the namespaces of the node's first process, by the node's own programs.
+ * A root shell on a node of any cluster: a pod that enters the namespaces of the node's PID 1, using the node's own
+ * programs.
  *
- * @param namespace of the pods
+ * @param namespace where the pods are created
  */
 public record NodeShell(KubernetesClient client, String namespace, String node) {
     private static final Duration DEADLINE = Duration.ofMinutes(5);
     private static final String NAME = "node-shell";
 
-    /** Where ctr is, if not where everything is. */
+    /** Finds ctr outside the default path. */
     private static final String PREAMBLE = """
             PATH=$PATH:$(tr '\\0' '\\n' </proc/1/environ | sed -n 's/^PATH=//p')
             """;
 
-    /** Runs a script of bash to its end and returns what it has printed; fails where any command does. */
+    /** Runs a bash script and returns its output. Fails if any command does. */
     public String run(String script) {
         client.resource(pod(script)).create();
         Await.patiently(

@@ -1,4 +1,4 @@
-/** An etcd that the kubelet runs as a static pod: backed up by config/static-pods, lost, and brought back as docs/how-to/static-pods.md says. */
+/** Backs up a static-pod etcd with config/static-pods, destroys it, and restores it by docs/how-to/static-pods.md. */
 @NullMarked
 package dev.rekindle.e2e.nodes;
 

@@ -32,7 +32,7 @@ class OwnedEtcdTest {
 
     @ParameterizedTest
     @EnumSource
-    void comesBackWithItsDataAfterALostPod(OwnerLayout layout, KubernetesClient client, TestNamespace namespace) {
+    void keepsDataAfterPodLoss(OwnerLayout layout, KubernetesClient client, TestNamespace namespace) {
         try (PeerOperator operator = PeerOperator.start(client, namespace.name(), layout)) {
             EtcdPods etcd = create(client, namespace, 3);
             awaitSize(operator, client, namespace, 3);
@@ -48,7 +48,7 @@ class OwnedEtcdTest {
 
     @ParameterizedTest
     @EnumSource
-    void growsFromOneToThreeToFiveAndBack(OwnerLayout layout, KubernetesClient client, TestNamespace namespace) {
+    void scalesFromOneToThreeToFiveAndBack(OwnerLayout layout, KubernetesClient client, TestNamespace namespace) {
         try (PeerOperator operator = PeerOperator.start(client, namespace.name(), layout)) {
             EtcdPods etcd = create(client, namespace, 1);
             awaitSize(operator, client, namespace, 1);
@@ -70,7 +70,7 @@ class OwnedEtcdTest {
         }
     }
 
-    /** The operator itself speaks TLS to them, so that its word is proof enough. */
+    /** The operator connects over TLS itself, so its status is enough. */
     @Test
     void runsBarePodsWithTls(KubernetesClient client, TestNamespace namespace) {
         try (PeerOperator operator = PeerOperator.start(client, namespace.name(), OwnerLayout.BARE_PODS)) {
@@ -101,6 +101,6 @@ class OwnedEtcdTest {
                                 .getStatus())
                         .filter(status -> status.memberCount() == size && !status.is("Progressing"))
                         .isPresent(),
-                () -> "; at last: " + operator.lastWord());
+                () -> "; last seen: " + operator.lastWord());
     }
 }

@@ -1,4 +1,4 @@
-/** That owners keep their etcd alive and its data with it, before anything of ours is there: the ground on which restores are tested. */
+/** The baseline for restore tests: owners keep their etcd and its data alive without Rekindle. */
 @NullMarked
 package dev.rekindle.e2e.owners;
 

@@ -14,8 +14,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Upstream's branch customized-controller: pods without a controller of Kubernetes, each with a claim that goes with the cluster, and TLS that is real.
- * The member with ordinal 0 is always started as a new cluster of itself alone, which it is wherever its volume is empty; the operator then believes it.
+ * Upstream's customized-controller branch: bare pods with working TLS, each with a claim that is deleted with the
+ * cluster. Member 0 always starts as a new single-member cluster. On an empty volume it becomes one, and the operator
+ * trusts it.
  */
 final class BarePodLayout implements Layout {
     private static final String HASH = "operator.etcd.io/spec-hash";
@@ -54,7 +55,7 @@ final class BarePodLayout implements Layout {
         run(cluster, 0);
     }
 
-    /** Whatever became of the pods: the hash of the spec is written down, and compared by nobody. */
+    /** Does nothing: upstream records the spec hash but never compares it. */
     @Override
     public void keep(EtcdCluster cluster, List<Integer> ordinals) {}
 

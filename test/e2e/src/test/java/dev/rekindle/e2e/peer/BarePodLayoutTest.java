@@ -11,12 +11,12 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The contract of upstream's layout of bare pods, as far as an API server shows it, with its dangers. */
+/** The contract of upstream's bare-pod layout as seen from the API server, including its hazards. */
 @ApiServer
 class BarePodLayoutTest {
 
     @Test
-    void foundsAClusterOfItsFirstPod(KubernetesClient client, TestNamespace namespace) {
+    void bootstrapsClusterFromFirstPod(KubernetesClient client, TestNamespace namespace) {
         try (PeerScene scene = scene(client, namespace, EtcdClusterSpec.of(3, "v3.6.16"))) {
             scene.step();
 
@@ -53,7 +53,7 @@ class BarePodLayoutTest {
     }
 
     @Test
-    void growsAndShrinksByOneMemberAtATime(KubernetesClient client, TestNamespace namespace) {
+    void scalesOneMemberAtATime(KubernetesClient client, TestNamespace namespace) {
         try (PeerScene scene = scene(client, namespace, EtcdClusterSpec.of(3, "v3.6.16"))) {
             scene.settle();
             assertThat(scene.pods()).containsExactly("ec-0", "ec-1", "ec-2");
@@ -73,7 +73,7 @@ class BarePodLayoutTest {
     }
 
     @Test
-    void runsALostPodAgain(KubernetesClient client, TestNamespace namespace) {
+    void recreatesLostPod(KubernetesClient client, TestNamespace namespace) {
         try (PeerScene scene = scene(client, namespace, EtcdClusterSpec.of(3, "v3.6.16"))) {
             scene.settle();
             scene.deletePod(1);
@@ -84,9 +84,9 @@ class BarePodLayoutTest {
         }
     }
 
-    /** So an etcd that lost all its pods stays down until somebody else makes as many as a quorum needs. */
+    /** An etcd that lost all its pods therefore stays down until someone creates enough for a quorum. */
     @Test
-    void makesItsFirstPodAloneUntilThereIsAQuorum(KubernetesClient client, TestNamespace namespace) {
+    void createsOnlyFirstPodWithoutQuorum(KubernetesClient client, TestNamespace namespace) {
         try (PeerScene scene = scene(client, namespace, EtcdClusterSpec.of(3, "v3.6.16"))) {
             scene.settle();
             for (int ordinal = 0; ordinal < 3; ordinal++) {
@@ -114,7 +114,7 @@ class BarePodLayoutTest {
     }
 
     @Test
-    void reportsASilentMember(KubernetesClient client, TestNamespace namespace) {
+    void reportsUnreachableMember(KubernetesClient client, TestNamespace namespace) {
         try (PeerScene scene = scene(client, namespace, EtcdClusterSpec.of(3, "v3.6.16"))) {
             scene.settle();
             scene.etcd().silence(1);
@@ -127,7 +127,7 @@ class BarePodLayoutTest {
     }
 
     @Test
-    void deletesTheOtherMembersOnceTheFirstFoundsANewCluster(KubernetesClient client, TestNamespace namespace) {
+    void deletesOtherMembersIfFirstBootstrapsNewCluster(KubernetesClient client, TestNamespace namespace) {
         try (PeerScene scene = scene(client, namespace, EtcdClusterSpec.of(3, "v3.6.16"))) {
             scene.settle();
             scene.deletePod(0);

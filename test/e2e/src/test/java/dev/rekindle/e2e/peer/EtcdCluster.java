@@ -7,13 +7,13 @@ import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Version;
 import org.jspecify.annotations.Nullable;
 
-/** The upstream operator's resource; its definition is in {@code etcdclusters.yaml}. */
+/** The upstream operator's resource; its CRD is in {@code etcdclusters.yaml}. */
 @Group("operator.etcd.io")
 @Version("v1alpha1")
 public final class EtcdCluster extends CustomResource<EtcdClusterSpec, EtcdClusterStatus> implements Namespaced {
     private static final long serialVersionUID = 1;
 
-    /** One that may be created. */
+    /** Builds a resource without creating it. */
     public static EtcdCluster of(String namespace, String name, EtcdClusterSpec spec) {
         var cluster = new EtcdCluster();
         cluster.setMetadata(

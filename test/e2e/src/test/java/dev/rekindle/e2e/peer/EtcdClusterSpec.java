@@ -8,11 +8,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an {@link EtcdCluster} shall be; fields as upstream has them, as far as tests set them.
+ * The fields of upstream's {@link EtcdCluster} spec that tests use.
  *
- * @param version the image's tag, to the letter
+ * @param version the exact image tag
  * @param imageRegistry the image without its tag
- * @param storageSpec null for no volume at all
+ * @param storageSpec null for no volume
  * @param tls null for plain text
  * @param etcdOptions flags that replace those of the same name
  */
@@ -35,12 +35,12 @@ public record EtcdClusterSpec(
     public record Storage(
             @Nullable String accessModes, @Nullable String storageClassName, Quantity volumeSizeRequest) {}
 
-    /** Who makes the certificates; here it is always the operator. */
+    /** The certificate provider, here always the operator. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record Tls(@Nullable String provider) {}
 
-    /** What pods get beside what the operator gives them. */
+    /** Additions to the operator's pods. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record PodTemplate(@Nullable Metadata metadata) {}
@@ -51,29 +51,29 @@ public record EtcdClusterSpec(
     public record Metadata(
             @Nullable Map<String, String> labels, @Nullable Map<String, String> annotations) {}
 
-    /** So many members of a version such as {@code v3.6.16}, with a volume each, in plain text. */
+    /** Returns a spec with volumes and without TLS, for a version such as {@code v3.6.16}. */
     public static EtcdClusterSpec of(int size, String version) {
         return new EtcdClusterSpec(
                 size, version, null, new Storage("ReadWriteOnce", null, Quantity.parse("64Mi")), null, null, null);
     }
 
-    /** The same with another number of members. */
+    /** Returns a copy with another size. */
     public EtcdClusterSpec withSize(int members) {
         return new EtcdClusterSpec(members, version, imageRegistry, storageSpec, tls, etcdOptions, podTemplate);
     }
 
-    /** The same with TLS for clients and peers. */
+    /** Returns a copy with client and peer TLS. */
     public EtcdClusterSpec withTls() {
         return new EtcdClusterSpec(
                 size, version, imageRegistry, storageSpec, new Tls("auto"), etcdOptions, podTemplate);
     }
 
-    /** The same with further flags for etcd. */
+    /** Returns a copy with extra etcd flags. */
     public EtcdClusterSpec withOptions(String... flags) {
         return new EtcdClusterSpec(size, version, imageRegistry, storageSpec, tls, List.of(flags), podTemplate);
     }
 
-    /** The same with labels for its pods. */
+    /** Returns a copy with pod labels. */
     public EtcdClusterSpec withPodLabels(Map<String, String> labels) {
         return new EtcdClusterSpec(
                 size,

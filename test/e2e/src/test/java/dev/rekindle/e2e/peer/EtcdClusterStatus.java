@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the operator believes of an {@link EtcdCluster}, which need not be so.
+ * The operator's view of an {@link EtcdCluster}, which may be wrong.
  *
  * @param leaderID in hexadecimal
  */
@@ -38,7 +38,7 @@ public record EtcdClusterStatus(
             boolean isLearner,
             boolean isLeader) {}
 
-    /** Whether a condition, such as {@code Available}, is true. */
+    /** Returns whether a condition, such as {@code Available}, is true. */
     public boolean is(String condition) {
         return conditions != null
                 && conditions.stream()

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The container {@code etcd}, as far as it is the same in both layouts. */
+/** The parts of the {@code etcd} container that both layouts share. */
 final class EtcdContainer {
     static final String DATA_DIRECTORY = "/var/lib/etcd";
     static final String DATA_VOLUME = "etcd-data";
@@ -31,7 +31,7 @@ final class EtcdContainer {
                 .endPort();
     }
 
-    /** Where it listens and what it tells others, with variables that Kubernetes expands. */
+    /** Returns the listen and advertise flags, with variables that Kubernetes expands. */
     static List<String> arguments(Names names) {
         String self = names.scheme() + "://$(POD_NAME)." + names.cluster() + ".$(POD_NAMESPACE).svc.cluster.local:";
         String any = names.scheme() + "://0.0.0.0:";
@@ -56,7 +56,7 @@ final class EtcdContainer {
                 .build();
     }
 
-    /** An option takes the place of the argument with the same flag, at the end of the line. */
+    /** Appends the options and drops earlier arguments with the same flag. */
     private static List<String> withOptions(List<String> arguments, List<String> options) {
         List<String> replaced = options.stream().map(EtcdContainer::flag).toList();
         return new ArrayList<>(Stream.concat(

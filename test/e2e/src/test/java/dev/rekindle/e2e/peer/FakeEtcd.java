@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** An etcd that is a list of members: where there is no node, pods run nothing. Members that answer know the same and have caught up. */
+/** An in-memory member list for API servers without nodes. All reachable members agree and have caught up. */
 final class FakeEtcd implements Membership {
     private static final long FIRST_ID = 0xA0;
 
@@ -18,23 +18,21 @@ final class FakeEtcd implements Membership {
     private final Map<Integer, EtcdMember> members = new TreeMap<>();
     private final Set<Integer> silent = new HashSet<>();
 
-    /** A cluster of its first member. */
+    /** Starts with one member. */
     FakeEtcd(Names names) {
         this.names = names;
         join(0, Role.VOTER);
     }
 
-    /** Lets a member answer no more. */
     void silence(int ordinal) {
         silent.add(ordinal);
     }
 
-    /** Lets a silent member answer again. */
     void wake(int ordinal) {
         silent.remove(ordinal);
     }
 
-    /** What it is once the first member starts with an empty volume as a new cluster. */
+    /** Simulates the first member bootstrapping a new cluster on an empty volume. */
     void foundAnew() {
         members.clear();
         join(0, Role.VOTER);

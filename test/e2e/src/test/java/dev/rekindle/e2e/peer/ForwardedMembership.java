@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import javax.net.ssl.SSLContext;
 
-/** Reaches members through the API server, which is possible from wherever the API server is. */
+/** Reaches members by port-forward through the API server. */
 final class ForwardedMembership implements Membership {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 

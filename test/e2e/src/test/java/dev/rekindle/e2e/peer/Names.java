@@ -6,11 +6,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/**
- * What the things of one cluster are called.
- *
- * @param scheme of all URLs
- */
+/** The names and URLs of one cluster's resources. */
 record Names(String namespace, String cluster, String scheme) {
     static final int CLIENT_PORT = 2379;
     static final int PEER_PORT = 2380;
@@ -28,7 +24,7 @@ record Names(String namespace, String cluster, String scheme) {
         return "etcd-data-" + pod(ordinal);
     }
 
-    /** The name under which a member knows its peers; no other domain than this is known. */
+    /** Returns a member's DNS name. The cluster domain is fixed. */
     String host(int ordinal) {
         return pod(ordinal) + "." + cluster + "." + namespace + ".svc.cluster.local";
     }
@@ -60,7 +56,7 @@ record Names(String namespace, String cluster, String scheme) {
         return cluster + "-client-tls";
     }
 
-    /** Metadata of something that belongs to a cluster. */
+    /** Builds metadata for an object that the cluster owns. */
     static ObjectMeta owned(EtcdCluster cluster, String name) {
         return new ObjectMetaBuilder()
                 .withName(name)

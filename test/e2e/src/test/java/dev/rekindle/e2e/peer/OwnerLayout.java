@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 public enum OwnerLayout {
     /** A StatefulSet whose spec the operator overwrites: its main branch. */
     STATEFUL_SET,
-    /** Pods and claims of the operator's own: its branch customized-controller. */
+    /** Pods and claims that the operator creates directly: its customized-controller branch. */
     BARE_PODS;
 
     Layout on(KubernetesClient client) {

@@ -6,7 +6,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The operator of one namespace's {@link EtcdCluster} objects, in a thread of this JVM until it is closed. What it made stays then, as if its pod had died.
+ * Runs the operator for one namespace's {@link EtcdCluster} objects in a thread. Closing it leaves its resources
+ * behind, as if its pod had died.
  */
 public final class PeerOperator implements AutoCloseable {
     private static final long BETWEEN_RECONCILES_MILLIS = 1_000;
@@ -20,7 +21,7 @@ public final class PeerOperator implements AutoCloseable {
         this.reconciler = reconciler;
     }
 
-    /** Starts one, which reaches members through the API server. */
+    /** Starts an operator that reaches members through the API server. */
     public static PeerOperator start(KubernetesClient client, String namespace, OwnerLayout layout) {
         var operator = new PeerOperator(new PeerReconciler(
                 client, namespace, layout.on(client), (names, tls) -> new ForwardedMembership(client, names, tls)));
@@ -28,12 +29,12 @@ public final class PeerOperator implements AutoCloseable {
         return operator;
     }
 
-    /** What it last did or failed to do: for the message of a test that waits in vain. */
+    /** Returns the last action or error, for timeout messages. */
     public String lastWord() {
         return reconciler.lastWord();
     }
 
-    /** Waits for the end of the reconcile that runs. */
+    /** Waits for the current reconcile to finish. */
     @Override
     public void close() {
         closed.countDown();

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.SSLContext;
 
-/** Takes a namespace's clusters one step further at each call. For one thread, but for {@link #lastWord()}. */
+/** Advances a namespace's clusters by one step per call. Only {@link #lastWord()} is thread-safe. */
 final class PeerReconciler implements AutoCloseable {
     private final KubernetesClient client;
     private final String namespace;
@@ -19,7 +19,7 @@ final class PeerReconciler implements AutoCloseable {
     private final StatusText statusText = new StatusText(Clock.systemUTC());
     private final AtomicReference<String> lastWord = new AtomicReference<>("no cluster seen");
 
-    /** How the members of a cluster are reached; with TLS where the layout serves it. */
+    /** Connects to a cluster's members, with TLS if the layout serves it. */
     @FunctionalInterface
     interface Memberships {
         Membership of(Names names, Optional<SSLContext> tls);
@@ -33,7 +33,7 @@ final class PeerReconciler implements AutoCloseable {
         this.secrets = new PeerSecrets(client);
     }
 
-    /** One step for each cluster; one that fails does not keep others from theirs. */
+    /** Reconciles each cluster once, even if another fails. */
     void reconcileAll() {
         for (EtcdCluster cluster : client.resources(EtcdCluster.class)
                 .inNamespace(namespace)

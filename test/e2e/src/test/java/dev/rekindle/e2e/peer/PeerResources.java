@@ -8,13 +8,13 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 
-/** The kind {@link EtcdCluster} as a cluster learns it. */
+/** The {@link EtcdCluster} CRD. */
 public final class PeerResources {
     private static final Duration SERVED_DEADLINE = Duration.ofSeconds(60);
 
     private PeerResources() {}
 
-    /** Installs the kind where it is not yet, and waits until it is served. */
+    /** Installs the CRD if it is missing, and waits until it is served. */
     public static void install(KubernetesClient client) {
         try (InputStream definition = PeerResources.class.getResourceAsStream("/etcdclusters.yaml")) {
             client.load(definition).serverSideApply();

@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
 
-/** One cluster on an API server without nodes, its operator, which is called step by step, and an etcd that is a list. */
+/** One cluster on an API server without nodes, with a fake etcd and an operator that is run step by step. */
 final class PeerScene implements AutoCloseable {
     static final String CLUSTER = "ec";
 
@@ -47,7 +47,7 @@ final class PeerScene implements AutoCloseable {
                 });
     }
 
-    /** One reconcile; returns what it says of itself. */
+    /** Reconciles once and returns the outcome. */
     String step() {
         operator.reconcileAll();
         return operator.lastWord();

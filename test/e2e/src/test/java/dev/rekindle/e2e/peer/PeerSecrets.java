@@ -20,7 +20,7 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
 
-/** The Secrets of clusters with TLS: one authority for servers, peers and clients, whose certificates all open everything. */
+/** The TLS Secrets. One CA signs server, peer and client certificates, and each is valid for all three uses. */
 final class PeerSecrets implements AutoCloseable {
     private static final int MOST_MEMBERS = 7;
 
@@ -33,7 +33,7 @@ final class PeerSecrets implements AutoCloseable {
         this.client = client;
     }
 
-    /** Makes those that are not there. */
+    /** Creates the missing Secrets. */
     void ensure(EtcdCluster cluster, Names names) {
         for (String name : List.of(names.serverSecret(), names.peerSecret(), names.clientSecret())) {
             if (find(names, name) == null) {
@@ -42,7 +42,7 @@ final class PeerSecrets implements AutoCloseable {
         }
     }
 
-    /** For a client that shows the server's certificate, as upstream does. */
+    /** Returns a client context that presents the server's certificate, as upstream does. */
     SSLContext context(Names names) {
         Map<String, String> data = find(names, names.serverSecret()).getData();
         Path own = directory.directory(names.namespace() + "-" + names.cluster());

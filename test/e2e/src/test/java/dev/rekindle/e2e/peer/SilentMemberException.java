@@ -1,6 +1,6 @@
 package dev.rekindle.e2e.peer;
 
-/** A member did not answer, or not as it should. */
+/** A member was unreachable or returned an error. */
 final class SilentMemberException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

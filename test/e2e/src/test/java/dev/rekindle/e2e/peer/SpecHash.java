@@ -6,7 +6,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** Twelve hexadecimal digits that change with what pods are made of: not with the size, the version, or what pods are labelled with. */
+/** A twelve-digit hex hash of the pod-related spec, excluding size, version and pod labels. */
 final class SpecHash {
     private static final int DIGITS = 12;
 

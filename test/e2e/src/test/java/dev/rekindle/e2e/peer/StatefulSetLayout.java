@@ -19,8 +19,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Upstream's main branch: a StatefulSet of zero replicas, then one, then one more for each learner. Its spec is overwritten at every reconcile; who the
- * members are lies in the ConfigMap {@code <name>-state}; volumes outlive everything. TLS makes Secrets and volumes, but etcd serves plain text.
+ * Upstream's main branch: a StatefulSet with zero replicas, then one, then one more for each learner. Every reconcile
+ * overwrites its spec. The member list is stored in the ConfigMap {@code <name>-state}, and volumes are never deleted.
+ * TLS creates Secrets and volumes, but etcd serves plain text.
  */
 final class StatefulSetLayout implements Layout {
     private final KubernetesClient client;

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The contract of upstream's StatefulSet layout, as far as an API server shows it. */
+/** The contract of upstream's StatefulSet layout as seen from the API server. */
 @ApiServer
 class StatefulSetLayoutTest {
     private KubernetesClient client;
@@ -39,7 +39,7 @@ class StatefulSetLayoutTest {
     }
 
     @Test
-    void foundsAStatefulSetOfNoneAndThenOne() {
+    void createsStatefulSetWithZeroThenOneReplica() {
         scene.step();
         assertThat(set().getSpec().getReplicas()).isZero();
 
@@ -58,7 +58,7 @@ class StatefulSetLayoutTest {
     }
 
     @Test
-    void givesItsPodsWhatARestoreReads() {
+    void podsHaveSettingsThatRestoreReads() {
         scene.step();
 
         Container etcd = set().getSpec().getTemplate().getSpec().getContainers().getFirst();
@@ -85,7 +85,7 @@ class StatefulSetLayoutTest {
     }
 
     @Test
-    void growsAndShrinksByOneMemberAtATime() {
+    void scalesOneMemberAtATime() {
         scene.settle();
         assertThat(set().getSpec().getReplicas()).isEqualTo(3);
         assertThat(state())
@@ -108,7 +108,7 @@ class StatefulSetLayoutTest {
     }
 
     @Test
-    void overwritesWhatOthersPutIntoItsSpec() {
+    void overwritesForeignSpecChanges() {
         scene.settle();
         client.apps().statefulSets().inNamespace(namespace).withName("ec").edit(set -> {
             set.getSpec()
@@ -132,7 +132,7 @@ class StatefulSetLayoutTest {
     }
 
     @Test
-    void keepsAnOldStatusWhileAMemberIsSilent() {
+    void keepsStaleStatusWhileMemberIsUnreachable() {
         scene.settle();
         scene.etcd().silence(0);
 
@@ -143,7 +143,7 @@ class StatefulSetLayoutTest {
     }
 
     @Test
-    void makesCertificatesThatEtcdDoesNotUse(TestNamespace own) {
+    void createsCertificatesThatEtcdDoesNotUse(TestNamespace own) {
         client.resource(scene.cluster()).delete();
         try (var secure = new PeerScene(
                 client,

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Writes down what the operator believes. */
+/** Builds the status from the operator's view. */
 final class StatusText {
     private final Clock clock;
 
@@ -18,7 +18,6 @@ final class StatusText {
         this.clock = clock;
     }
 
-    /** Of a cluster whose members were asked. */
     EtcdClusterStatus of(EtcdCluster cluster, List<Integer> ordinals, View view) {
         int size = cluster.getSpec().size();
         boolean healthy = view.silent().isEmpty()
@@ -43,7 +42,7 @@ final class StatusText {
                         condition(cluster, "Degraded", !healthy, "UnhealthyMembers", "ClusterHealthy")));
     }
 
-    /** Of a cluster where nobody answers for all: its members stay as they were written. */
+    /** Keeps the previous member list, for when no member returns one. */
     EtcdClusterStatus withoutAnswer(EtcdCluster cluster, List<Integer> ordinals) {
         EtcdClusterStatus before = cluster.getStatus();
         return new EtcdClusterStatus(

@@ -5,33 +5,32 @@ import dev.rekindle.testing.EtcdStatus;
 import java.util.List;
 import java.util.Optional;
 
-/** The one thing that a reconcile does for a cluster that has been founded. */
+/** The single action that a reconcile takes on a bootstrapped cluster. */
 sealed interface Step {
-    /** etcd has more members than run. */
+    /** etcd has more members than pods. */
     record RunOneMore() implements Step {}
 
-    /** More run than etcd has members. */
+    /** There are more pods than members. */
     record RunOneLess() implements Step {}
 
     /** A learner has caught up. */
     record Promote(long id) implements Step {}
 
-    /** The cluster is to grow: etcd is told first. */
+    /** Scale-out, which changes etcd's membership first. */
     record AddLearner(int ordinal) implements Step {}
 
-    /** The cluster is to shrink: etcd is told first. */
+    /** Scale-in, which changes etcd's membership first. */
     record Remove(long id) implements Step {}
 
-    /** Something must come first. */
     record Wait(String what) implements Step {}
 
-    /** All is as it shall be. */
+    /** Nothing needs to change. */
     record Settled() implements Step {}
 
     /** As upstream: a learner has caught up at nine tenths of the leader's revision. */
     double CAUGHT_UP = 0.9;
 
-    /** The next step towards {@code size} members, of which those of the ordinals run. */
+    /** Returns the next action towards {@code size} members, given the running ordinals. */
     static Step next(int size, List<Integer> ordinals, View view) {
         int members = view.members().size();
         if (ordinals.size() != members) {

@@ -8,11 +8,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What the operator believes of a cluster.
+ * The operator's view of a cluster.
  *
- * @param members as the first member says that answers: whoever answers first is believed
- * @param answers what members say of themselves, by ordinal
- * @param silent the first that was asked and did not answer
+ * @param members the list from the first member that responds
+ * @param answers each member's status, by ordinal
+ * @param silent the first failure
  */
 record View(List<EtcdMember> members, Map<Integer, EtcdStatus> answers, Optional<SilentMemberException> silent) {
     View {
@@ -20,7 +20,7 @@ record View(List<EtcdMember> members, Map<Integer, EtcdStatus> answers, Optional
         answers = Map.copyOf(answers);
     }
 
-    /** Asks as many pods as there are members, from the first on: those that are too many are not looked at. */
+    /** Queries as many pods as there are members, from the first. Surplus pods are ignored. */
     static View of(Membership etcd, List<Integer> ordinals) {
         List<EtcdMember> members = believed(etcd, ordinals);
         var answers = new TreeMap<Integer, EtcdStatus>();
@@ -56,7 +56,7 @@ record View(List<EtcdMember> members, Map<Integer, EtcdStatus> answers, Optional
             try {
                 return etcd.members(ordinal);
             } catch (SilentMemberException e) {
-                // The next may know.
+                // Try the next member.
             }
         }
         return etcd.members(ordinals.getLast());

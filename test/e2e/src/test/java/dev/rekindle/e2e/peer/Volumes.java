@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaimSpec;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimSpecBuilder;
 import java.util.Map;
 
-/** What a cluster asks of storage. */
+/** Builds a cluster's volume claims. */
 final class Volumes {
     private Volumes() {}
 

@@ -1,9 +1,9 @@
 /**
- * A test's own operator of etcd, which behaves towards its clusters as the upstream one (etcd-io/etcd-operator) does, its dangers included, in both its
- * layouts: a StatefulSet whose spec it overwrites, and bare pods. What a restore must get along with is in here on purpose; a good operator is not.
+ * A test operator that behaves like etcd-io/etcd-operator in both its layouts: a StatefulSet whose spec it overwrites,
+ * and bare pods. It deliberately reproduces the hazards that a restore must handle.
  *
- * <p>Differences: it runs outside of the cluster and reaches members by port-forward, which any cluster allows; it asks every second instead of every
- * ten, gives a member five seconds to answer instead of thirty, and goes on with other clusters meanwhile; it does not upgrade.
+ * <p>Differences: it runs outside the cluster and reaches members by port-forward; it polls every second instead of
+ * every ten; it times out after five seconds instead of thirty and continues with other clusters; it does not upgrade.
  */
 @NullMarked
 package dev.rekindle.e2e.peer;

@@ -27,14 +27,14 @@ import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** Ways in which people run a 3-member etcd as a StatefulSet called {@code etcd}; each is a file in {@code plain/}, to be read there. */
+/** Common ways to run a three-member etcd as a StatefulSet named {@code etcd}. Each is a file in {@code plain/}. */
 public enum PlainEtcd {
     FLAGS,
     ENVIRONMENT,
     TLS,
     WAL_DIR,
     RESTRICTED,
-    /** The one that does not come up by itself. */
+    /** Deadlocks on startup without help. */
     QUORUM_PROBE;
 
     /** The name of the StatefulSet, of its Service and of its container. */
@@ -45,7 +45,7 @@ public enum PlainEtcd {
     private static final Duration DEADLINE = Duration.ofMinutes(2);
 
     /**
-     * Creates it, changed as a test wants it.
+     * Creates the StatefulSet with a change applied.
      *
      * @param scratch a directory for certificates
      */
@@ -56,7 +56,7 @@ public enum PlainEtcd {
         return new EtcdPods(client, namespace, NAME, tls);
     }
 
-    /** Creates it and waits until all its members vote; one that does not come up by itself gets its probe when it is up. */
+    /** Creates the StatefulSet and waits until all members vote. A probe that would deadlock is added afterwards. */
     public EtcdPods start(KubernetesClient client, String namespace, Path scratch) {
         EtcdPods etcd = create(client, namespace, scratch, set -> this == QUORUM_PROBE ? probedBy(set, null) : set);
         etcd.awaitVoters(MEMBERS);
@@ -69,7 +69,7 @@ public enum PlainEtcd {
         return etcd;
     }
 
-    /** A set whose pods are ready when this says so. */
+    /** Sets the readiness probe. */
     static StatefulSet probedBy(StatefulSet set, @Nullable Probe probe) {
         return new StatefulSetBuilder(set)
                 .editSpec()
@@ -84,12 +84,12 @@ public enum PlainEtcd {
                 .build();
     }
 
-    /** By what the pods of a set are ready. */
+    /** Returns the readiness probe. */
     static Probe probe(StatefulSet set) {
         return set.getSpec().getTemplate().getSpec().getContainers().getFirst().getReadinessProbe();
     }
 
-    /** Whether every pod is of the newest template, and ready. */
+    /** Returns whether every pod is up to date and ready. */
     static boolean isReady(StatefulSet found) {
         var status = found.getStatus();
         return found.getMetadata().getGeneration().equals(status.getObservedGeneration())
@@ -98,7 +98,7 @@ public enum PlainEtcd {
                 && status.getUpdateRevision().equals(status.getCurrentRevision());
     }
 
-    /** Creates the set and its Service, with the certificates of the one that was there before. */
+    /** Recreates the StatefulSet and its Service with the existing certificates. */
     public void createAgain(KubernetesClient client, String namespace, UnaryOperator<StatefulSet> change) {
         try (InputStream service = PlainEtcd.class.getResourceAsStream("/plain/service.yaml")) {
             client.load(service).inNamespace(namespace).create();
@@ -112,7 +112,7 @@ public enum PlainEtcd {
                 .create();
     }
 
-    /** Loses it: the set, its Service, its pods, and the volumes with all that was in them. */
+    /** Deletes the StatefulSet, its Service, pods and volumes. */
     public static void remove(KubernetesClient client, String namespace) {
         client.services().inNamespace(namespace).withName(NAME).delete();
         client.apps().statefulSets().inNamespace(namespace).withName(NAME).delete();
@@ -123,7 +123,7 @@ public enum PlainEtcd {
                 DEADLINE,
                 () -> pods.list().getItems().isEmpty());
         var volumes = client.persistentVolumeClaims().inNamespace(namespace).withLabel("app", NAME);
-        // The controller of StatefulSets may hear of a lost pod before it hears of the lost set, and makes both anew.
+        // The StatefulSet controller may see a pod's deletion before the set's, and recreate pod and claim.
         Await.patiently("the volumes of etcd to be gone", DEADLINE, () -> {
             pods.withGracePeriod(KILLED_AFTER_SECONDS).delete();
             volumes.delete();
@@ -131,7 +131,7 @@ public enum PlainEtcd {
         });
     }
 
-    /** What lies in its file. */
+    /** Reads the StatefulSet from its file. */
     public StatefulSet statefulSet(KubernetesClient client) {
         String file = "/plain/" + name().toLowerCase(Locale.ROOT).replace('_', '-') + ".yaml";
         try (InputStream yaml = PlainEtcd.class.getResourceAsStream(file)) {

@@ -17,13 +17,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** That an API server takes the files as they are. */
+/** The API server accepts the files unchanged. */
 @ApiServer
 class PlainEtcdFilesTest {
 
     @ParameterizedTest
     @EnumSource
-    void isWhatAnApiServerTakes(
+    void isAcceptedByApiServer(
             PlainEtcd etcd, KubernetesClient client, TestNamespace namespace, @TempDir Path scratch) {
         etcd.create(client, namespace.name(), scratch, set -> set);
 
@@ -39,7 +39,7 @@ class PlainEtcdFilesTest {
     }
 
     @Test
-    void theRestrictedOneIsRestricted(KubernetesClient client, TestNamespace namespace) {
+    void restrictedVariantPassesPodSecurity(KubernetesClient client, TestNamespace namespace) {
         RestrictedNamespace.make(client, namespace.name());
         Pod restricted = pod(client, namespace, PlainEtcd.RESTRICTED);
         Pod usual = pod(client, namespace, PlainEtcd.FLAGS);
@@ -50,7 +50,7 @@ class PlainEtcdFilesTest {
                 .withMessageContaining(RestrictedNamespace.REFUSAL);
     }
 
-    /** As the controller of StatefulSets makes it, with an empty directory in the place of the claim. */
+    /** Builds a pod as the StatefulSet controller does, with an emptyDir instead of the claim. */
     private static Pod pod(KubernetesClient client, TestNamespace namespace, PlainEtcd etcd) {
         return new PodBuilder()
                 .withNewMetadata()

@@ -9,14 +9,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What StatefulSets do for their etcd by themselves. */
+/** How etcd StatefulSets behave without Rekindle. */
 @Cluster
 class PlainEtcdTest {
     private static final int KEYS = 100;
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "QUORUM_PROBE")
-    void comesBackWithItsDataAfterALostPod(
+    void keepsDataAfterPodLoss(
             PlainEtcd kind, KubernetesClient client, TestNamespace namespace, @TempDir Path scratch) {
         EtcdPods etcd = kind.create(client, namespace.name(), scratch, set -> set);
         etcd.awaitVoters(3);

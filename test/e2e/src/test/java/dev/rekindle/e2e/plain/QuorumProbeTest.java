@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * An order that waits for readiness, and a readiness that waits for a quorum: what a restore meets there, and that only the probe has to go for a
- * while.
+ * OrderedReady with a readiness probe that needs a quorum deadlocks. Removing the probe for a while is enough to
+ * resolve that.
  */
 @Cluster
 class QuorumProbeTest {
@@ -45,7 +45,7 @@ class QuorumProbeTest {
     }
 
     @Test
-    void waitsForItselfUntilTheProbeIsTakenAway() {
+    void deadlocksUntilProbeIsRemoved() {
         awaitOneThatIsNeverReady();
 
         probeBy(null);
@@ -55,7 +55,7 @@ class QuorumProbeTest {
     }
 
     @Test
-    void waitsForItselfAgainWhenAllPodsAreGoneAndThenHasItsData() {
+    void deadlocksAgainAfterLosingAllPodsAndKeepsData() {
         probeBy(null);
         etcd.losePod(0);
         etcd.awaitVoters(3);
@@ -74,7 +74,7 @@ class QuorumProbeTest {
         etcd.proveThatAllHave(KEYS, revision, 3);
     }
 
-    /** That its kubelet has asked several times, and that nobody makes the pods without which it will not be ready. */
+    /** Waits for several failed probes, and checks that no other pod is created. */
     private void awaitOneThatIsNeverReady() {
         Await.patiently(
                 "etcd-0, alone, to be refused " + REFUSALS + " times",
@@ -84,7 +84,7 @@ class QuorumProbeTest {
         assertThat(pods()).containsExactly("etcd-0");
     }
 
-    /** Of the very pod that is there now. */
+    /** Counts only the current pod's failures. */
     private int refusals() {
         Pod pod = client.pods().inNamespace(namespace).withName("etcd-0").get();
         if (pod == null) {
@@ -112,7 +112,7 @@ class QuorumProbeTest {
         return PlainEtcd.probe(PlainEtcd.QUORUM_PROBE.statefulSet(client));
     }
 
-    /** Once every pod was made anew, one after the other. */
+    /** Waits for the rollout to finish. */
     private void awaitAllReady() {
         Await.patiently("all pods to be made anew and ready", DEADLINE, () -> PlainEtcd.isReady(set().get()));
     }

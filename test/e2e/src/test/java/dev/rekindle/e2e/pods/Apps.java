@@ -16,14 +16,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What the files in {@code pods/} describe, one pod each, labelled {@code app} with the file's name. In a file {@code @cli@} is the image that
- * {@code hack/images} calls {@code cli}, and so with all others; {@code @revision@} and the like are for the test to say.
+ * Runs the files in {@code pods/}. Each has one pod, whose {@code app} label is the file's name. Placeholders such as
+ * {@code @cli@} name images of {@code hack/images}; the test supplies others, such as {@code @revision@}.
  */
 record Apps(KubernetesClient client, String namespace) {
     private static final Duration DEADLINE = Duration.ofMinutes(5);
     private static final Pattern PLACE = Pattern.compile("@([a-z0-9.-]+)@");
 
-    /** Creates what is in the file of this name. */
     void create(String app, Map<String, String> said) {
         String yaml = PLACE.matcher(read(app))
                 .replaceAll(place -> Matcher.quoteReplacement(Optional.ofNullable(said.get(place.group(1)))
@@ -33,7 +32,6 @@ record Apps(KubernetesClient client, String namespace) {
                 .create();
     }
 
-    /** Waits until it is ready. */
     void awaitReady(String app) {
         await(
                 app,
@@ -43,13 +41,13 @@ record Apps(KubernetesClient client, String namespace) {
                                 "Ready".equals(condition.getType()) && "True".equals(condition.getStatus())));
     }
 
-    /** Waits until it has ended well; returns what it has printed. */
+    /** Waits until the pod has succeeded and returns its log. */
     String awaitSuccess(String app) {
         await(app, "to end well", pod -> "Succeeded".equals(pod.getStatus().getPhase()));
         return log(app);
     }
 
-    /** What it has printed so far; nothing while it does not run. */
+    /** Returns the log so far, or nothing if the pod is not running. */
     String log(String app) {
         return pod(app).filter(pod -> !"Pending".equals(pod.getStatus().getPhase()))
                 .map(pod -> client.pods()
@@ -59,7 +57,7 @@ record Apps(KubernetesClient client, String namespace) {
                 .orElse("");
     }
 
-    /** Ends it at once, and waits until it is gone. */
+    /** Deletes the pod immediately and waits until it is gone. */
     void remove(String app) {
         var pods = client.pods().inNamespace(namespace).withLabel("app", app);
         pods.withGracePeriod(1).delete();

@@ -17,29 +17,29 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * An object store in the test's namespace, and what a controller does there.
+ * An object store in the test's namespace.
  *
- * @param name of its pod, its Service and the Secret with its owner's keys: {@code http://store:9000} to pods
+ * @param name of its pod, Service and credentials Secret; pods reach it at an address like {@code http://store:9000}
  */
 public record BackupStore(KubernetesClient client, String namespace, String name) {
     private static final String APP = "store";
     private static final int PORT = 9000;
     private static final String BUCKET = "backups";
     private static final Duration LIFE = Duration.ofMinutes(10);
-    /** What a destination puts there for a moment when it is tried. */
+    /** The prefix of the temporary objects of a destination probe. */
     private static final String TRIAL = "rekindle-probe-";
 
-    /** Something that is done with the store at an address that this process reaches. */
+    /** An action on the store, at an address that this process can reach. */
     private interface Visit<T> {
         T with(S3Requests requests) throws IOException;
     }
 
-    /** Starts the one that is called {@code store}, with an empty bucket. */
+    /** Starts a store named {@code store} with an empty bucket. */
     public static BackupStore start(KubernetesClient client, String namespace) {
         return start(client, namespace, APP);
     }
 
-    /** Starts one with an empty bucket, and a drive that no other has. */
+    /** Starts a store with an empty bucket and its own drive. */
     public static BackupStore start(KubernetesClient client, String namespace, String name) {
         var store = new BackupStore(client, namespace, name);
         client.resource(new SecretBuilder()
@@ -61,19 +61,19 @@ public record BackupStore(KubernetesClient client, String namespace, String name
         return store;
     }
 
-    /** Loses it, with all that was in it. */
+    /** Deletes the store and its data. */
     public void lose() {
         new Apps(client, namespace).remove(name);
     }
 
-    /** What lies in it, by key. */
+    /** Lists the object keys. */
     public List<String> keys() {
         return visit(requests -> requests.keys(BUCKET).stream()
                 .filter(key -> !key.contains(TRIAL))
                 .toList());
     }
 
-    /** The only backup. */
+    /** Returns the only backup. */
     Backup only() {
         return visit(requests -> {
             String manifest = requests.keys(BUCKET).stream()
@@ -86,7 +86,7 @@ public record BackupStore(KubernetesClient client, String namespace, String name
         });
     }
 
-    /** Replaces a backup's object by one in which a single bit of this text is another one; returns it as it stands then. */
+    /** Flips one bit of this text in the backup's object and returns the damaged backup. */
     Backup damage(Backup backup, String text) {
         return visit(requests -> {
             String key = backup.object().key();
@@ -99,7 +99,7 @@ public record BackupStore(KubernetesClient client, String namespace, String name
         });
     }
 
-    /** Lets a pod read this one version, and tells it what the manifest says: the Secret {@code name}. */
+    /** Creates the Secret {@code name} with a ticket for this object version and the manifest's values. */
     void issueTicket(Backup backup, String name) {
         try (S3Requests requests = S3Requests.to(owner())) {
             client.resource(new SecretBuilder()
@@ -132,7 +132,7 @@ public record BackupStore(KubernetesClient client, String namespace, String name
         }
     }
 
-    /** As pods see it. hack/test looks for this secret in all that is printed. */
+    /** Returns the access as pods use it. hack/test searches all output for this secret. */
     private S3Access owner() {
         return new S3Access(
                 URI.create("http://" + name + ":" + PORT), "us-east-1", "minio-owner", "minio-owner-secret");

@@ -6,16 +6,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** What {@code hack/images} has built, and the script that runs these tests has given to the cluster. */
+/** The images that {@code hack/images} built and the test script loaded into the cluster. */
 final class BuiltImage {
     private static final String LINE = "image ";
 
     private BuiltImage() {}
 
     /**
-     * Under which name the node knows it; of several the first.
+     * Returns an image's first reference on the node.
      *
-     * @param name as {@code hack/images} calls it, such as {@code cli}
+     * @param name the name in {@code hack/images}, such as {@code cli}
      */
     static String reference(String name) {
         Path facts = images().resolve(name + ".facts");

@@ -29,8 +29,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The main job, done by our images in a cluster: the command line backs up an etcd that is written to, the etcd is lost with its volumes, and the
- * init container makes the members of a new one. No pod has any right that PSA's profile {@code restricted} does not leave it.
+ * Runs the shipped images in a cluster: the CLI backs up an etcd under writes, the etcd is deleted with its volumes,
+ * and the init container restores a new one. All pods meet the {@code restricted} Pod Security level.
  */
 @Cluster
 @Tag("images")
@@ -55,7 +55,7 @@ class RestoreInPodsTest {
     }
 
     @Test
-    void bringsBackEveryKeyThatWasAcknowledgedBeforeTheBackup(@TempDir Path scratch) throws JsonProcessingException {
+    void restoresEveryKeyAcknowledgedBeforeBackup(@TempDir Path scratch) throws JsonProcessingException {
         BackupStore store = BackupStore.start(client, namespace);
         EtcdPods etcd = PlainEtcd.RESTRICTED.create(client, namespace, scratch, set -> set);
         etcd.awaitVoters(MEMBERS);
@@ -89,7 +89,7 @@ class RestoreInPodsTest {
     }
 
     @Test
-    void startsNoEtcdFromADamagedObject(@TempDir Path scratch) throws JsonProcessingException {
+    void doesNotStartEtcdFromDamagedObject(@TempDir Path scratch) throws JsonProcessingException {
         BackupStore store = BackupStore.start(client, namespace);
         EtcdPods etcd = PlainEtcd.RESTRICTED.create(client, namespace, scratch, set -> set);
         etcd.awaitVoters(MEMBERS);
@@ -117,7 +117,7 @@ class RestoreInPodsTest {
         return store.only();
     }
 
-    /** Waits until the init container has ended once, however. */
+    /** Waits for the init container's first exit, with any code. */
     private ContainerStateTerminated awaitRestore(int ordinal) {
         var end = new AtomicReference<Optional<ContainerStateTerminated>>(Optional.empty());
         Await.patiently("the first end of " + RestoreInit.NAME + " in etcd-" + ordinal, DEADLINE, () -> {

@@ -8,20 +8,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * {@code restore-localize} in front of an etcd that knows nothing of it: it is given etcd's environment, mounts, user and rights, and behind
- * {@code --} its command, word for word.
+ * Adds {@code restore-localize} to an unmodified etcd, with etcd's environment, mounts and security context, and its
+ * exact command after {@code --}.
  *
- * @param token of the restore
- * @param ticket the Secret that says what to restore
+ * @param ticket the name of the ticket Secret
  */
 record RestoreInit(String token, String ticket) {
-    /** Its name in every pod. */
     static final String NAME = "restore-localize";
 
     private static final String VOLUME = "rekindle-ticket";
     private static final String DIRECTORY = "/rekindle/ticket";
 
-    /** The same set, each of whose members is restored before its etcd starts. */
+    /** Returns the StatefulSet with the init container added. */
     StatefulSet in(StatefulSet set) {
         Container etcd = set.getSpec().getTemplate().getSpec().getContainers().getFirst();
         return new StatefulSetBuilder(set)

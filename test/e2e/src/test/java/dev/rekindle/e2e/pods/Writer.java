@@ -7,18 +7,17 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** A pod that writes to etcd until it is ended, and a second one that proves what is there later. */
+/** A pod that writes to etcd until it is stopped, and a second one that later verifies the keys. */
 record Writer(Apps apps) {
     private static final Duration DEADLINE = Duration.ofMinutes(5);
     private static final Pattern ACKNOWLEDGED = Pattern.compile("(?m)^\\d+ \\d+$");
 
-    /** Starts writing. */
     static Writer start(Apps apps) {
         apps.create("writer", Map.of());
         return new Writer(apps);
     }
 
-    /** Waits until so many more keys are acknowledged than are now. */
+    /** Waits until this many more keys are acknowledged. */
     void awaitMore(int keys) {
         long before = acknowledged();
         Await.patiently(
@@ -28,9 +27,9 @@ record Writer(Apps apps) {
                 () -> "; it printed: " + apps.log("writer"));
     }
 
-    /** Ends it, which is to be done when what it wrote to is gone: then its log, which is returned, names every key that was acknowledged. */
+    /** Stops the writer and returns its log. Call it after etcd is gone, so that the log has every acknowledged key. */
     String end() {
-        // What it says of an etcd that is gone stands between, and a ConfigMap holds 1 MiB.
+        // Drop the connection errors, because a ConfigMap holds only 1 MiB.
         String log = apps.log("writer")
                 .lines()
                 .filter(line -> line.matches("(\\?|\\d+) \\d+"))
@@ -40,10 +39,10 @@ record Writer(Apps apps) {
     }
 
     /**
-     * Looks for every key that was acknowledged up to a revision, and for later ones that may not be there.
+     * Checks that every key acknowledged up to a revision exists, and no later one.
      *
-     * @param log of a writer
-     * @return one line of JSON: the verdict of the writer's own check
+     * @param log the writer's log
+     * @return the result as one line of JSON
      */
     static String check(Apps apps, String log, long revision) {
         apps.client()

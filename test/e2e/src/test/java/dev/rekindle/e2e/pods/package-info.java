@@ -1,4 +1,4 @@
-/** Our images as pods, in a namespace where only what PSA calls restricted may run: a backup, a loss, a restore by the init container. */
+/** Backup, loss and restore with the shipped images as pods in a restricted namespace. */
 @NullMarked
 package dev.rekindle.e2e.pods;
 

@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-/** A client that writes to one member without a pause, and knows the longest time that it had to wait for a write. */
+/** Writes to one member continuously and records the longest gap between writes. */
 final class ConstantWriter implements AutoCloseable {
     private static final int CLIENT_PORT = 2379;
 
@@ -31,9 +31,9 @@ final class ConstantWriter implements AutoCloseable {
     }
 
     /**
-     * Starts to write.
+     * Starts writing.
      *
-     * @param login what each new connection does first
+     * @param login runs first on each new connection
      */
     static ConstantWriter start(KubernetesClient client, String namespace, String pod, Consumer<EtcdApi> login) {
         var writer = new ConstantWriter(client, namespace, pod, login);
@@ -59,7 +59,7 @@ final class ConstantWriter implements AutoCloseable {
         }
     }
 
-    /** The longest time between two writes so far, up to now. */
+    /** Returns the longest gap between writes, including the current one. */
     Duration longestOutage() {
         return Duration.ofNanos(Math.max(longest, System.nanoTime() - lastWrite));
     }

@@ -14,20 +14,19 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The clock of an installed controller, which a test puts forward and back while it runs, as NTP does, and that of nobody else: by libfaketime of Debian, whose
- * library and whose offset are mounted into the pod.
+ * Steps the clock of only the installed controller while it runs, as NTP would. Debian's libfaketime and its offset
+ * file are mounted into the pod.
  *
- * @param namespace of the controller
- * @param name of its Deployment, whose only container is called {@code controller}
+ * @param name the Deployment, whose only container is named {@code controller}
  */
 record ControllerClock(KubernetesClient admin, String namespace, String name) {
     private static final Path LIBRARIES = Path.of("/usr/lib");
     private static final String MAP = "moved-clock";
 
-    /** How long a kubelet may take until what is mounted has changed, and the library until it looks. */
+    /** How long the kubelet and the library may take to pick up a new offset. */
     static final Duration MOVES_WITHIN = Duration.ofMinutes(2);
 
-    /** Has the Deployment start a pod whose clock can be moved; it shows the right time at first. */
+    /** Rolls out a pod with an adjustable clock, initially correct. */
     void mount() {
         admin.resource(new ConfigMapBuilder()
                         .withNewMetadata()
@@ -65,12 +64,12 @@ record ControllerClock(KubernetesClient admin, String namespace, String name) {
                         """);
     }
 
-    /** Takes away what was mounted, once nobody mounts it any more. */
+    /** Deletes the mounted files. No pod may use them any more. */
     void unmount() {
         admin.configMaps().inNamespace(namespace).withName(MAP).delete();
     }
 
-    /** Puts it ahead of the right time by so much, or behind it; seen by the controller {@link #MOVES_WITHIN} that time. */
+    /** Sets the offset, which may be negative. It takes effect within {@link #MOVES_WITHIN}. */
     void isAheadBy(Duration offset) {
         admin.configMaps()
                 .inNamespace(namespace)

@@ -30,7 +30,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One backup in two stores that share nothing, by the controller as an install has it: the copy alone brings the etcd back, and goes with its backup. */
+/**
+ * The installed controller stores one backup in two independent stores. The copy alone can restore etcd, and is deleted
+ * with its backup.
+ */
 @Cluster
 class CopiesTest {
     private static final String VERSION = "v3.6.16";
@@ -74,7 +77,7 @@ class CopiesTest {
     }
 
     @Test
-    void theCopyBringsAnEtcdBackWhoseFirstStoreIsLostAsWell() {
+    void restoresFromCopyIfFirstStoreIsLost() {
         try (PeerOperator _ = PeerOperator.start(client, namespace, OwnerLayout.BARE_PODS)) {
             EtcdPods etcd = scene.cluster(CLUSTER, MEMBERS, VERSION);
             EtcdBackupStatus backup = backUp("Retain");
@@ -99,7 +102,7 @@ class CopiesTest {
     }
 
     @Test
-    void aBackupThatIsDeletedGoesFromBothStores() {
+    void deletesBackupFromBothStores() {
         try (PeerOperator _ = PeerOperator.start(client, namespace, OwnerLayout.BARE_PODS)) {
             scene.cluster(CLUSTER, 1, VERSION);
             backUp("Delete");
@@ -113,7 +116,7 @@ class CopiesTest {
         }
     }
 
-    /** Returns once both stores have it, each with a proof. */
+    /** Returns once the backup is verified in both stores. */
     private EtcdBackupStatus backUp(String deletionPolicy) {
         HowTo.run("""
                 kubectl -n %s apply -f - <<END
@@ -161,7 +164,7 @@ class CopiesTest {
         return scene.status().map(EtcdRestoreStatus::message).orElse("nothing");
     }
 
-    /** With its pods and volumes, which Kubernetes removes. */
+    /** Kubernetes garbage-collects the pods and volumes. */
     private void loseCluster() {
         client.resources(EtcdCluster.class)
                 .inNamespace(namespace)

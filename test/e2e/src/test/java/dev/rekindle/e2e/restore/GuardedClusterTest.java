@@ -37,8 +37,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * EtcdClusters that ask for a backup before they go or change their version, by the commands of docs/how-to/final-backup.md and by those that refusals and
- * Events name.
+ * EtcdClusters that require a backup before deletion or a version change. Runs the commands from
+ * docs/how-to/final-backup.md, from rejections and from Events.
  */
 @Cluster
 class GuardedClusterTest {
@@ -69,7 +69,7 @@ class GuardedClusterTest {
         installed.awaitReady(namespace);
     }
 
-    /** In the order of the page: no cluster may ask for a final backup any more when the policies go. */
+    /** Follows the page's order: no cluster may still require a final backup when the policies are deleted. */
     @AfterEach
     void remove() {
         HowTo.run("kubectl -n " + namespace + " get etcdclusters -o name"
@@ -81,7 +81,7 @@ class GuardedClusterTest {
     }
 
     @Test
-    void oneThatIsDeletedGoesOnceItsFinalBackupIsProvedWhichBringsItBack() {
+    void deletesClusterAfterVerifiedFinalBackupAndRestoresIt() {
         try (PeerOperator _ = PeerOperator.start(client, namespace, OwnerLayout.BARE_PODS)) {
             EtcdPods etcd = scene.cluster(CLUSTER, MEMBERS, VERSION);
             askForAFinalBackup();
@@ -100,7 +100,7 @@ class GuardedClusterTest {
     }
 
     @Test
-    void oneWhoseStoreIsOutOfReachStaysAndSaysWhyAndHowToLetItGo() {
+    void blocksDeletionAndExplainsIfStoreIsUnreachable() {
         try (PeerOperator _ = PeerOperator.start(client, namespace, OwnerLayout.BARE_PODS)) {
             EtcdPods etcd = scene.cluster(CLUSTER, MEMBERS, VERSION);
             askForAFinalBackup();
@@ -117,7 +117,7 @@ class GuardedClusterTest {
     }
 
     @Test
-    void oneChangesItsVersionOnlyAfterABackup() {
+    void allowsVersionChangeOnlyAfterBackup() {
         try (PeerOperator operator = PeerOperator.start(client, namespace, OwnerLayout.STATEFUL_SET)) {
             EtcdPods etcd = scene.cluster(CLUSTER, MEMBERS, VERSION);
             long revision = etcd.member(0).await("to say its revision", EtcdApi::revision, _ -> true);
@@ -140,12 +140,12 @@ class GuardedClusterTest {
                     "the new version to be taken",
                     DEADLINE,
                     () -> tryVersion("none").exit() == 0,
-                    () -> "; at last: " + tryVersion("server"));
+                    () -> "; last seen: " + tryVersion("server"));
             Await.patiently(
                     "the operator to run the new version",
                     DEADLINE,
                     () -> runs(NEXT_VERSION),
-                    () -> "; at last: " + operator.lastWord());
+                    () -> "; last seen: " + operator.lastWord());
             etcd.awaitVoters(MEMBERS);
             etcd.proveThatAllHave(KEYS, revision, MEMBERS);
             assertThat(resource().getMetadata().getAnnotations().get("rekindle.dev/upgrade-backup-found"))
@@ -161,12 +161,12 @@ class GuardedClusterTest {
                 () -> resource().getMetadata().getFinalizers().contains("rekindle.dev/final-backup"));
     }
 
-    /** Commands of the page, with the names of this test. */
+    /** Runs commands from the page with this test's names. */
     private void run(String commands) {
         HowTo.run(commands.replace("team-a", namespace).replace("offsite", namespace));
     }
 
-    /** Asks for the next version; with {@code server} only to see what would be said. */
+    /** Requests the next version; {@code server} makes it a dry run. */
     private CommandResult tryVersion(String dryRun) {
         return HowTo.tryOut("kubectl -n " + namespace + " patch etcdcluster prod --type=merge --dry-run=" + dryRun
                 + " -p '{\"spec\": {\"version\": \"" + NEXT_VERSION + "\"}}'");
@@ -188,7 +188,7 @@ class GuardedClusterTest {
         return matcher.group();
     }
 
-    /** The only backup, whose name begins so. */
+    /** Returns the only backup, whose name must have this prefix. */
     private EtcdBackup only(String prefix) {
         List<EtcdBackup> backups =
                 client.resources(EtcdBackup.class).inNamespace(namespace).list().getItems();

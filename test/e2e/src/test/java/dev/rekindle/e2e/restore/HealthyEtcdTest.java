@@ -28,15 +28,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A restore in place that cannot succeed leaves a healthy etcd alone: its pods stay, and a client that writes all the time notices nothing. The controller is a
- * pod, as an install has it.
+ * An in-place restore that cannot succeed leaves a healthy etcd alone: its pods stay, and a writing client sees no
+ * outage. Uses the installed controller.
  */
 @Cluster
 class HealthyEtcdTest {
     private static final int MEMBERS = 3;
     private static final Duration DEADLINE = Duration.ofMinutes(5);
 
-    /** A write that has to wait longer has met an outage; on a busy machine an election takes that long. */
+    /** A longer gap counts as an outage. On a busy machine an election can take this long. */
     private static final Duration NOTICEABLE = Duration.ofSeconds(5);
 
     private static final String AT_BACKUP = "as-it-was-at-the-backup";
@@ -69,7 +69,7 @@ class HealthyEtcdTest {
     }
 
     @Test
-    void servesOnWhateverKeepsARestoreFromSucceeding(@TempDir Path scratch) throws Exception {
+    void keepsServingWhateverMakesRestoreFail(@TempDir Path scratch) throws Exception {
         EtcdPods etcd = PlainEtcd.FLAGS.start(client, namespace, scratch);
         etcd.write(100);
         etcd.member(0).ask(api -> {
@@ -95,7 +95,7 @@ class HealthyEtcdTest {
         withImages(
                 "tag --force " + WITHOUT_PROGRAM,
                 () -> endsAndIsNotNoticed("a program that does not start", "at-backup", "was tried on node"));
-        withFullVolume(() -> endsAndIsNotNoticed("a volume without room", "at-backup", "has too little room"));
+        withFullVolume(() -> endsAndIsNotNoticed("a volume without room", "at-backup", "has too little space"));
         new BackupStore(client, namespace, "store").lose();
         endsAndIsNotNoticed("a store that went away", "at-backup", "the store at");
     }
@@ -104,7 +104,7 @@ class HealthyEtcdTest {
         void play() throws Exception;
     }
 
-    /** Takes the images of the init container away on the node, or puts another in their place, and brings them back afterwards. */
+    /** Temporarily removes or replaces the init container images on the node. */
     private void withImages(String change, Scene scene) throws Exception {
         node.run(forBoth("tag --force $image $image-kept") + forBoth(change + " $image"));
         try {
@@ -114,7 +114,7 @@ class HealthyEtcdTest {
         }
     }
 
-    /** Whoever mounts the first member's volume from now on finds a full one. The member itself keeps what it has. */
+    /** Makes new mounts of the first member's volume see a full one. The member keeps its existing mount. */
     private void withFullVolume(Scene scene) throws Exception {
         PersistentVolumeSpec volume = client.persistentVolumes()
                 .withName(client.persistentVolumeClaims()
@@ -159,7 +159,7 @@ class HealthyEtcdTest {
                     "the restore with " + what + " to be over",
                     DEADLINE,
                     () -> status(name).map(EtcdRestoreStatus::terminal).orElse(false),
-                    () -> "; at last: " + status(name));
+                    () -> "; last seen: " + status(name));
             EtcdRestoreStatus status = status(name).orElseThrow();
             System.out.printf(
                     "%s: %s after %d s, longest wait for a write %d ms: %s%n",
@@ -206,7 +206,7 @@ class HealthyEtcdTest {
                 .create();
     }
 
-    /** Names, uids and restarts: what a restore that touches nothing leaves as it is. */
+    /** Lists names, UIDs and restart counts, which must not change. */
     private List<String> pods() {
         return client.pods().inNamespace(namespace).withLabel("app", PlainEtcd.NAME).list().getItems().stream()
                 .map(pod ->

@@ -24,8 +24,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The controller as {@code config/default} installs it, as a pod of the cluster. It leads what it finds in every namespace, so no other test may run beside
- * one that has it.
+ * The controller as a pod, installed from {@code config/default}. It reconciles all namespaces, so no other test may
+ * run at the same time.
  */
 final class InstalledController implements AutoCloseable {
     private static final String SYSTEM = "rekindle-system";
@@ -54,19 +54,19 @@ final class InstalledController implements AutoCloseable {
         return await(admin, namespace);
     }
 
-    /** The same, by a clock that a test can move. */
+    /** Installs it with an adjustable clock. */
     static InstalledController startWithClock(KubernetesClient admin, String namespace) {
         InstalledController installed = start(admin, namespace);
         installed.clock().mount();
         return await(admin, namespace);
     }
 
-    /** Its clock, of one that was started with a clock. */
+    /** Requires {@link #startWithClock}. */
     ControllerClock clock() {
         return new ControllerClock(admin, SYSTEM, NAME);
     }
 
-    /** What it says at {@code /metrics} of one schedule, by the names of the metrics. */
+    /** Returns one schedule's values from {@code /metrics}, by metric name. */
     Map<String, Double> metricsOf(String schedule) {
         Pattern line = Pattern.compile("(etcd_backup\\w+)\\{.*schedule=\"" + schedule + "\"[^}]*\\} (\\S+)");
         return metrics()
@@ -82,14 +82,14 @@ final class InstalledController implements AutoCloseable {
         return requireNonNull(admin.raw("/api/v1/namespaces/" + SYSTEM + "/pods/" + pod + ":8080/proxy/metrics"));
     }
 
-    /** Waits until one is ready that somebody else has installed. */
+    /** Waits until an already installed controller is ready. */
     static InstalledController await(KubernetesClient admin, String namespace) {
         var installed = new InstalledController(admin, namespace);
         Await.patiently("the controller to be ready", PATIENCE, installed::isReady, installed::log);
         return installed;
     }
 
-    /** Ends its pod without a word of warning, as when a node is lost; the Deployment makes another. */
+    /** Kills the pod without warning, like a node failure. The Deployment replaces it. */
     void kill() {
         admin.pods()
                 .inNamespace(SYSTEM)
@@ -127,7 +127,7 @@ final class InstalledController implements AutoCloseable {
         }
     }
 
-    /** Waits until a destination has been tried and works. */
+    /** Waits until a destination has passed its probe. */
     void awaitReady(String destination) {
         Await.patiently(
                 "EtcdBackupDestination/" + destination + " to be ready",
@@ -144,13 +144,13 @@ final class InstalledController implements AutoCloseable {
                 admin.resources(EtcdBackupDestination.class).withName(name).get());
     }
 
-    /** Waits until a backup is over. */
+    /** Waits until a backup has ended. */
     EtcdBackupStatus end(String name) {
         Await.patiently(
                 "EtcdBackup/" + name + " to be over",
                 PATIENCE,
                 () -> status(name).map(EtcdBackupStatus::terminal).orElse(false),
-                () -> "; at last: " + status(name) + log());
+                () -> "; last seen: " + status(name) + log());
         return status(name).orElseThrow();
     }
 
@@ -162,7 +162,7 @@ final class InstalledController implements AutoCloseable {
                 .flatMap(found -> Optional.ofNullable(found.getStatus()));
     }
 
-    /** Takes it away, and waits until it is gone; what else is installed stays. */
+    /** Deletes the controller and waits until it is gone. The rest of the installation stays. */
     @Override
     public void close() {
         admin.apps().deployments().inNamespace(SYSTEM).withName(NAME).delete();

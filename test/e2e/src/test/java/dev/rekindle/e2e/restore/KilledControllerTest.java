@@ -25,14 +25,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A controller that is killed before any of its writes, on a real cluster, and another one after it: the restore is complete, and nothing of it is left.
- * Before every fifth write, or before each with {@code -Drekindle.kills.step=1}.
+ * Kills the controller on a real cluster and checks that the next one completes the restore and cleans up. Kills before
+ * every fifth write, or before each with {@code -Drekindle.kills.step=1}.
  */
 @Cluster
 class KilledControllerTest {
     private static final int STEP = Integer.getInteger("rekindle.kills.step", 5);
 
-    /** More than a restore of three members in place ever takes. */
+    /** More than an in-place restore of three members ever needs. */
     private static final int MOST_WRITES = 60;
 
     @TempDir
@@ -58,7 +58,7 @@ class KilledControllerTest {
     }
 
     @Test
-    void theNextOneCompletesTheRestoreInPlace(@TempDir Path scratch) throws Exception {
+    void nextControllerCompletesInPlaceRestore(@TempDir Path scratch) throws Exception {
         EtcdPods etcd = PlainEtcd.FLAGS.create(client, namespace, scratch, set -> set);
         etcd.awaitVoters(MEMBERS);
         etcd.write(KEYS);

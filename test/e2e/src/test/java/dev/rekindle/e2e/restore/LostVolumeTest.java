@@ -38,7 +38,7 @@ class LostVolumeTest {
     }
 
     @Test
-    void ofAPlainStatefulSet(@TempDir Path scratch) {
+    void replacesMemberOfPlainStatefulSet(@TempDir Path scratch) {
         EtcdPods etcd = PlainEtcd.FLAGS.create(client, namespace, scratch, set -> set);
         etcd.awaitVoters(MEMBERS);
         etcd.write(KEYS);
@@ -50,9 +50,9 @@ class LostVolumeTest {
 
     @ParameterizedTest
     @EnumSource
-    void ofAnOperatorsCluster(OwnerLayout layout, @TempDir Path scratch) {
+    void replacesMemberOfOperatorCluster(OwnerLayout layout, @TempDir Path scratch) {
         PeerResources.install(client);
-        // The commands scale it. The operator of this test runs before and after them.
+        // The commands scale this Deployment. The test's own operator runs before and after them.
         HowTo.run("kubectl -n " + namespace + " create deployment etcd-operator-controller-manager --replicas=0"
                 + " --image=gcr.io/etcd-development/etcd:" + VERSION);
         client.resource(EtcdCluster.of(namespace, PlainEtcd.NAME, EtcdClusterSpec.of(MEMBERS, VERSION)))
@@ -61,7 +61,7 @@ class LostVolumeTest {
         try (PeerOperator _ = PeerOperator.start(client, namespace, layout)) {
             etcd.awaitVoters(MEMBERS);
             etcd.write(KEYS);
-            // It leads. A leader that loses its data is sometimes filled again by the next one.
+            // It is the leader. A leader that loses its data is sometimes refilled by its successor.
             etcd.losePod(0);
             etcd.awaitVoters(MEMBERS);
         }
@@ -82,7 +82,7 @@ class LostVolumeTest {
                     "the operator to have nothing to do",
                     DEADLINE,
                     () -> operator.lastWord().contains("Settled"),
-                    () -> "; at last: " + operator.lastWord());
+                    () -> "; last seen: " + operator.lastWord());
         }
         etcd.awaitVoters(MEMBERS);
     }

@@ -19,14 +19,14 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A machine that believes for a while to be an hour ahead takes backups with moments that are yet to come. */
+/** A clock that is temporarily an hour ahead produces backups with future timestamps. */
 @Cluster
 class MovedClockTest {
     private static final Duration AHEAD = Duration.ofHours(1);
     private static final Duration A_BACKUP = Duration.ofMinutes(3);
 
     @Test
-    void backupsGoOnAtOnceWhenTheClockIsPutRight(KubernetesClient client, TestNamespace own, @TempDir Path work)
+    void resumesBackupsAtOnceAfterClockIsCorrected(KubernetesClient client, TestNamespace own, @TempDir Path work)
             throws Exception {
         String namespace = own.name();
         try (RestoreScene scene = RestoreScene.start(client, namespace, work)) {
@@ -87,7 +87,7 @@ class MovedClockTest {
                 .flatMap(status -> Optional.ofNullable(status.lastSuccess()));
     }
 
-    /** Of a backup that was due after this moment. */
+    /** Waits for a successful backup that was due after this time. */
     private static ScheduledRun awaitSuccess(KubernetesClient client, String namespace, Instant after) {
         Await.patiently(
                 "a backup that was due after " + after,

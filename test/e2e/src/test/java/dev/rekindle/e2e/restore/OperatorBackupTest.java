@@ -37,7 +37,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** EtcdBackups of an operator's clusters that do not let everybody in, by the controller as an install has it; and what is of one is not put into the other. */
+/**
+ * The installed controller backs up operator clusters that require TLS or a login, and refuses to restore one into the
+ * other.
+ */
 @Cluster
 class OperatorBackupTest {
     private static final String VERSION = "v3.6.16";
@@ -70,7 +73,7 @@ class OperatorBackupTest {
     }
 
     @Test
-    void takesWhatIsBehindTlsOrALoginAndPutsNeitherIntoTheOther() {
+    void backsUpWithTlsOrLoginAndRejectsForeignRestore() {
         try (PeerOperator operator = PeerOperator.start(client, namespace, OwnerLayout.BARE_PODS)) {
             create("orders", EtcdClusterSpec.of(MEMBERS, VERSION));
             var orders = new EtcdPods(client, namespace, "orders", Optional.empty());
@@ -101,7 +104,7 @@ class OperatorBackupTest {
         }
     }
 
-    /** Whatever stands in the way beside that it is another's, nothing of the target is touched. */
+    /** Whatever other obstacles exist besides the foreign cluster, the target is not touched. */
     private void assertIsRefused(String backup, String target) {
         List<String> before = uids(target);
 
@@ -173,6 +176,6 @@ class OperatorBackupTest {
                                 .getStatus())
                         .filter(status -> status.memberCount() == MEMBERS && !status.is("Progressing"))
                         .isPresent(),
-                () -> "; at last: " + operator.lastWord());
+                () -> "; last seen: " + operator.lastWord());
     }
 }

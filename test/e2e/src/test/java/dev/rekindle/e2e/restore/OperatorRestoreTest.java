@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The data of a backup is in service again, in place of newer data or in a new cluster, where an operator owns the pods. */
+/** Restores in place and into new clusters when an operator owns the pods. */
 @Cluster
 class OperatorRestoreTest {
     private static final String VERSION = "v3.6.16";
@@ -66,7 +66,7 @@ class OperatorRestoreTest {
 
     @ParameterizedTest
     @EnumSource
-    void putsOlderDataInPlaceOfNewerInAnOperatorsCluster(OwnerLayout layout) throws Exception {
+    void restoresInPlace(OwnerLayout layout) throws Exception {
         try (PeerOperator _ = PeerOperator.start(client, namespace, layout)) {
             EtcdPods etcd = scene.cluster(CLUSTER, MEMBERS, VERSION);
             StoredSnapshot snapshot = scene.snapshot(CLUSTER);
@@ -84,7 +84,7 @@ class OperatorRestoreTest {
 
     @ParameterizedTest
     @EnumSource
-    void makesANewClusterOfABackup(OwnerLayout layout) throws Exception {
+    void restoresIntoNewCluster(OwnerLayout layout) throws Exception {
         try (PeerOperator _ = PeerOperator.start(client, namespace, layout)) {
             EtcdPods etcd = scene.cluster(CLUSTER, MEMBERS, VERSION);
             StoredSnapshot snapshot = scene.snapshot(CLUSTER);
@@ -98,7 +98,7 @@ class OperatorRestoreTest {
         }
     }
 
-    /** Bare pods are restored in place both times. A StatefulSet's second restore makes a new cluster. */
+    /** Bare pods are restored in place both times. A StatefulSet's second restore creates a new cluster. */
     @ParameterizedTest
     @EnumSource
     void restoresABackupThatWasTakenAfterARestore(OwnerLayout layout) throws Exception {
@@ -123,9 +123,9 @@ class OperatorRestoreTest {
         }
     }
 
-    /** The seed restores, and those that join move what they find on their volumes aside. */
+    /** The seed restores, and the joiners archive the data on their volumes. */
     @Test
-    void makesANewClusterOnVolumesThatSurvivedTheOldOne() throws Exception {
+    void restoresIntoNewClusterOnOldVolumes() throws Exception {
         try (PeerOperator _ = PeerOperator.start(client, namespace, OwnerLayout.STATEFUL_SET)) {
             EtcdPods etcd = scene.cluster(CLUSTER, MEMBERS, VERSION);
             StoredSnapshot snapshot = scene.snapshot(CLUSTER);
@@ -143,9 +143,9 @@ class OperatorRestoreTest {
         }
     }
 
-    /** The client's certificate is the one that the pods show, and the name in the server's the one that they advertise. */
+    /** The client certificate and the server name are both taken from the pods. */
     @Test
-    void provesMembersThatSpeakTls() throws Exception {
+    void verifiesMembersOverTls() throws Exception {
         try (PeerOperator operator = PeerOperator.start(client, namespace, OwnerLayout.BARE_PODS)) {
             client.resource(EtcdCluster.of(
                             namespace,
@@ -199,10 +199,10 @@ class OperatorRestoreTest {
                                 .getStatus())
                         .filter(status -> status.memberCount() == MEMBERS && !status.is("Progressing"))
                         .isPresent(),
-                () -> "; at last: " + operator.lastWord());
+                () -> "; last seen: " + operator.lastWord());
     }
 
-    /** With its volumes. */
+    /** Deletes the cluster and its volumes. */
     private void lose() {
         losePods();
         var volumes = client.persistentVolumeClaims().inNamespace(namespace);

@@ -36,8 +36,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * The way back where etcd-operator makes the pods. As in {@link RollbackTest} the restored data is larger than the quota of its etcd, so that it boots and takes
- * no write.
+ * Rollback under etcd-operator. As in {@link RollbackTest}, the restored data exceeds the quota, so etcd boots but
+ * rejects writes.
  */
 @Cluster
 class OperatorRollbackTest {
@@ -46,7 +46,7 @@ class OperatorRollbackTest {
     private static final String LARGE = "large";
     private static final int LARGE_VALUES = 500;
 
-    /** A port-forward of the client stands still where a request is much larger. */
+    /** The client's port-forward stalls on much larger requests. */
     private static final int LARGE_BYTES = 8_000;
 
     private static final String QUOTA = "--quota-backend-bytes=1048576";
@@ -74,7 +74,7 @@ class OperatorRollbackTest {
 
     @ParameterizedTest
     @EnumSource
-    void theOldDataServesAgainWhereTheRestoredTakesNoWrite(OwnerLayout layout) throws Exception {
+    void rollsBackIfRestoredEtcdRejectsWrites(OwnerLayout layout) throws Exception {
         try (PeerOperator _ = PeerOperator.start(client, namespace, layout)) {
             StoredSnapshot tooLarge = largeSnapshot();
             EtcdPods etcd =
@@ -113,21 +113,21 @@ class OperatorRollbackTest {
         }
     }
 
-    /** By the very command that the restore gives. */
+    /** Runs the exact command from the restore's status. */
     private void createThePodsThatOnlyAPersonCreates() {
         Await.patiently(
                 "a command in the message",
                 DEADLINE,
                 () -> command().isPresent() || isOver(),
-                () -> "; at last: " + scene.status());
+                () -> "; last seen: " + scene.status());
         assertThat(scene.status()).hasValueSatisfying(status -> {
             assertThat(status.phase()).as("%s", status).isEqualTo(RestorePhase.ROLLING_BACK);
-            // The operator may have made the second pod in the moment in which the first one was deleted.
-            assertThat(status.message()).contains("ec-2 in its place on claim etcd-data-ec-2");
+            // The operator may have created the second pod just as the first was deleted.
+            assertThat(status.message()).contains("ec-2 in its original place on claim etcd-data-ec-2");
         });
         Instant pasted = Instant.now();
         HowTo.run(command().orElseThrow());
-        Await.patiently("the restore to be over", DEADLINE, this::isOver, () -> "; at last: " + scene.status());
+        Await.patiently("the restore to be over", DEADLINE, this::isOver, () -> "; last seen: " + scene.status());
         System.out.println("the pods of the command served after "
                 + Duration.between(pasted, Instant.now()).toSeconds() + " s");
     }
@@ -144,7 +144,7 @@ class OperatorRollbackTest {
         return scene.status().map(EtcdRestoreStatus::terminal).orElse(false);
     }
 
-    /** Of another etcd, which has no quota. */
+    /** Backs up another etcd, which has no quota. */
     private StoredSnapshot largeSnapshot() throws Exception {
         EtcdPods etcd = scene.cluster(LARGE, 1, VERSION);
         String large = "x".repeat(LARGE_BYTES);

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The data of a backup is in service again in a StatefulSet that belongs to nobody else, in each of the ways in which people run one. */
+/** Restores into each common kind of StatefulSet without an operator. */
 @Cluster
 class PlainRestoreTest {
     private final KubernetesClient client;
@@ -54,7 +54,7 @@ class PlainRestoreTest {
 
     @ParameterizedTest
     @EnumSource
-    void putsOlderDataInPlaceOfNewer(PlainEtcd layout, @TempDir Path scratch) throws Exception {
+    void restoresInPlace(PlainEtcd layout, @TempDir Path scratch) throws Exception {
         EtcdPods etcd = layout.start(client, namespace, scratch);
         etcd.write(KEYS);
         StoredSnapshot snapshot = scene.snapshot(PlainEtcd.NAME);
@@ -74,7 +74,10 @@ class PlainRestoreTest {
         assertThat(scene.guards()).isEmpty();
     }
 
-    /** First in place, then into a new one. The one restore that a controller leads on a real cluster for every change. */
+    /**
+     * First in place, then into a new StatefulSet. This is the only controller restore on a real cluster that runs for
+     * every change.
+     */
     @Tag("images")
     @Test
     void restoresABackupThatWasTakenAfterARestore(@TempDir Path scratch) throws Exception {
@@ -93,10 +96,10 @@ class PlainRestoreTest {
         second.assertHeldBy(etcd);
     }
 
-    /** The pods wait for the restore by not being wanted yet. */
+    /** The StatefulSet has no replicas until the restore is ready for them. */
     @ParameterizedTest
     @EnumSource
-    void comesBackAfterTheLossOfItsVolumes(PlainEtcd layout, @TempDir Path scratch) throws Exception {
+    void restoresAfterVolumeLoss(PlainEtcd layout, @TempDir Path scratch) throws Exception {
         EtcdPods etcd = layout.start(client, namespace, scratch);
         etcd.write(KEYS);
         StoredSnapshot snapshot = scene.snapshot(PlainEtcd.NAME);
@@ -124,7 +127,7 @@ class PlainRestoreTest {
                 .isEqualTo(declared.getSpec().getTemplate().getSpec().getInitContainers());
     }
 
-    /** Those that had to come without their probe were made anew, so that they bear nothing of the restore either. */
+    /** Pods that started without their probe were recreated, so they have no init container of the restore either. */
     private void assertPodsAreReadyAsTheirOwnerDeclares(PlainEtcd layout) {
         Probe declared = set().getSpec()
                 .getTemplate()

@@ -63,18 +63,18 @@ final class RestoreScene implements AutoCloseable {
         return controller;
     }
 
-    /** Ends the controller, and has another one in its place. */
+    /** Stops the controller and starts another. */
     void replace(Supplier<RunningController> next) {
         controller.close();
         controller = next.get();
     }
 
-    /** Of the pods {@code name-0} and so on. */
+    /** Backs up the pods {@code name-0} and so on. */
     StoredSnapshot snapshot(String name) throws ProblemException, IOException {
         return StoredSnapshot.take(client, controller, namespace, name, MEMBERS);
     }
 
-    /** The same once more, after a restore: some keys are written, changed and deleted first. */
+    /** Backs up again after a restore, after writing, changing and deleting some keys. */
     SecondSnapshot secondSnapshot(String name, EtcdPods etcd) throws ProblemException, IOException {
         List<EtcdKeyValue> held = etcd.member(0)
                 .await(
@@ -89,13 +89,9 @@ final class RestoreScene implements AutoCloseable {
         return new SecondSnapshot(StoredSnapshot.takeAnother(client, controller, namespace, name, MEMBERS), held);
     }
 
-    /**
-     * A backup of an etcd that was restored.
-     *
-     * @param held every key that the etcd had then
-     */
+    /** A backup of a restored etcd, and all keys that it had then. */
     record SecondSnapshot(StoredSnapshot stored, List<EtcdKeyValue> held) {
-        /** Each member has exactly these keys, with their values and revisions. */
+        /** Asserts that each member has exactly these keys, values and revisions. */
         void assertHeldBy(EtcdPods etcd) {
             for (int ordinal = 0; ordinal < MEMBERS; ordinal++) {
                 List<EtcdKeyValue> found =
@@ -105,17 +101,15 @@ final class RestoreScene implements AutoCloseable {
         }
     }
 
-    /** Asks for a restore, and returns before anything came of it. */
+    /** Creates an EtcdRestore without waiting for it. */
     void ask(StoredSnapshot snapshot, RestoreTarget target, ExistingData existing) {
         ask(snapshot.source(), target, existing);
     }
 
-    /** The same of any source. */
     void ask(RestoreSource source, RestoreTarget target, ExistingData existing) {
         ask(source, target, existing, ForeignCluster.REFUSE);
     }
 
-    /** The same of an etcd that may be another. */
     void ask(RestoreSource source, RestoreTarget target, ExistingData existing, ForeignCluster foreign) {
         restores++;
         var restore = new EtcdRestore();
@@ -137,12 +131,11 @@ final class RestoreScene implements AutoCloseable {
         client.resource(restore).create();
     }
 
-    /** An EtcdCluster with {@value #KEYS} keys; returns once all members vote. */
+    /** Creates an EtcdCluster with {@value #KEYS} keys and waits until all members vote. */
     EtcdPods cluster(String name, int members, String version) {
         return cluster(name, EtcdClusterSpec.of(members, version));
     }
 
-    /** The same as it is specified. */
     EtcdPods cluster(String name, EtcdClusterSpec spec) {
         client.resource(EtcdCluster.of(namespace, name, spec)).create();
         var etcd = new EtcdPods(client, namespace, name, Optional.empty());
@@ -151,7 +144,7 @@ final class RestoreScene implements AutoCloseable {
         return etcd;
     }
 
-    /** What a restore is to make: a new EtcdCluster, as its operator makes it. */
+    /** Returns a target that creates a new EtcdCluster. */
     static RestoreTarget newCluster(String name, String version) {
         return new RestoreTarget(
                 new EtcdClusterTarget(
@@ -174,7 +167,7 @@ final class RestoreScene implements AutoCloseable {
                 null);
     }
 
-    /** Ends the newest restore, as a person does who wants another. */
+    /** Cancels the latest restore. */
     void cancel() {
         client.resources(EtcdRestore.class)
                 .inNamespace(namespace)
@@ -182,7 +175,7 @@ final class RestoreScene implements AutoCloseable {
                 .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"cancel\": true}}");
     }
 
-    /** Waits until pods may come, and have not. */
+    /** Waits until the restore is waiting for pods. */
     void awaitPodsToBeMissed() {
         Await.patiently(
                 "the restore to wait for pods",
@@ -190,16 +183,16 @@ final class RestoreScene implements AutoCloseable {
                 () -> status().filter(status -> status.conditions().stream()
                                 .anyMatch(one -> one.reason().equals(Reason.WAITING_FOR_PODS.toString())))
                         .isPresent(),
-                () -> "; at last: " + status());
+                () -> "; last seen: " + status());
     }
 
-    /** How the restore ended. */
+    /** Waits for the restore's final status. */
     EtcdRestoreStatus end() {
         Await.patiently(
                 "the restore to be over",
                 DEADLINE,
                 () -> status().map(EtcdRestoreStatus::terminal).orElse(false),
-                () -> "; at last: " + status());
+                () -> "; last seen: " + status());
         return status().orElseThrow();
     }
 
@@ -208,7 +201,7 @@ final class RestoreScene implements AutoCloseable {
         return end();
     }
 
-    /** The newest one's name. */
+    /** Returns the latest restore's name. */
     private String restore() {
         return "back-" + restores;
     }
@@ -221,7 +214,7 @@ final class RestoreScene implements AutoCloseable {
                 .getStatus());
     }
 
-    /** Its members have the snapshot's keys and nothing else, and nothing of the restore is left. */
+    /** Asserts that the members have exactly the snapshot's keys, and that the restore has cleaned up. */
     void assertRestored(EtcdPods etcd, EtcdRestoreStatus status) {
         assertThat(status.phase()).as("%s", status).isEqualTo(RestorePhase.COMPLETED);
         assertThat(status.members())

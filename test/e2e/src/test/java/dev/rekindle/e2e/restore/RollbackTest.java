@@ -35,8 +35,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * A restore in place whose data is unfit for its target, and the way back. What makes it unfit is real: the snapshot is larger than the quota that the
- * target's etcd was given since, so that it boots and takes no write.
+ * Rolls back an in-place restore after a real failure: the snapshot exceeds the target's new quota, so etcd boots but
+ * rejects writes.
  */
 @Cluster
 class RollbackTest {
@@ -45,7 +45,7 @@ class RollbackTest {
     private static final int KEYS = 100;
     private static final int LARGE_VALUES = 500;
 
-    /** A port-forward of the client stands still where a request is much larger. */
+    /** The client's port-forward stalls on much larger requests. */
     private static final int LARGE_BYTES = 8_000;
 
     private static final String QUOTA = "--quota-backend-bytes=1048576";
@@ -72,7 +72,7 @@ class RollbackTest {
 
     @ParameterizedTest
     @EnumSource(names = {"FLAGS", "WAL_DIR", "QUORUM_PROBE"})
-    void theOldDataServesAgainWhereTheRestoredTakesNoWrite(PlainEtcd layout, @TempDir Path scratch) throws Exception {
+    void rollsBackIfRestoredEtcdRejectsWrites(PlainEtcd layout, @TempDir Path scratch) throws Exception {
         EtcdPods etcd = layout.start(client, namespace, scratch);
         etcd.write(KEYS);
         StoredSnapshot snapshot = snapshotLargerThanTheQuota(etcd);
@@ -147,7 +147,7 @@ class RollbackTest {
         return snapshot;
     }
 
-    /** Its owner makes the pods anew, one after the other. */
+    /** Triggers a rolling update. */
     private void giveQuota(EtcdPods etcd) {
         client.apps()
                 .statefulSets()
@@ -221,7 +221,7 @@ class RollbackTest {
                 "the restore to be over",
                 DEADLINE,
                 () -> status().map(EtcdRestoreStatus::terminal).orElse(false),
-                () -> "; at last: " + status());
+                () -> "; last seen: " + status());
         return status().orElseThrow();
     }
 

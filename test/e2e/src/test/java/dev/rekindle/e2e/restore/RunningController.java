@@ -36,14 +36,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Rekindle's restores as an install has them: definitions, policies and account on the cluster, and the controller in this JVM with that account. */
+/** Installs the CRDs, policies and ServiceAccount, and runs the restore controller in this JVM with that account. */
 final class RunningController implements AutoCloseable {
     private static final String NAMESPACE = "rekindle-system";
     private static final String ACCOUNT = "system:serviceaccount:" + NAMESPACE + ":rekindle-controller";
     private static final Path CONFIG = Path.of("..", "..", "config");
     private static final Duration SOON = Duration.ofSeconds(60);
 
-    /** Whoever applies the same by hand afterwards must not be told of a conflict. */
+    /** Avoids field manager conflicts if the same files are later applied by hand. */
     static final String PERSON = "kubectl";
 
     private final KubernetesClient client;
@@ -76,7 +76,7 @@ final class RunningController implements AutoCloseable {
                 .checkingCRDAndValidateLocalModel(false));
         operator.register(restores.reconciler(), one -> {
             Restores.configure(one);
-            // Classes of tests run side by side, each with its own.
+            // Test classes run in parallel, each with its own controller.
             one.settingNamespace(namespace);
         });
         operator.start();
@@ -105,7 +105,7 @@ final class RunningController implements AutoCloseable {
         return start(ApiClients.of(account(admin)), namespace, work);
     }
 
-    /** Starts it where all is installed, with this client, which is its own from now on. */
+    /** Starts the controller on an existing installation. Takes ownership of the client. */
     static RunningController start(KubernetesClient client, String namespace, Path work) {
         return new RunningController(
                 client,
@@ -118,7 +118,7 @@ final class RunningController implements AutoCloseable {
                         List.of()));
     }
 
-    /** The controller's account on an administrator's cluster. */
+    /** Returns a client configuration for the controller's ServiceAccount. */
     static Config account(KubernetesClient admin) {
         return new ConfigBuilder(admin.getConfiguration())
                 .withImpersonateUsername(ACCOUNT)
@@ -127,17 +127,16 @@ final class RunningController implements AutoCloseable {
                 .build();
     }
 
-    /** As the controller opens them. */
     Destinations destinations() {
         return destinations;
     }
 
-    /** The way to the etcd in a pod, as the controller finds it: by what the pod shows. */
+    /** Derives the connection settings from a pod, as the controller does. */
     PodMember.Way way(Pod pod, PrivateFiles files) throws ProblemException {
         return members.to(pod, "etcd", null, null, files);
     }
 
-    /** For the certificates of a way. */
+    /** Returns a private directory for a connection's certificates. */
     PrivateFiles files() {
         return PrivateFiles.below(work);
     }
@@ -153,7 +152,7 @@ final class RunningController implements AutoCloseable {
         admin.load(stream(yaml)).fieldManager(PERSON).forceConflicts().serverSideApply();
     }
 
-    /** What kubectl makes of a directory of {@code config}. */
+    /** Renders a directory of {@code config} with kubectl. */
     private static String rendered(String directory) {
         return Command.of(
                         TestCache.binary("kube-api", "kubectl"),

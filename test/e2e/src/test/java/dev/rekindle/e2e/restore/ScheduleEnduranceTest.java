@@ -35,8 +35,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A backup each minute while the controller is killed and its clock put forward and back, the store is out of reach for a sixth of the time, and members of etcd go and come. Every minute is
- * accounted for: there was one backup of it, or it was counted as missed. {@code -Drekindle.minutes=30 -Dtests.timeout=1h -Dtests.module.seconds=0} has it last longer.
+ * Takes a backup each minute while the controller is killed, its clock is stepped, etcd members restart, and the store
+ * is unreachable for a sixth of the time. Every minute must have one backup or count as missed. For a longer run, set
+ * {@code -Drekindle.minutes=30 -Dtests.timeout=1h -Dtests.module.seconds=0}.
  */
 @Cluster
 class ScheduleEnduranceTest {
@@ -44,13 +45,13 @@ class ScheduleEnduranceTest {
     private static final int KILLS = Math.max(2, MINUTES / 3);
     private static final int KEPT = 5;
 
-    /** Less than the 5 min that two machines may differ by: what was taken ahead of its time is not taken again. */
+    /** Below the tolerated clock skew of 5 min, so a backup taken early is not repeated. */
     private static final Duration A_LITTLE = Duration.ofSeconds(90);
 
     private final KubernetesClient client;
     private final String namespace;
 
-    /** Of all backups that were ever seen, as retention takes some away meanwhile. */
+    /** Accumulated, because retention deletes backups during the test. */
     private final Set<String> complete = new TreeSet<>();
 
     private RestoreScene scene;
@@ -135,7 +136,7 @@ class ScheduleEnduranceTest {
                 .isBetween((long) KEPT, KEPT + 2L);
     }
 
-    /** Returns the moment from which its minutes count. */
+    /** Creates the schedule and returns the time from which its minutes count. */
     private Instant create() {
         client.load(new ByteArrayInputStream(
                         """
@@ -196,7 +197,7 @@ class ScheduleEnduranceTest {
         return requireNonNull(requireNonNull(s3).endpoint());
     }
 
-    /** An address of documentation leads nowhere, as does a store that is down. */
+    /** A documentation address is unreachable, like a store that is down. */
     private void reach(String endpoint) {
         client.resources(EtcdBackupDestination.class)
                 .withName(namespace)

@@ -31,13 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/**
- * A backup of an etcd in this namespace, in a store of its own whose address pods and this process both reach.
- *
- * @param destination its name
- * @param key of the object
- * @param revision of the snapshot
- */
+/** A backup in a store in this namespace, which both pods and this process can reach. */
 record StoredSnapshot(String destination, String key, long revision) {
 
     /** Starts a store, and backs up the pods {@code name-0} and so on. */
@@ -48,7 +42,7 @@ record StoredSnapshot(String destination, String key, long revision) {
         return takeAnother(admin, controller, namespace, name, members);
     }
 
-    /** The same into the store that is there. */
+    /** Backs up into the existing store. */
     static StoredSnapshot takeAnother(
             KubernetesClient admin, RunningController controller, String namespace, String name, int members)
             throws ProblemException, IOException {
@@ -56,7 +50,7 @@ record StoredSnapshot(String destination, String key, long revision) {
                 ObjectPrefix.ROOT, namespace, name, "before", Clock.systemUTC().instant());
         try (OpenDestination open = controller.destinations().open(namespace, namespace);
                 PrivateFiles files = controller.files()) {
-            // One certificate carries the names of all members, so that one of them does for each.
+            // One certificate names all members, so any pod's settings work for all.
             PodMember.Way way = controller.way(pod(admin, namespace, name + "-0"), files);
             List<Endpoint> endpoints = IntStream.range(0, members)
                     .mapToObj(ordinal -> new Endpoint(
@@ -82,7 +76,6 @@ record StoredSnapshot(String destination, String key, long revision) {
         }
     }
 
-    /** As a restore names it. */
     RestoreSource source() {
         return new RestoreSource(
                 null,
@@ -91,12 +84,12 @@ record StoredSnapshot(String destination, String key, long revision) {
                         new DestinationReference(destination), key, null, null, ManifestNeed.REQUIRED));
     }
 
-    /** Starts a store, and makes it the destination that is called as the namespace and is for it alone. */
+    /** Starts a store and creates a destination that is named after the namespace and limited to it. */
     static void createDestination(KubernetesClient admin, String namespace) {
         createDestination(BackupStore.start(admin, namespace), namespace);
     }
 
-    /** Makes a store a destination, which is for its namespace alone. */
+    /** Creates a destination that is limited to the store's namespace. */
     static void createDestination(BackupStore store, String name) {
         KubernetesClient admin = store.client();
         String namespace = store.namespace();

@@ -39,8 +39,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * The first member of a restored etcd loses its volume, and starts on an empty one: it serves neither the snapshot's data again nor an empty cluster of its
- * own, and its peers go on with every key. The next restore in place heals it. Once for each owner, or as often as {@code -Drekindle.losses=20} says.
+ * The first member of a restored etcd restarts on an empty volume. It must serve neither the snapshot again nor an
+ * empty cluster, and its peers keep every key. The next in-place restore repairs it. Runs once per owner, or more often
+ * with {@code -Drekindle.losses=20}.
  */
 @Cluster
 class VolumeLossTest {
@@ -68,7 +69,7 @@ class VolumeLossTest {
     }
 
     @Test
-    void aPlainStatefulSetKeepsItsData(@TempDir Path scratch) throws Exception {
+    void plainStatefulSetKeepsItsData(@TempDir Path scratch) throws Exception {
         EtcdPods etcd = PlainEtcd.FLAGS.create(client, namespace, scratch, set -> set);
 
         loseAndRestore(
@@ -77,10 +78,10 @@ class VolumeLossTest {
                 new RestoreTarget(null, new StatefulSetTarget(PlainEtcd.NAME, "etcd"), null, List.of(), null, null));
     }
 
-    /** Without the guard the operator of bare pods would start it as a new cluster of itself, believe it, and delete the others. */
+    /** Without the guard, the bare-pod operator would bootstrap the member as a new cluster and delete the others. */
     @ParameterizedTest
     @EnumSource
-    void anOperatorsClusterKeepsItsData(OwnerLayout layout) throws Exception {
+    void operatorClusterKeepsItsData(OwnerLayout layout) throws Exception {
         try (PeerOperator _ = PeerOperator.start(client, namespace, layout)) {
             client.resource(EtcdCluster.of(namespace, "ec", EtcdClusterSpec.of(MEMBERS, "v3.6.16")))
                     .create();
@@ -119,7 +120,7 @@ class VolumeLossTest {
         }
     }
 
-    /** A member that is not served by a quorum answers nothing here; whatever one answers has to be the truth. */
+    /** A member without a quorum returns nothing here. Any response must be correct. */
     private static void watch(EtcdPods etcd, String later) {
         Instant end = Instant.now().plus(WATCHED);
         Await.patiently("the time of watching to be over", WATCHED.multipliedBy(10), () -> {

@@ -1,4 +1,7 @@
-/** Restores by the controller, which runs in the JVM of the tests with its own account's rights, into etcds of every owner on a real cluster. */
+/**
+ * Restores under every kind of owner on a real cluster. The controller runs in the test JVM with its own
+ * ServiceAccount.
+ */
 @NullMarked
 package dev.rekindle.e2e.restore;
 
