@@ -1,9 +1,7 @@
 package dev.rekindle.controller.restore;
 
 import dev.rekindle.api.restore.EtcdRestore;
-import dev.rekindle.api.restore.EtcdRestoreStatus;
 import dev.rekindle.controller.kube.NamespaceLimit;
-import dev.rekindle.controller.restore.run.Next;
 import dev.rekindle.controller.restore.run.Restoration;
 import dev.rekindle.controller.restore.run.StatusStore;
 import io.fabric8.kubernetes.api.model.Namespace;
@@ -21,38 +19,36 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Leads each {@link EtcdRestore} from its creation to its end, and out of the way when it is deleted. The finalizer sees to it that no lock, order or
- * ticket stays behind.
- */
+/** Reconciles {@link EtcdRestore} objects. The finalizer ensures that no lock, injection or ticket is left behind. */
 public final class RestoreReconciler implements Reconciler<EtcdRestore>, Cleaner<EtcdRestore> {
     /** The finalizer's name. */
     public static final String FINALIZER = "rekindle.dev/restore";
 
-    /** Until a restore that is left to a later release is looked at again. */
+    /** The reconcile interval for a restore that a later release started. */
     private static final Duration LEFT = Duration.ofMinutes(5);
 
     private static final Duration NEXT_TURN = Duration.ofSeconds(1);
 
-    /** Restores that have begun have a limit of their own, so that no crowd of dry runs keeps an etcd down. */
+    /** Started restores have their own limit, so that many dry runs cannot keep an etcd down. */
     private final NamespaceLimit preflights = new NamespaceLimit(6);
 
     private final NamespaceLimit begun = new NamespaceLimit(10);
     private final StatusStore statuses;
     private final FirstLook firstLook;
     private final Restoration restoration;
-    private final Wake wake;
+    private final EventSource<?, EtcdRestore> podEvents;
 
-    RestoreReconciler(StatusStore statuses, FirstLook firstLook, Restoration restoration, Wake wake) {
+    RestoreReconciler(
+            StatusStore statuses, FirstLook firstLook, Restoration restoration, EventSource<?, EtcdRestore> podEvents) {
         this.statuses = statuses;
         this.firstLook = firstLook;
         this.restoration = restoration;
-        this.wake = wake;
+        this.podEvents = podEvents;
     }
 
     @Override
     public List<EventSource<?, EtcdRestore>> prepareEventSources(EventSourceContext<EtcdRestore> context) {
-        return List.of(wake.source());
+        return List.of(podEvents);
     }
 
     @Override
@@ -65,14 +61,11 @@ public final class RestoreReconciler implements Reconciler<EtcdRestore>, Cleaner
 
     private UpdateControl<EtcdRestore> reconcileLive(EtcdRestore cached) throws InterruptedException {
         Optional<EtcdRestore> live = live(cached);
-        if (live.isEmpty()) {
-            return UpdateControl.noUpdate();
+        UpdateControl<EtcdRestore> control = UpdateControl.noUpdate();
+        if (live.isPresent()) {
+            advance(live.get()).ifPresent(control::rescheduleAfter);
         }
-        return switch (advance(live.get())) {
-            case Next.Over() -> UpdateControl.noUpdate();
-            case Next.In in ->
-                UpdateControl.<EtcdRestore>noUpdate().rescheduleAfter(in.delay().toMillis());
-        };
+        return control;
     }
 
     @Override
@@ -81,7 +74,8 @@ public final class RestoreReconciler implements Reconciler<EtcdRestore>, Cleaner
             return begun.tryRun(cached, () -> leave(cached))
                     .orElseGet(() -> DeleteControl.noFinalizerRemoval().rescheduleAfter(NEXT_TURN));
         } catch (KubernetesClientException e) {
-            // With a namespace go the rights in it, perhaps before this. All that a restore may have left goes as well.
+            // Deleting a namespace may remove the controller's permissions first. It also deletes everything the
+            // restore left.
             if (e.getCode() == HttpURLConnection.HTTP_FORBIDDEN
                     && isGoing(context.getClient(), cached.getMetadata().getNamespace())) {
                 return DeleteControl.defaultDelete();
@@ -100,35 +94,31 @@ public final class RestoreReconciler implements Reconciler<EtcdRestore>, Cleaner
         if (live.isEmpty() || !hasToken(live.get())) {
             return DeleteControl.defaultDelete();
         }
-        return switch (restoration.advance(live.get())) {
-            case Next.Over() -> {
-                restoration.release(live.get());
-                yield DeleteControl.defaultDelete();
-            }
-            case Next.In in ->
-                DeleteControl.noFinalizerRemoval().rescheduleAfter(in.delay().toMillis());
-        };
+        Optional<Duration> delay = restoration.advance(live.get());
+        if (delay.isPresent()) {
+            return DeleteControl.noFinalizerRemoval().rescheduleAfter(delay.get());
+        }
+        restoration.release(live.get());
+        return DeleteControl.defaultDelete();
     }
 
-    private Next advance(EtcdRestore restore) throws InterruptedException {
-        if (Optional.ofNullable(restore.getStatus())
-                .map(EtcdRestoreStatus::terminal)
-                .orElse(false)) {
-            return new Next.Over();
+    private Optional<Duration> advance(EtcdRestore restore) throws InterruptedException {
+        if (StatusStore.isTerminal(restore)) {
+            return Optional.empty();
         }
         if (!hasToken(restore)) {
             return firstLook.take(restore);
         }
         if (isOfALaterRelease(restore)) {
             statuses.leave(restore);
-            return new Next.In(LEFT);
+            return Optional.of(LEFT);
         }
         return restoration.advance(restore);
     }
 
     /**
-     * Whether a later release has begun it in a way that this one does not know. To go on in another way might harm the etcd. Who cancels it wants it ended all
-     * the same.
+     * Returns whether a later release started the restore with values unknown to this one. Continuing differently could
+     * harm the etcd, but a cancel is still honoured.
      */
     private static boolean isOfALaterRelease(EtcdRestore restore) {
         boolean hasUnknownRole = Optional.ofNullable(restore.getStatus().preflight()).stream()
@@ -140,7 +130,7 @@ public final class RestoreReconciler implements Reconciler<EtcdRestore>, Cleaner
                         || !restore.unknownInSpec().isEmpty());
     }
 
-    /** What JOSDK hands out may be older than what this very controller has written. */
+    /** Reads the restore live, because JOSDK's cache may lag behind this controller's own writes. */
     private Optional<EtcdRestore> live(EtcdRestore cached) {
         return statuses.read(
                         cached.getMetadata().getNamespace(),

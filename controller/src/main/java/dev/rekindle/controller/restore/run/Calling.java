@@ -3,135 +3,186 @@ package dev.rekindle.controller.restore.run;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.internal.OrderedRole;
 import dev.rekindle.api.internal.RestoreInjection;
-import dev.rekindle.api.restore.PodRole;
+import dev.rekindle.api.restore.EtcdClusterTemplate;
+import dev.rekindle.api.restore.RestoreTarget.EtcdClusterTarget;
 import dev.rekindle.api.restore.Role;
-import dev.rekindle.controller.restore.run.Handshake.Answer;
+import dev.rekindle.api.restore.TargetMode;
 import dev.rekindle.controller.restore.run.PodRemoval.Haste;
+import dev.rekindle.controller.restore.target.RestoreLock;
+import dev.rekindle.controller.restore.target.TargetReference;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.HttpURLConnection;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /**
- * Third step: pods come, and none of them without our init container. Before the first one may come the API servers have to act on the order. Then every
- * pod of the target that does not bear this restore's token has to go, which the owner answers with a new one: those that were there before, and
- * those that slipped through.
+ * Replaces the target's pods with injected ones. Once the API servers apply the injection, it deletes every pod without
+ * this restore's token, both old pods and pods that slipped through, and the owner recreates them.
  */
-final class Calling {
-    /** The race is lost now and then; against a webhook that takes the init container away there is no winning. */
+final class Calling implements RestoreStep {
+    /**
+     * A pod occasionally wins the race against the injection. Retrying cannot beat a webhook that removes the init
+     * container.
+     */
     private static final int MOST_ATTEMPTS = 6;
 
-    private final Injecting injecting;
+    private final KubernetesClient client;
+    private final InjectionOrder orders;
+    private final TemplateInjection template;
+    private final Handshake handshake;
     private final PodWatches watches;
     private final PodRemoval removal;
-    private final TargetCreation creation;
 
-    Calling(Injecting injecting, PodWatches watches, PodRemoval removal, TargetCreation creation) {
-        this.injecting = injecting;
+    Calling(
+            KubernetesClient client,
+            InjectionOrder orders,
+            TemplateInjection template,
+            Handshake handshake,
+            PodWatches watches,
+            PodRemoval removal) {
+        this.client = client;
+        this.orders = orders;
+        this.template = template;
+        this.handshake = handshake;
         this.watches = watches;
         this.removal = removal;
-        this.creation = creation;
     }
 
-    /** Lets pods come, once the order is acted on. */
-    StepResult take(Run run, RestoreInjection order) throws InterruptedException {
-        List<Pod> strangers = strangers(run, run.roles());
-        if (run.attempts() == 0) {
-            return firstTime(run, order);
+    @Override
+    public StepResult run(Run context) throws InterruptedException {
+        RestoreInjection order = orders.find(context.restore()).orElse(null);
+        if (order == null) {
+            return new StepResult.Again();
         }
-        if (!injecting.stands(run, order, OrderedRole.MEMBER)) {
-            return again(run, order);
+        List<Pod> strangers = context.uninjectedPods(context.roles());
+        if (context.attempts() == 0) {
+            return firstTime(context, order);
+        }
+        if (template.needsPatch(context, order, OrderedRole.MEMBER)) {
+            return again(context, order);
         }
         watches.ensure(
-                run,
-                run.roles(),
+                context,
+                context.roles(),
                 strangers.stream().filter(pod -> wasBefore(pod, order)).toList());
-        int slipped = watches.slipped(run.restore())
+        int slipped = watches.slipped(context.restore())
                 + Math.toIntExact(strangers.stream()
-                        .filter(pod -> !watches.isOld(run.restore(), pod))
+                        .filter(pod -> !watches.isOld(context.restore(), pod))
                         .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
                         .filter(pod -> removal.remove(pod, Haste.AT_ONCE))
                         .count());
         if (slipped > 0) {
-            return slippedThrough(run, slipped);
+            return slippedThrough(context, slipped);
         }
-        creation.ensure(run);
-        dismiss(run, strangers);
+        createTarget(context);
+        dismiss(context, strangers);
         return new StepResult.Done();
     }
 
-    private StepResult firstTime(Run run, RestoreInjection order) throws InterruptedException {
-        Answer answer = injecting.ask(run, order, OrderedRole.MEMBER);
-        return switch (answer) {
-            case Answer.Acts() -> {
-                run.draft().attempts(1);
-                yield new StepResult.Again();
-            }
-            case Answer.Not(String why) ->
-                new StepResult.Wait(Reason.WAITING_FOR_POLICY, "nothing was touched yet: the API server says: " + why);
-        };
-    }
-
-    /**
-     * A template has not been given it yet, or somebody has taken it away since: members are only reported of while it stands. There may be no pod to see that by, as
-     * the gate refuses those without it.
-     */
-    private StepResult again(Run run, RestoreInjection order) {
-        if (!run.draft().build().members().isEmpty()) {
-            run.draft().attempts(run.attempts() + 1);
+    private StepResult firstTime(Run context, RestoreInjection order) throws InterruptedException {
+        Optional<String> problem = handshake.ask(context, order, OrderedRole.MEMBER);
+        if (problem.isPresent()) {
+            return new StepResult.Wait(
+                    Reason.WAITING_FOR_POLICY, "nothing was touched yet: the API server reports: " + problem.get());
         }
-        if (run.attempts() > MOST_ATTEMPTS) {
-            return new StepResult.Failed(
-                    Reason.POD_SLIPPED_THROUGH,
-                    "somebody took " + InjectedPod.LOCALIZE + " out of the template of "
-                            + run.target().reference().text() + " " + (run.attempts() - 1)
-                            + " times; let what writes that object (metadata.managedFields) leave it alone while a restore runs");
-        }
-        injecting.apply(run, order, OrderedRole.MEMBER);
+        context.status().attempts(1);
         return new StepResult.Again();
     }
 
-    private static StepResult slippedThrough(Run run, int slipped) {
-        run.draft().attempts(run.attempts() + slipped);
-        return run.attempts() <= MOST_ATTEMPTS
+    /**
+     * Adds the init container to a template that lacks it. Members are only reported while it is there, so reported
+     * members mean that another writer removed it. Pods cannot show this, because the gate rejects those without it.
+     */
+    private StepResult again(Run context, RestoreInjection order) {
+        if (!context.status().members().isEmpty()) {
+            context.status().attempts(context.attempts() + 1);
+        }
+        if (context.attempts() > MOST_ATTEMPTS) {
+            return new StepResult.Failed(
+                    Reason.POD_SLIPPED_THROUGH,
+                    "another writer removed " + InjectedPod.LOCALIZE + " from the template of "
+                            + context.target().reference().text() + " " + (context.attempts() - 1)
+                            + " times; pause the tool that manages this object (see metadata.managedFields) during a restore");
+        }
+        template.apply(context.target(), order, OrderedRole.MEMBER);
+        return new StepResult.Again();
+    }
+
+    private static StepResult slippedThrough(Run context, int slipped) {
+        context.status().attempts(context.attempts() + slipped);
+        return context.attempts() <= MOST_ATTEMPTS
                 ? new StepResult.Again()
                 : new StepResult.Failed(
                         Reason.POD_SLIPPED_THROUGH,
-                        "pods of " + run.target().reference().text() + " came without " + InjectedPod.LOCALIZE + " "
-                                + (run.attempts() - 1)
-                                + " times, and were deleted before their etcd started; look for a webhook or policy that"
+                        "pods of " + context.target().reference().text() + " were created without "
+                                + InjectedPod.LOCALIZE
+                                + " "
+                                + (context.attempts() - 1)
+                                + " times, and were deleted before their etcd started; check for a webhook or policy that"
                                 + " changes init containers");
     }
 
     /**
-     * Deletes what was there before. Where one member restores and the others join it, the others go first: as long as one of them lives, a first one
-     * that is new and one that is old could be taken for the same.
+     * Deletes the old pods, joiners before the seed. A joiner that still runs could mistake the new seed for the old
+     * one.
      */
-    private void dismiss(Run run, List<Pod> strangers) {
-        List<Pod> others = strangers.stream().filter(pod -> !isSeed(run, pod)).toList();
-        List<Pod> next = others.isEmpty() || run.joiners().isEmpty() ? strangers : others;
-        next.stream()
-                .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
-                .forEach(pod -> removal.remove(pod, Haste.ORDERLY));
+    private void dismiss(Run context, List<Pod> strangers) {
+        List<Pod> others =
+                strangers.stream().filter(pod -> !isSeed(context, pod)).toList();
+        List<Pod> next = others.isEmpty() || context.joiners().isEmpty() ? strangers : others;
+        removal.deleteAll(next, Haste.ORDERLY);
     }
 
-    private static boolean isSeed(Run run, Pod pod) {
-        return run.roles().stream()
+    private static boolean isSeed(Run context, Pod pod) {
+        return context.roles().stream()
                 .anyMatch(role -> role.role() == Role.SEED
                         && role.pod().equals(pod.getMetadata().getName()));
     }
 
-    /** Pods of these roles without this restore's init container, those that are being deleted included. */
-    static List<Pod> strangers(Run run, List<PodRole> roles) {
-        return roles.stream()
-                .flatMap(role -> run.pod(role.pod()).stream())
-                .filter(pod -> !InjectedPod.bears(pod, run.token()))
-                .toList();
-    }
-
-    /** Times of Kubernetes have whole seconds: a pod of the same second is one that was before, and goes all the same. */
+    /** Kubernetes timestamps have whole seconds. A pod from the same second counts as old; it is deleted either way. */
     private static boolean wasBefore(Pod pod, RestoreInjection order) {
         return pod.getMetadata()
                         .getCreationTimestamp()
                         .compareTo(order.getMetadata().getCreationTimestamp())
                 <= 0;
+    }
+
+    /** Creates the EtcdCluster for {@code mode: Created} if it is missing, with the lock already set. */
+    private void createTarget(Run context) {
+        EtcdClusterTarget wanted = context.restore().getSpec().target().etcdCluster();
+        if (wanted == null
+                || wanted.mode() != TargetMode.CREATED
+                || context.target().exists()) {
+            return;
+        }
+        EtcdClusterTemplate template = wanted.template();
+        if (template == null) {
+            throw new IllegalStateException("mode: Created without a template, which the CRD rejects");
+        }
+        TargetReference target = context.target().reference();
+        var cluster = new GenericKubernetesResource();
+        cluster.setApiVersion(target.apiVersion());
+        cluster.setKind(target.kind());
+        cluster.setMetadata(new ObjectMetaBuilder()
+                .withName(target.name())
+                .withNamespace(target.namespace())
+                .withLabels(template.labels())
+                .withAnnotations(Optional.ofNullable(template.annotations()).orElse(Map.of()))
+                .addToAnnotations(RestoreLock.ANNOTATION, context.lock().text())
+                .build());
+        cluster.setAdditionalProperty("spec", template.spec());
+        try {
+            client.resource(cluster).create();
+        } catch (KubernetesClientException e) {
+            // On a conflict, the next reconcile finds the cluster and checks its lock.
+            if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
+                throw e;
+            }
+        }
     }
 }

@@ -1,18 +1,18 @@
 package dev.rekindle.controller.restore.run;
 
-import dev.rekindle.api.Reason;
-import dev.rekindle.api.restore.ExistingData;
+import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.PodRole;
 import dev.rekindle.controller.restore.run.PodRemoval.Haste;
+import dev.rekindle.controller.status.ProblemException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The way out of a restore that does not come to its end: orders, ticket and lock go, and the target is left in a state that can be told. Where no
- * member's volume was changed, in place, the pods are made anew without our init container, and the old data is in service as before.
+ * Cleans up after a failed or cancelled restore and reports the state of the target. If an in-place restore changed no
+ * volume, the pods are recreated without the init container and serve the old data again.
  */
-final class Ending {
+final class Ending implements RestoreStep {
     private final ClusterGuard guard;
     private final Handshake handshake;
     private final PodRemoval removal;
@@ -25,14 +25,33 @@ final class Ending {
         this.release = release;
     }
 
-    /** What the target is left in, in a sentence; empty while it is still on the way there. */
-    Optional<String> take(Run run) {
-        List<MemberNews> news = run.news();
+    @Override
+    public StepResult run(Run context) {
+        StatusDraft draft = context.draft();
+        return cleanUp(context)
+                .map(state -> finish(draft, state))
+                .orElseGet(() -> new StepResult.Wait(draft.reason(), draft.message()));
+    }
+
+    /** Ends the restore although its target cannot be read, so that it does not block other restores. */
+    StepResult onProblem(EtcdRestore restore, StatusDraft draft, ProblemException problem) {
+        release.everything(restore);
+        return finish(draft, "The state of its target could not be read: " + problem.sentence());
+    }
+
+    private static StepResult finish(StatusDraft draft, String targetState) {
+        draft.end(draft.phase(), draft.reason(), draft.message() + ". " + targetState);
+        return new StepResult.Done();
+    }
+
+    /** Returns a description of the target's final state, or empty while the cleanup has to wait. */
+    private Optional<String> cleanUp(Run context) {
+        List<MemberNews> news = context.news();
         boolean restored = news.stream().anyMatch(one -> one.isRestored() && one.isDone());
-        if (restored && ClusterGuard.isWanted(run) && !guard.stands(run.target())) {
-            guard.ensure(run.target(), Optional.empty());
+        if (restored) {
+            guard.createIfWanted(context);
         }
-        release.injection(run.restore());
+        release.injection(context.restore());
         List<MemberNews> injected =
                 news.stream().filter(one -> one.pod().isPresent()).toList();
         if (injected.stream()
@@ -40,57 +59,42 @@ final class Ending {
             return Optional.empty();
         }
         boolean changed = injected.stream().anyMatch(MemberNews::isDone);
-        if (!injected.isEmpty() && !changed && isInPlace(run)) {
-            if (!handshake.isForgotten(run.target().shape(), InjectionOrder.probe(run.target()), run.token())) {
+        if (!injected.isEmpty() && !changed && context.isInPlace()) {
+            if (!handshake.isForgotten(context)) {
                 return Optional.empty();
             }
             injected.forEach(one -> removal.remove(one.pod().orElseThrow(), Haste.ORDERLY));
         }
-        String state = state(run, injected, changed);
-        release.lock(run.restore(), run.target().reference());
+        String state = state(context, injected, changed);
+        release.lock(context.restore(), context.target().reference());
         return Optional.of(state);
     }
 
-    private static boolean isInPlace(Run run) {
-        return run.restore().getSpec().existingData() == ExistingData.ARCHIVE && !Locking.comesLater(run.restore());
-    }
-
-    private static String state(Run run, List<MemberNews> injected, boolean changed) {
-        String target = run.target().reference().text();
-        if (run.attempts() == 0) {
+    private static String state(Run context, List<MemberNews> injected, boolean changed) {
+        String target = context.target().reference().text();
+        if (context.attempts() == 0) {
             return target + " was not touched";
         }
         String archives = ReturnInstructions.archives(
-                run, run.roles().stream().map(PodRole::pod).toList());
+                context, context.roles().stream().map(PodRole::pod).toList());
         if (changed || !archives.isEmpty()) {
             String done = injected.stream()
                     .filter(MemberNews::isDone)
                     .map(one -> one.role().pod())
                     .collect(Collectors.joining(", "));
             return target + ": " + (done.isEmpty() ? "none" : done) + " of "
-                    + run.roles().size()
-                    + " members have left the init container with what it made; the others were not restored"
+                    + context.roles().size()
+                    + " members finished the init container; the others were not restored"
                     + archives
-                    + Renewing.left(run);
+                    + Renewing.left(context);
         }
-        if (isInPlace(run)) {
-            return target + ": no pod told of a change to its volume; " + ReturnInstructions.unchanged(run);
+        if (context.isInPlace()) {
+            return target + ": no pod reported a change to its volume; " + ReturnInstructions.unchanged(context);
         }
         return injected.isEmpty()
-                ? target + ": no pod of it had come"
+                ? target + ": none of its pods had been created"
                 : target
-                        + ": its pods start no etcd, and none told of a change to its volume; delete them to let it start"
+                        + ": its pods do not start etcd, and none reported a change to its volume; delete them to let it start"
                         + " empty, or create another EtcdRestore";
-    }
-
-    /** The reason that a condition has in words. */
-    static Reason reason(StatusDraft draft) {
-        String text = draft.build().conditions().isEmpty()
-                ? ""
-                : draft.build().conditions().getFirst().reason();
-        return List.of(Reason.values()).stream()
-                .filter(reason -> reason.toString().equals(text))
-                .findFirst()
-                .orElse(Reason.INTERNAL);
     }
 }

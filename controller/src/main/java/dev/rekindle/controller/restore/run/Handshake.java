@@ -1,5 +1,8 @@
 package dev.rekindle.controller.restore.run;
 
+import dev.rekindle.api.internal.OrderedRole;
+import dev.rekindle.api.internal.RestoreInjection;
+import dev.rekindle.controller.restore.target.PodShape;
 import dev.rekindle.controller.status.NoAnswer;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.OwnerReference;
@@ -15,68 +18,89 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Asks the API servers what would become of a pod of the target, without making one: the only way to know that they act on an order, or no longer do.
- * Without it up to one pod in twenty came before its order.
+ * Creates a pod of the target in dry-run mode on every API server. This is the only way to know that they have started
+ * or stopped applying an injection. Without it, up to one pod in twenty misses its injection.
  */
 final class Handshake {
-    /** Connections to an address behind which several API servers may be. */
+    /** How often to connect to an address that may balance over several API servers. */
     private static final int FRESH_CONNECTIONS = 5;
 
-    /** The policy that refuses pods without the init container while an order stands. */
+    /** The policy that rejects pods without the init container while an injection exists. */
     private static final String GATE = "restore-gate.rekindle.dev";
 
-    /** For servers that nobody could ask one by one. */
+    /** Extra time for API servers that cannot be checked individually. */
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
     private final ApiServers servers;
+    private final TemplateInjection template;
 
-    /** What the API servers said. */
-    sealed interface Answer {
-        /** Each of them adds the init container of the order. */
-        record Acts() implements Answer {}
-
-        /** At least one does not. */
-        record Not(String why) implements Answer {}
-    }
-
-    Handshake(ApiServers servers) {
-        this.servers = servers;
+    Handshake(KubernetesClient client, TemplateInjection template) {
+        this.servers = new ApiServers(client);
+        this.template = template;
     }
 
     /**
-     * Whether each API server that can be asked adds the init container of an order.
+     * Checks that every new pod would be injected. Writes nothing.
      *
-     * @param probe a name that the order has, and no pod
-     * @param injected tells a pod that the order has changed
+     * @param role the role of all pods under template injection
+     * @return the problem, or empty if there is none
      */
-    Answer ask(Pod shape, String probe, Predicate<Pod> injected) throws InterruptedException {
+    Optional<String> ask(Run context, RestoreInjection order, OrderedRole role) throws InterruptedException {
+        Predicate<Pod> injected = role == OrderedRole.ROLLBACK
+                ? pod -> InjectedPod.isForWayBack(pod, context.token())
+                : pod -> InjectedPod.bears(pod, context.token());
+        String probe = InjectionOrder.probe(context.target());
+        return switch (context.way()) {
+            case ADMISSION -> ask(context.target().shape(), probe, injected);
+            case TEMPLATE -> {
+                try {
+                    Pod templated = PodShape.templated(template.tried(context.target(), order, role), 0);
+                    yield askGate(context.target().shape(), templated, probe, injected);
+                } catch (KubernetesClientException e) {
+                    yield Optional.of(TemplateInjection.rejection(e));
+                }
+            }
+        };
+    }
+
+    /**
+     * Checks that every reachable API server adds the init container.
+     *
+     * @param probe a pod name that the injection lists and no real pod has
+     * @param injected recognizes an injected pod
+     * @return the problem, or empty if there is none
+     */
+    private Optional<String> ask(Pod shape, String probe, Predicate<Pod> injected) throws InterruptedException {
         Pod pod = probe(shape, probe);
         return ask(server -> refusal(server, pod, injected));
     }
 
     /**
-     * The same where nothing is added: whether each API server refuses a pod without the init container, and takes one with it.
+     * Checks, for template injection, that every API server rejects a pod without the init container and admits one
+     * with it.
      *
-     * @param templated a pod as the template makes it, with the init container
+     * @param templated a pod from the template, with the init container
+     * @return the problem, or empty if there is none
      */
-    Answer askGate(Pod shape, Pod templated, String probe, Predicate<Pod> injected) throws InterruptedException {
+    private Optional<String> askGate(Pod shape, Pod templated, String probe, Predicate<Pod> injected)
+            throws InterruptedException {
         Pod plain = probe(shape, probe);
         Pod pod = named(templated, probe);
         return ask(server -> {
             Optional<String> without = refusal(server, plain, _ -> true);
             return without.filter(said -> said.contains(GATE)).isPresent()
                     ? refusal(server, pod, injected)
-                    : Optional.of(without.orElse(
-                            "a pod of the target would come without " + InjectedPod.LOCALIZE + ", and not be refused"));
+                    : Optional.of(without.orElse("a pod of the target would be created without " + InjectedPod.LOCALIZE
+                            + " instead of being rejected"));
         });
     }
 
-    /** Asks one API server; why it does not act on the order, or nothing. */
+    /** Returns why one API server does not apply the injection, or empty if it does. */
     private interface Question {
         Optional<String> ask(KubernetesClient server) throws Unreachable;
     }
 
-    private Answer ask(Question question) throws InterruptedException {
+    private Optional<String> ask(Question question) throws InterruptedException {
         List<String> unreachable = new ArrayList<>();
         int asked = 0;
         for (String address : servers.addresses()) {
@@ -84,7 +108,7 @@ final class Handshake {
                 Optional<String> refusal = question.ask(server);
                 asked++;
                 if (refusal.isPresent()) {
-                    return new Answer.Not(refusal.get());
+                    return refusal;
                 }
             } catch (Unreachable e) {
                 unreachable.add(address);
@@ -95,24 +119,27 @@ final class Handshake {
                 try (KubernetesClient server = servers.anyOfThem()) {
                     Optional<String> refusal = question.ask(server);
                     if (refusal.isPresent()) {
-                        return new Answer.Not(refusal.get());
+                        return refusal;
                     }
                 } catch (Unreachable e) {
-                    return new Answer.Not("the API server does not answer");
+                    return Optional.of("the API server does not answer");
                 }
             }
             Thread.sleep(PAUSE);
         }
-        return new Answer.Acts();
+        return Optional.empty();
     }
 
-    /** Whether no API server that answers acts on the order any longer, so that a pod that is made anew is its owner's alone. */
-    boolean isForgotten(Pod shape, String probe, String token) {
-        Pod pod = probe(shape, probe);
+    /**
+     * Returns whether every API server has stopped applying the injection, so that a recreated pod matches its owner's
+     * spec.
+     */
+    boolean isForgotten(Run context) {
+        Pod pod = probe(context.target().shape(), InjectionOrder.probe(context.target()));
         List<String> addresses = servers.addresses();
         for (String address : addresses.isEmpty() ? List.of("") : addresses) {
             try (KubernetesClient server = address.isEmpty() ? servers.anyOfThem() : servers.to(address)) {
-                Optional<String> refusal = refusal(server, pod, tried -> InjectedPod.bears(tried, token));
+                Optional<String> refusal = refusal(server, pod, tried -> InjectedPod.bears(tried, context.token()));
                 if (refusal.isEmpty() || refusal.get().contains(GATE)) {
                     return false;
                 }
@@ -123,7 +150,7 @@ final class Handshake {
         return true;
     }
 
-    /** Why a pod would not come with the init container; empty where it would. */
+    /** Returns why the pod would not get the init container, or empty if it would. */
     private static Optional<String> refusal(KubernetesClient server, Pod pod, Predicate<Pod> injected)
             throws Unreachable {
         try {
@@ -134,7 +161,7 @@ final class Handshake {
                     .create();
             return injected.test(tried)
                     ? Optional.empty()
-                    : Optional.of("a pod of the target would come without " + InjectedPod.LOCALIZE
+                    : Optional.of("a pod of the target would be created without " + InjectedPod.LOCALIZE
                             + "; is the policy of config/policy installed, and is the namespace labelled?");
         } catch (KubernetesClientException e) {
             if (NoAnswer.is(e)) {
@@ -142,17 +169,17 @@ final class Handshake {
             }
             return Optional.of(
                     e.getStatus() == null
-                            ? "answer " + e.getCode()
+                            ? "HTTP status " + e.getCode()
                             : e.getStatus().getMessage());
         }
     }
 
-    /** The shape under another name, on no node, without what an earlier restore has left in it. */
+    /** Copies the pod under another name, without its node and without what an earlier restore added. */
     private static Pod probe(Pod shape, String name) {
         return new PodBuilder(named(shape, name))
                 .editSpec()
                 .removeMatchingFromInitContainers(one -> InjectedPod.LOCALIZE.equals(one.getName()))
-                .removeMatchingFromVolumes(one -> "rekindle-ticket".equals(one.getName()))
+                .removeMatchingFromVolumes(one -> LocalizeContainer.TICKET.equals(one.getName()))
                 .endSpec()
                 .build();
     }
@@ -175,12 +202,15 @@ final class Handshake {
                 .build();
     }
 
-    /** Where OwnerReferencesPermissionEnforcement is on, as in OpenShift, holding up its owner's deletion would take a right on that owner. */
+    /**
+     * With OwnerReferencesPermissionEnforcement, as on OpenShift, blockOwnerDeletion requires a permission on the
+     * owner.
+     */
     private static OwnerReference unblocking(OwnerReference owner) {
         return new OwnerReferenceBuilder(owner).withBlockOwnerDeletion(null).build();
     }
 
-    /** No answer, which says nothing of what the server would do. */
+    /** The server did not respond, so its behaviour is unknown. */
     private static final class Unreachable extends Exception {
         private static final long serialVersionUID = 1L;
 

@@ -1,8 +1,6 @@
 package dev.rekindle.controller.restore.run;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rekindle.api.Progress;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -13,9 +11,9 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads the last lines that containers printed. A log that cannot be read is an empty one: it only tells people more. */
+/** Reads the tail of container logs. Logs are only informational, so an unreadable log counts as empty. */
 final class PodLogs {
-    private static final ObjectMapper JSON = new ObjectMapper();
+
     private static final int LAST_LINES = 20;
     private static final int PROGRESS_LINES = 8;
     private static final int LONGEST = 2000;
@@ -28,7 +26,7 @@ final class PodLogs {
         this.clock = clock;
     }
 
-    /** What a container that ended had printed at last, on one line. */
+    /** Returns the last output of a terminated container as one line. */
     String lastWords(Pod pod, String container) {
         try {
             String log = resource(pod)
@@ -44,7 +42,7 @@ final class PodLogs {
         }
     }
 
-    /** How far the init container is, as it last said. */
+    /** Returns the progress that the init container last logged. */
     Optional<Progress> progress(Pod pod) {
         try {
             String log = resource(pod)
@@ -57,13 +55,13 @@ final class PodLogs {
         }
     }
 
-    /** The last step and the last count of bytes among these lines ({@code dev.rekindle.localize.JsonLines}). */
+    /** Finds the last step and byte count in these lines ({@code dev.rekindle.localize.JsonLines}). */
     Optional<Progress> progress(List<String> lines) {
         Optional<String> step = Optional.empty();
         Optional<Long> bytes = Optional.empty();
         Optional<Long> total = Optional.empty();
         for (String line : lines) {
-            JsonNode event = parsed(line);
+            JsonNode event = LocalizeEnd.line(line);
             switch (event.path("event").asText()) {
                 case "step" -> step = Optional.of(event.path("step").asText());
                 case "progress" -> {
@@ -96,14 +94,5 @@ final class PodLogs {
         return client.pods()
                 .inNamespace(pod.getMetadata().getNamespace())
                 .withName(pod.getMetadata().getName());
-    }
-
-    private static JsonNode parsed(String line) {
-        try {
-            JsonNode node = JSON.readTree(line);
-            return node == null ? JSON.missingNode() : node;
-        } catch (JsonProcessingException e) {
-            return JSON.missingNode();
-        }
     }
 }

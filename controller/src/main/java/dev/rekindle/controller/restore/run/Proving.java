@@ -2,8 +2,7 @@ package dev.rekindle.controller.restore.run;
 
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.SnapshotReport;
-import dev.rekindle.api.restore.AftermathReport;
-import dev.rekindle.api.restore.EtcdRestoreStatus;
+import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.api.restore.RestoredMember;
 import dev.rekindle.backup.etcd.EtcdException;
 import dev.rekindle.controller.restore.run.ProofResult.Hash;
@@ -11,27 +10,30 @@ import dev.rekindle.controller.status.ProblemException;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
-/** Fifth step: each member that the snapshot went into is asked itself, and all say the same. */
-final class Proving {
+/**
+ * Verifies each restored member, checks that all agree, and records their IDs and hashes. The phase {@code Proving}
+ * starts after this step has succeeded.
+ */
+final class Proving implements RestoreStep {
     private final MemberEtcd etcd;
 
     Proving(MemberEtcd etcd) {
         this.etcd = etcd;
     }
 
-    /** Done when all are proved; the status has their ids and hashes then. */
-    StepResult take(Run run) throws ProblemException {
+    @Override
+    public StepResult run(Run context) throws ProblemException {
         var proofs = new ArrayList<ProofResult.Proved>();
         var members = new ArrayList<RestoredMember>();
-        for (MemberNews news : run.news()) {
+        for (MemberNews news : context.news()) {
             if (!news.isRestored()) {
-                members.add(news.report(run.member(news.role().pod())));
+                members.add(context.report(news));
                 continue;
             }
-            ProofResult result = prove(run, news.pod().orElseThrow(), proofs);
+            ProofResult result = prove(context, news.pod().orElseThrow(), proofs);
             switch (result) {
                 case ProofResult.Broken(Reason reason, String message) -> {
                     return new StepResult.Failed(reason, news.role().pod() + ": " + message);
@@ -41,14 +43,14 @@ final class Proving {
                 }
                 case ProofResult.Proved proved -> {
                     proofs.add(proved);
-                    members.add(proved(news.report(run.member(news.role().pod())), proved));
+                    members.add(proved(context.report(news), proved));
                 }
             }
         }
-        return agreed(run, proofs, members);
+        return agreed(context, proofs, members);
     }
 
-    private static StepResult agreed(Run run, List<ProofResult.Proved> proofs, List<RestoredMember> members) {
+    private static StepResult agreed(Run context, List<ProofResult.Proved> proofs, List<RestoredMember> members) {
         ProofResult.Proved first = proofs.getFirst();
         for (ProofResult.Proved other : proofs) {
             Hash hash = other.hash();
@@ -63,71 +65,66 @@ final class Proving {
                                 + first.hash().hex() + " and " + hash.hex() + "); do not use them");
             }
             if (!hash.comparesTo(first.hash())) {
-                return new StepResult.Wait(Reason.RUNNING, "members are asked for their hashes again");
+                return new StepResult.Wait(Reason.RUNNING, "the members were hashed at different revisions; retrying");
             }
         }
-        run.draft().members(members);
-        run.news().stream()
-                .filter(MemberNews::isRestored)
-                .flatMap(news -> news.pod().stream())
-                .findFirst()
-                .ifPresent(pod -> run.draft().contents(contents(run, pod)));
-        run.news().stream()
+        context.status().members(members);
+        restoredPods(context).findFirst().ifPresent(pod -> context.status().snapshot(contents(context, pod)));
+        context.news().stream()
                 .flatMapToLong(news -> news.end().map(LocalizeEnd::elapsedMillis).orElse(OptionalLong.empty()).stream())
                 .max()
-                .ifPresent(slowest -> run.draft().localized(slowest));
-        run.draft().aftermath(Aftermath.restored(run.draft().build().aftermath(), first));
+                .ifPresent(slowest -> context.status()
+                        .timings(RestoreTimingsBuilder.builder()
+                                .localizeMilliseconds(slowest)
+                                .build()));
+        context.status().aftermath(Aftermath.restored(context.status().aftermath(), first));
+        String message = "the restored members are verified; waiting for the cluster to reach its full size";
+        context.draft().say(RestorePhase.PROVING, Reason.RUNNING, message);
         return new StepResult.Done();
     }
 
-    /** As it was recorded with the backup; where nobody has, as the init container found it. */
-    private static SnapshotReport contents(Run run, Pod pod) {
+    /** Returns the snapshot as recorded with the backup, or else as the init container found it. */
+    private static SnapshotReport contents(Run context, Pod pod) {
         return RestoredBytes.of(pod)
-                .map(bytes -> bytes.complete(run.snapshot()))
-                .orElse(run.snapshot());
+                .map(bytes -> bytes.complete(context.snapshot()))
+                .orElse(context.snapshot());
     }
 
-    /** All members were restored from the same bytes, so that what one init container computed holds for each. */
-    private static ExpectedData expected(Run run, Pod pod) {
-        return run.news().stream()
-                .filter(MemberNews::isRestored)
-                .flatMap(news -> news.pod().stream())
+    /** All members are restored from the same bytes, so the result of one init container is valid for all. */
+    private static ExpectedData expected(Run context, Pod pod) {
+        return restoredPods(context)
                 .flatMap(restored -> ExpectedData.of(restored).stream())
                 .findFirst()
-                .orElseGet(() -> ExpectedData.recorded(contents(run, pod), run.bump()));
+                .orElseGet(() -> ExpectedData.recorded(contents(context, pod), context.bump()));
     }
 
-    private ProofResult prove(Run run, Pod pod, List<ProofResult.Proved> before) throws ProblemException {
+    private ProofResult prove(Run context, Pod pod, List<ProofResult.Proved> before) throws ProblemException {
         if (pod.getStatus() == null || pod.getStatus().getPodIP() == null) {
             return new ProofResult.NotYet(Reason.WAITING_FOR_PODS, "has no address yet");
         }
-        Optional<String> cluster = Optional.of(run.draft().build())
-                .map(EtcdRestoreStatus::aftermath)
-                .map(AftermathReport::clusterId);
-        var proof = new MemberProof(expected(run, pod), cluster);
+        var proof = new MemberProof(expected(context, pod), context.restoredClusterId());
         try {
             return etcd.ask(
-                    run.restore(),
-                    run.target(),
+                    context.restore(),
+                    context.target(),
                     pod,
                     member -> before.isEmpty()
-                            ? proof.of(member)
-                            : proof.of(member, before.getFirst().hash().revision()));
+                            ? proof.verify(member)
+                            : proof.verify(member, before.getFirst().hash().revision()));
         } catch (EtcdException e) {
             return new ProofResult.NotYet(Reason.RUNNING, String.valueOf(e.getMessage()));
         }
     }
 
     private static RestoredMember proved(RestoredMember member, ProofResult.Proved proof) {
-        return new RestoredMember(
-                member.pod(),
-                member.role(),
-                MemberState.PROVED.toString(),
-                null,
-                member.reason(),
-                member.message(),
-                Long.toHexString(proof.memberId()),
-                proof.hash().hex(),
-                member.archive());
+        return RestoredMemberBuilder.builder(member)
+                .state(MemberState.PROVED.toString())
+                .memberId(Long.toHexString(proof.memberId()))
+                .hashKv(proof.hash().hex())
+                .build();
+    }
+
+    private static Stream<Pod> restoredPods(Run context) {
+        return context.news().stream().filter(MemberNews::isRestored).flatMap(news -> news.pod().stream());
     }
 }

@@ -3,69 +3,68 @@ package dev.rekindle.controller.restore.run;
 import dev.rekindle.api.internal.OrderedRole;
 import dev.rekindle.api.internal.RestoreInjection;
 import dev.rekindle.api.restore.EtcdRestore;
-import dev.rekindle.controller.restore.run.Handshake.Answer;
 import dev.rekindle.controller.restore.run.PodRemoval.Haste;
 import dev.rekindle.controller.status.ProblemException;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
-/**
- * First half of the way back: the order for it stands, what made pods restore is gone, and every pod that is there for anything else goes, which its
- * owner answers with one that takes back what the restore has done to its volume.
- */
+/** Gets the rollback init container into the pods. */
 final class Recalling {
     private final InjectionOrder orders;
     private final TicketSecret tickets;
-    private final Injecting injecting;
+    private final TemplateInjection template;
+    private final Handshake handshake;
     private final PodRemoval removal;
 
-    Recalling(InjectionOrder orders, TicketSecret tickets, Injecting injecting, PodRemoval removal) {
+    Recalling(
+            InjectionOrder orders,
+            TicketSecret tickets,
+            TemplateInjection template,
+            Handshake handshake,
+            PodRemoval removal) {
         this.orders = orders;
         this.tickets = tickets;
-        this.injecting = injecting;
+        this.template = template;
+        this.handshake = handshake;
         this.removal = removal;
     }
 
-    /** When it began; empty before, and once its order is gone again. */
+    /** Returns when the rollback injection was created, or empty if it does not exist. */
     Optional<Instant> began(EtcdRestore restore) {
         return orders.findWayBack(restore)
                 .map(order -> Instant.parse(order.getMetadata().getCreationTimestamp()));
     }
 
-    /** What is waited for; empty once no other pod is left. */
-    Optional<String> take(Run run) throws ProblemException, InterruptedException {
-        // The old one goes afterwards: while both stand no pod comes at all, since the gate wants it to be injected by
-        // each of them, and without one a pod would come for nothing.
-        RestoreInjection order = orders.ensure(run.restore(), InjectionOrder.wayBack(run));
-        orders.withdrawWayForth(run.restore());
-        tickets.remove(run.restore());
-        if (!injecting.stands(run, order, OrderedRole.ROLLBACK)) {
-            injecting.apply(run, order, OrderedRole.ROLLBACK);
-            return Optional.of("the template of " + run.target().reference().text() + " is given the way back");
+    /**
+     * Swaps the restore's injections for the rollback injection and deletes all other pods. The owner recreates them
+     * with an init container that reverts the volume.
+     *
+     * @return what to wait for, or empty once only rollback pods are left
+     */
+    Optional<String> take(Run context) throws ProblemException, InterruptedException {
+        // Create before deleting. While both injections exist, the gate rejects every pod. With neither, a pod would
+        // start uninjected.
+        RestoreInjection order = orders.ensure(context.restore(), InjectionOrder.wayBack(context));
+        orders.withdrawWayForth(context.restore());
+        tickets.remove(context.restore());
+        if (template.needsPatch(context, order, OrderedRole.ROLLBACK)) {
+            template.apply(context.target(), order, OrderedRole.ROLLBACK);
+            return Optional.of(
+                    "updating the template of " + context.target().reference().text() + " for the rollback");
         }
-        List<Pod> others = run.roles().stream()
-                .flatMap(role -> run.pod(role.pod()).stream())
-                .filter(pod -> !InjectedPod.isForWayBack(pod, run.token()))
+        List<Pod> others = context.pods()
+                .filter(pod -> !InjectedPod.isForWayBack(pod, context.token()))
                 .toList();
         if (others.isEmpty()) {
             return Optional.empty();
         }
-        Answer answer = injecting.ask(run, order, OrderedRole.ROLLBACK);
-        return Optional.of(
-                switch (answer) {
-                    case Answer.Acts() -> {
-                        others.stream()
-                                .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
-                                .forEach(pod -> removal.remove(pod, Haste.ORDERLY));
-                        yield "end before they are made anew: "
-                                + others.stream()
-                                        .map(pod -> pod.getMetadata().getName())
-                                        .collect(Collectors.joining(", "));
-                    }
-                    case Answer.Not(String why) -> "the API server says: " + why;
-                });
+        Optional<String> problem = handshake.ask(context, order, OrderedRole.ROLLBACK);
+        if (problem.isPresent()) {
+            return Optional.of("the API server reports: " + problem.get());
+        }
+        removal.deleteAll(others, Haste.ORDERLY);
+        return Optional.of("waiting for pods to terminate: " + Renewing.names(others));
     }
 }

@@ -4,47 +4,69 @@ import dev.rekindle.api.backup.SnapshotReport;
 import dev.rekindle.api.restore.AftermathReport;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.EtcdRestoreStatus;
+import dev.rekindle.api.restore.ExistingData;
 import dev.rekindle.api.restore.InjectionWay;
 import dev.rekindle.api.restore.PodRole;
 import dev.rekindle.api.restore.PreflightReport;
+import dev.rekindle.api.restore.RestoreTarget;
 import dev.rekindle.api.restore.RestoredMember;
 import dev.rekindle.api.restore.Role;
+import dev.rekindle.api.restore.TargetMode;
 import dev.rekindle.controller.restore.target.RestoreLock;
 import dev.rekindle.controller.restore.target.TargetFacts;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a step looks at: a restore as it was read live, its target as observed just now, and the status to be. What was settled in the preflight is read
- * from the restore, never from the target, which looks otherwise by now.
+ * The input of a step: the restore and its target, both read live, and the next status. Preflight decisions come from
+ * the restore's status, never from the target, which has changed since.
  */
 record Run(EtcdRestore restore, TargetFacts target, StatusDraft draft) {
 
-    /** The fresh token. */
-    String token() {
-        return required(status().token(), "token");
+    /** Returns the fields of the next status. */
+    EtcdRestoreStatusBuilder status() {
+        return draft.status();
     }
 
-    /** What each pod of the order gets. */
+    /** Returns whether the target may be created after the restore starts. */
+    boolean isNewTarget() {
+        return Optional.ofNullable(restore.getSpec().target().etcdCluster())
+                .map(RestoreTarget.EtcdClusterTarget::mode)
+                .filter(mode -> mode != TargetMode.EXISTING)
+                .isPresent();
+    }
+
+    /** Returns whether the restore replaces the data of an existing target. */
+    boolean isInPlace() {
+        return restore.getSpec().existingData() == ExistingData.ARCHIVE && !isNewTarget();
+    }
+
+    Optional<String> restoredClusterId() {
+        return Optional.ofNullable(status().aftermath()).map(AftermathReport::clusterId);
+    }
+
+    String token() {
+        return required(stored().token(), "token");
+    }
+
     List<PodRole> roles() {
-        return Optional.ofNullable(status().preflight())
+        return Optional.ofNullable(stored().preflight())
                 .map(PreflightReport::roles)
                 .orElse(List.of());
     }
 
-    /** The roles of those that join; their order outlives that of the others. */
     List<PodRole> joiners() {
         return roles().stream().filter(role -> role.role() == Role.JOINER).toList();
     }
 
-    /** How the init container gets into the pods. */
     InjectionWay way() {
         return way(restore);
     }
 
-    /** How the init container of a restore gets into its pods, as its preflight has settled it. */
+    /** Returns the injection method that the preflight chose. */
     static InjectionWay way(EtcdRestore restore) {
         return Optional.ofNullable(restore.getStatus())
                 .map(EtcdRestoreStatus::preflight)
@@ -52,12 +74,11 @@ record Run(EtcdRestore restore, TargetFacts target, StatusDraft draft) {
                 .orElse(InjectionWay.ADMISSION);
     }
 
-    /** The mark that this restore puts on its target. */
     RestoreLock lock() {
         return lock(restore);
     }
 
-    /** The mark that a restore puts on its target, once it has a token. */
+    /** Returns the lock annotation of a restore that has a token. */
     static RestoreLock lock(EtcdRestore restore) {
         return new RestoreLock(
                 restore.getMetadata().getName(),
@@ -69,50 +90,63 @@ record Run(EtcdRestore restore, TargetFacts target, StatusDraft draft) {
                         "token"));
     }
 
-    /** The snapshot that was chosen. */
     SnapshotReport snapshot() {
-        return required(status().snapshot(), "snapshot");
+        return required(stored().snapshot(), "snapshot");
     }
 
-    /** How many members there are to be. */
+    /** Returns the desired number of members. */
     int size() {
         return Math.max(target.replicas(), target.podNames().size());
     }
 
-    /** By how much the revision is raised. */
     long bump() {
-        return Optional.ofNullable(status().aftermath())
+        return Optional.ofNullable(stored().aftermath())
                 .map(AftermathReport::revisionBump)
                 .orElse(0L);
     }
 
-    /** How often pods were let come. */
+    /** Returns the number of attempts to get injected pods; 0 until the first pod may be deleted. */
     int attempts() {
-        return Optional.ofNullable(draft.build().attempts()).orElse(0);
+        return Optional.ofNullable(draft.status().attempts()).orElse(0);
     }
 
-    /** What is known of a member so far. */
     Optional<RestoredMember> member(String pod) {
-        return draft.build().members().stream()
+        return draft.status().members().stream()
                 .filter(member -> member.pod().equals(pod))
                 .findFirst();
     }
 
-    /** The pod of this name that is the target's. */
     Optional<Pod> pod(String name) {
         return target.pods().stream()
                 .filter(pod -> pod.getMetadata().getName().equals(name))
                 .findFirst();
     }
 
-    /** What the members' pods show. */
+    /** Returns the existing pods of the restore's members. */
+    Stream<Pod> pods() {
+        return roles().stream().flatMap(role -> pod(role.pod()).stream());
+    }
+
+    /** Returns the pods of these roles that lack this restore's init container, including terminating ones. */
+    List<Pod> uninjectedPods(List<PodRole> roles) {
+        return roles.stream()
+                .flatMap(role -> pod(role.pod()).stream())
+                .filter(pod -> !InjectedPod.bears(pod, token()))
+                .toList();
+    }
+
+    /** Builds a member's status entry from its pod and its previous entry. */
+    RestoredMember report(MemberNews state) {
+        return state.report(member(state.role().pod()));
+    }
+
     List<MemberNews> news() {
         return roles().stream()
                 .map(role -> MemberNews.of(role, pod(role.pod()), token()))
                 .toList();
     }
 
-    /** What the pods show that are there for the way back. */
+    /** Returns the members' states, counting only rollback pods. */
     List<MemberNews> wayBackNews() {
         return roles().stream()
                 .map(role -> MemberNews.of(
@@ -120,14 +154,20 @@ record Run(EtcdRestore restore, TargetFacts target, StatusDraft draft) {
                 .toList();
     }
 
-    private EtcdRestoreStatus status() {
+    private EtcdRestoreStatus stored() {
         return required(restore.getStatus(), "status");
     }
 
     private static <T> T required(@Nullable T value, String what) {
         if (value == null) {
-            throw new IllegalStateException("a restore that runs has no " + what + " in its status");
+            throw new IllegalStateException("a running restore has no " + what + " in its status");
         }
         return value;
+    }
+
+    /** Returns whether the user cancelled or deleted the restore. */
+    static boolean isUnwanted(EtcdRestore restore) {
+        return Boolean.TRUE.equals(restore.getSpec().cancel())
+                || restore.getMetadata().getDeletionTimestamp() != null;
     }
 }

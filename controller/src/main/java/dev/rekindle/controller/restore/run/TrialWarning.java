@@ -7,36 +7,35 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The warning in {@code status.preflight.warnings} that no trial has succeeded. By it a controller that starts later knows that this was decided. */
+/**
+ * The entry in {@code status.preflight.warnings} that no trial succeeded. A restarted controller recognizes it by its
+ * prefix and skips the trials.
+ */
 final class TrialWarning {
     private static final String BEGINNING = "the restore went on without a successful trial: ";
 
-    /** As many, and as long, as the resource's definition takes. */
+    /** The CRD's limits on the number and length of warnings. */
     private static final int MOST = 64;
 
     private static final int LONGEST = 1024;
 
     private TrialWarning() {}
 
-    /** Whether a restore has it. */
     static boolean isIn(StatusDraft draft) {
-        return Optional.ofNullable(draft.build().preflight()).map(PreflightReport::warnings).stream()
+        return Optional.ofNullable(draft.status().preflight()).map(PreflightReport::warnings).stream()
                 .flatMap(List::stream)
                 .anyMatch(warning -> warning.startsWith(BEGINNING));
     }
 
-    /** Adds it. */
     static void add(StatusDraft draft, String why) {
-        PreflightReport report = Objects.requireNonNull(draft.build().preflight());
-        draft.preflight(new PreflightReport(
-                report.time(),
-                report.clear(),
-                report.obstacles(),
-                Stream.concat(Stream.of(Sentences.fitted(BEGINNING + why, LONGEST)), report.warnings().stream())
-                        .limit(MOST)
-                        .toList(),
-                report.roles(),
-                report.injection(),
-                report.keys()));
+        PreflightReport report = Objects.requireNonNull(draft.status().preflight());
+        List<String> warnings = Stream.concat(
+                        Stream.of(Sentences.fitted(BEGINNING + why, LONGEST)), report.warnings().stream())
+                .limit(MOST)
+                .toList();
+        draft.status()
+                .preflight(PreflightReportBuilder.builder(report)
+                        .warnings(warnings)
+                        .build());
     }
 }

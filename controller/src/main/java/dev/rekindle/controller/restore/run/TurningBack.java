@@ -1,98 +1,96 @@
 package dev.rekindle.controller.restore.run;
 
 import dev.rekindle.api.Reason;
-import dev.rekindle.api.restore.ExistingData;
 import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.api.restore.RestoredMember;
 import dev.rekindle.api.restore.Role;
 import dev.rekindle.api.restore.Rollback;
 import java.util.stream.Stream;
 
-/** Whether a restore that has ended without success goes the way back. */
+/** Decides whether a failed or cancelled restore is rolled back. */
 final class TurningBack {
     private TurningBack() {}
 
     /**
-     * What a step came to, with the decision whether a restore that it ends goes back: the phase {@code Failed} or {@code Cancelled} is not written where
-     * another follows.
+     * Applies the decision to a step's result, so that {@code Failed} or {@code Cancelled} is never written if a
+     * rollback follows.
      */
-    static StepResult decide(Run run, StepResult result) {
+    static StepResult decide(Run context, StepResult result) {
         if (result instanceof StepResult.Failed(Reason reason, String message)) {
-            run.draft().say(RestorePhase.FAILED, reason, message);
-            begins(run);
+            context.draft().say(RestorePhase.FAILED, reason, message);
+            begins(context);
             return new StepResult.Again();
         }
-        if (run.draft().build().phase() == RestorePhase.CANCELLED) {
-            begins(run);
+        if (context.status().phase() == RestorePhase.CANCELLED) {
+            begins(context);
         }
         return result;
     }
 
-    /** Whether the way back begins now, which the status then says. */
-    static boolean begins(Run run) {
-        if (!isDue(run)) {
+    /** Sets the phase {@code RollingBack} if a rollback is due, and returns whether it is. */
+    static boolean begins(Run context) {
+        if (!isDue(context)) {
             return false;
         }
-        run.draft()
+        context.draft()
                 .say(
                         RestorePhase.ROLLING_BACK,
-                        Ending.reason(run.draft()),
-                        String.valueOf(run.draft().build().message()));
+                        context.draft().reason(),
+                        context.draft().message());
         return true;
     }
 
     /**
-     * Whether a restore that ended without success is taken back. Not one that a person ended, who may want to look; not one whose members were proved,
-     * since from then on clients are right to believe what they are told; and not where pods are no longer the ones that it began with, or come without
-     * our init container, which the way back needs too.
+     * Returns whether a rollback is due. Data is not rolled back after a cancel, because the user may want to inspect
+     * it, or after verification, because clients may rely on it. A rollback is impossible if the target changed or pods
+     * are created without the init container.
      */
-    static boolean isDue(Run run) {
-        return isPossible(run) && (isToBeTakenBack(run) || wouldStandStill(run));
+    static boolean isDue(Run context) {
+        return isPossible(context) && (isToBeTakenBack(context) || wouldStandStill(context));
     }
 
-    private static boolean isPossible(Run run) {
-        return Ending.reason(run.draft()) != Reason.TARGET_CHANGED
-                && Ending.reason(run.draft()) != Reason.POD_SLIPPED_THROUGH
-                && run.restore().getSpec().existingData() == ExistingData.ARCHIVE
-                && !Locking.comesLater(run.restore());
+    private static boolean isPossible(Run context) {
+        return context.draft().reason() != Reason.TARGET_CHANGED
+                && context.draft().reason() != Reason.POD_SLIPPED_THROUGH
+                && context.isInPlace();
     }
 
-    private static boolean isToBeTakenBack(Run run) {
-        return run.draft().build().phase() == RestorePhase.FAILED
-                && run.restore().getSpec().rollback() != Rollback.NEVER
-                && run.draft().build().members().stream().noneMatch(TurningBack::wasProved)
-                && (reports(run).anyMatch(member -> member.archive() != null)
-                        || run.news().stream().anyMatch(news -> mayChange(run, news)));
+    private static boolean isToBeTakenBack(Run context) {
+        return context.status().phase() == RestorePhase.FAILED
+                && context.restore().getSpec().rollback() != Rollback.NEVER
+                && context.status().members().stream().noneMatch(TurningBack::wasProved)
+                && (reports(context).anyMatch(member -> member.archive() != null)
+                        || context.news().stream().anyMatch(news -> mayChange(context, news)));
     }
 
     /**
-     * Whether a member keeps old data out of service although no pod told of an archive: one whose init container runs may move its data at any moment, and
-     * for a first member that had none itself, all others wait with theirs.
+     * Returns whether old data may be out of service although no archive was reported. A running init container can
+     * move it at any moment, and joiners with old data wait for a seed that had none.
      */
-    private static boolean mayChange(Run run, MemberNews news) {
+    private static boolean mayChange(Run context, MemberNews news) {
         return news.pod().filter(InjectedPod::isRunning).isPresent()
-                || (news.isRestored() && news.isDone() && !run.joiners().isEmpty());
+                || (news.isRestored() && news.isDone() && !context.joiners().isEmpty());
     }
 
     /**
-     * Whether pods whose volumes hold what they always did would never come back by themselves: their owner waits for the first, and that for the others.
-     * On the way back they come without the probe that makes it wait, however the restore ended; their data is left as it is.
+     * Returns whether pods with unchanged data would deadlock: the owner waits for the first to be ready, which waits
+     * for the others. A rollback recreates them without the blocking probe and leaves their data alone, however the
+     * restore ended.
      */
-    private static boolean wouldStandStill(Run run) {
-        return run.attempts() > 0
-                && !run.target().deadlockedBy(run.roles().size()).isEmpty()
-                && run.roles().stream()
-                        .map(role -> run.pod(role.pod()))
+    private static boolean wouldStandStill(Run context) {
+        return context.attempts() > 0
+                && !context.target().deadlockedBy(context.roles().size()).isEmpty()
+                && context.roles().stream()
+                        .map(role -> context.pod(role.pod()))
                         .anyMatch(pod -> pod.filter(one -> one.getMetadata().getDeletionTimestamp() == null)
-                                .filter(one -> !InjectedPod.bears(one, run.token()))
+                                .filter(one -> !InjectedPod.bears(one, context.token()))
                                 .isEmpty())
-                && run.news().stream().noneMatch(MemberNews::isDone)
-                && reports(run).allMatch(member -> member.archive() == null);
+                && context.news().stream().noneMatch(MemberNews::isDone)
+                && reports(context).allMatch(member -> member.archive() == null);
     }
 
-    private static Stream<RestoredMember> reports(Run run) {
-        return run.news().stream()
-                .map(news -> news.report(run.member(news.role().pod())));
+    private static Stream<RestoredMember> reports(Run context) {
+        return context.news().stream().map(news -> context.report(news));
     }
 
     private static boolean wasProved(RestoredMember member) {

@@ -15,12 +15,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Fourth step: what the pods tell goes into the status, until our init container has done its work in each that the snapshot goes into. */
-final class Watching {
-    /** For peers to find each other, before ends of etcd say something of its data. */
+/**
+ * Copies the pods' progress into the status until the init container has finished on every member that gets the
+ * snapshot.
+ */
+final class Watching implements RestoreStep {
+    /** Time for peers to find each other before etcd crashes are blamed on the data. */
     private static final Duration SETTLING = Duration.ofMinutes(1);
 
-    /** A status is not written more often than this for progress alone. */
+    /** The minimum interval between status writes that only update progress. */
     private static final Duration PROGRESS_EVERY = Duration.ofSeconds(5);
 
     private final PodLogs logs;
@@ -31,10 +34,10 @@ final class Watching {
         this.clock = clock;
     }
 
-    /** Looks at each pod. */
-    StepResult take(Run run) {
-        List<MemberNews> all = run.news();
-        report(run, all);
+    @Override
+    public StepResult run(Run context) {
+        List<MemberNews> all = context.news();
+        report(context, all);
         for (MemberNews news : all) {
             Optional<LocalizeEnd> refusal = news.refusal();
             if (refusal.isPresent()) {
@@ -45,26 +48,23 @@ final class Watching {
         }
         List<MemberNews> open =
                 all.stream().filter(news -> news.isRestored() && !news.isDone()).toList();
-        return open.isEmpty() ? booting(run, all) : waiting(open);
+        return open.isEmpty() ? booting(context, all) : waiting(open);
     }
 
-    /** Writes what is known of each member into the draft. */
-    void report(Run run, List<MemberNews> all) {
-        run.draft()
+    private void report(Run context, List<MemberNews> all) {
+        context.status()
                 .members(all.stream()
-                        .map(news -> withProgress(
-                                run, news, news.report(run.member(news.role().pod()))))
+                        .map(news -> withProgress(context, news, context.report(news)))
                         .toList());
-        run.draft().progress(together(run.draft().build().members()).orElse(null));
+        context.status().progress(together(context.status().members()).orElse(null));
         all.stream()
                 .flatMap(news -> news.end().flatMap(LocalizeEnd::clusterId).stream())
                 .findFirst()
-                .ifPresent(cluster -> Optional.ofNullable(
-                                Aftermath.made(run.draft().build().aftermath(), cluster))
-                        .ifPresent(report -> run.draft().aftermath(report)));
+                .ifPresent(cluster -> context.status()
+                        .aftermath(Aftermath.made(context.status().aftermath(), cluster)));
     }
 
-    /** How far all are that restore just now. */
+    /** Sums the progress of the members that are restoring. */
     private static Optional<Progress> together(List<RestoredMember> members) {
         List<Progress> each = members.stream()
                 .flatMap(member -> Optional.ofNullable(member.progress()).stream())
@@ -88,8 +88,8 @@ final class Watching {
                         each.getFirst().time()));
     }
 
-    private StepResult booting(Run run, List<MemberNews> all) {
-        String container = run.target().container();
+    private StepResult booting(Run context, List<MemberNews> all) {
+        String container = context.target().container();
         for (MemberNews news : all) {
             if (news.doesNotBoot(container) && all.stream().allMatch(this::hasSettled)) {
                 Pod pod = news.pod().orElseThrow();
@@ -134,7 +134,7 @@ final class Watching {
         return new StepResult.Wait(reason, each);
     }
 
-    /** Where each of these is. */
+    /** Describes the state of each member for a status message. */
     static String words(List<MemberNews> open) {
         return open.stream().map(news -> news.role().pod() + " " + words(news)).collect(Collectors.joining("; "));
     }
@@ -142,20 +142,20 @@ final class Watching {
     private static String words(MemberNews news) {
         return news.trouble()
                 .map(PodTrouble::message)
-                .or(() -> news.end().map(end -> "is tried again after: " + end.message()))
+                .or(() -> news.end().map(end -> "is retrying after: " + end.message()))
                 .orElseGet(() -> switch (news.state()) {
-                    case AWAITED -> "has not come yet";
-                    case INJECTED -> "has come, and waits for its turn";
-                    case RESTORING -> "restores";
-                    case BOOTING -> "boots";
-                    case PROVED -> "is proved";
+                    case AWAITED -> "has not been created yet";
+                    case INJECTED -> "is created, waiting to start";
+                    case RESTORING -> "is restoring";
+                    case BOOTING -> "is starting";
+                    case PROVED -> "is verified";
                     case ROLLED_BACK -> "is rolled back";
                     case FAILED -> "failed";
                 });
     }
 
-    private RestoredMember withProgress(Run run, MemberNews news, RestoredMember member) {
-        Optional<Progress> last = run.member(member.pod()).map(RestoredMember::progress);
+    private RestoredMember withProgress(Run context, MemberNews news, RestoredMember member) {
+        Optional<Progress> last = context.member(member.pod()).map(RestoredMember::progress);
         Optional<Pod> running = news.pod().filter(InjectedPod::isRunning);
         if (running.isEmpty()) {
             return member;
@@ -164,15 +164,8 @@ final class Watching {
                 && new Recorded(progress.time())
                         .left(PROGRESS_EVERY, clock.instant())
                         .isPositive());
-        return new RestoredMember(
-                member.pod(),
-                member.role(),
-                member.state(),
-                recent.or(() -> logs.progress(running.get())).orElse(null),
-                member.reason(),
-                member.message(),
-                member.memberId(),
-                member.hashKv(),
-                member.archive());
+        return RestoredMemberBuilder.builder(member)
+                .progress(recent.or(() -> logs.progress(running.get())).orElse(null))
+                .build();
     }
 }

@@ -15,22 +15,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Whether the cluster has its whole size again: as many voters as its owner wants, each serving, all with the same hash. Never by what the owner's status says. */
+/**
+ * Checks that the cluster has its full size: all desired members vote, serve and have the same hash. It queries etcd
+ * and never trusts the owner's status.
+ */
 final class Wholeness {
-    /** A key that is read only to see that reads pass, as etcd's own health check does; whether it is there does not matter. */
+    /** Read only to test that reads work, as in etcd's own health check. The key need not exist. */
     private static final ByteString ANY = ByteString.copyFromUtf8("health");
 
     private final MemberEtcd etcd;
 
-    /** What was found. */
     sealed interface Found {
-        /** All members are there. */
+        /** All members serve. */
         record Whole(String initialCluster) implements Found {}
 
-        /** Some are not, yet. */
+        /** Some members do not serve yet. */
         record Growing(String message) implements Found {}
 
-        /** Two of them differ. */
+        /** The members' hashes differ. */
         record Split(String message) implements Found {}
     }
 
@@ -38,16 +40,16 @@ final class Wholeness {
         this.etcd = etcd;
     }
 
-    /** Asks every pod whether it is one of as many voters as there are to be, and reads through the quorum. Never {@code Split}. */
-    Found members(Run run) throws ProblemException {
-        List<Pod> pods = pods(run);
-        int wanted = run.size();
+    /** Checks the number of voters and makes a quorum read on every pod. Does not compare data. */
+    Found members(Run context) throws ProblemException {
+        List<Pod> pods = pods(context);
+        int wanted = context.size();
         if (pods.size() < wanted) {
             return new Found.Growing(pods.size() + " of " + wanted + " pods run");
         }
         try {
             MemberList members =
-                    ask(run, pods.getFirst(), etcd -> etcd.maintenance().members());
+                    ask(context, pods.getFirst(), etcd -> etcd.maintenance().members());
             long voters = members.members().stream()
                     .filter(member -> member.role() == EtcdMember.Role.VOTER
                             && !member.name().isEmpty())
@@ -56,7 +58,7 @@ final class Wholeness {
                 return new Found.Growing(voters + " of " + wanted + " members vote");
             }
             for (Pod pod : pods) {
-                if (!ask(run, pod, etcd -> serves(etcd, members.clusterId()))) {
+                if (!ask(context, pod, etcd -> serves(etcd, members.clusterId()))) {
                     return new Found.Growing(pod.getMetadata().getName() + " does not serve in this cluster yet");
                 }
             }
@@ -67,29 +69,29 @@ final class Wholeness {
     }
 
     /**
-     * Asks every pod of a whole cluster for its hash, for which each reads its whole database.
+     * Compares the hashes of all members, each of which reads its whole database.
      *
-     * @param whole what {@link #members} has found
+     * @param whole the result of {@link #members}
      */
-    Found hashes(Run run, Found.Whole whole) throws ProblemException {
+    Found hashes(Run context, Found.Whole whole) throws ProblemException {
         try {
-            return compared(run, whole);
+            return compared(context, whole);
         } catch (EtcdException e) {
             return new Found.Growing(String.valueOf(e.getMessage()));
         }
     }
 
-    private Found compared(Run run, Found.Whole whole) throws EtcdException, ProblemException {
-        List<Pod> pods = pods(run);
-        long revision =
-                ask(run, pods.getFirst(), etcd -> etcd.maintenance().status()).revision();
+    private Found compared(Run context, Found.Whole whole) throws EtcdException, ProblemException {
+        List<Pod> pods = pods(context);
+        long revision = ask(context, pods.getFirst(), etcd -> etcd.maintenance().status())
+                .revision();
         var hashes = new ArrayList<Hash>();
         for (Pod pod : pods) {
-            hashes.add(ask(run, pod, etcd -> MemberProof.hash(etcd, revision)));
+            hashes.add(ask(context, pod, etcd -> MemberProof.hash(etcd, revision)));
         }
         Hash first = hashes.getFirst();
         if (hashes.stream().anyMatch(hash -> !hash.comparesTo(first))) {
-            return new Found.Growing("a compaction came between; hashes are asked for again");
+            return new Found.Growing("a compaction interrupted the hash comparison; retrying");
         }
         if (hashes.stream().anyMatch(hash -> hash.value() != first.value())) {
             return new Found.Split("the members differ at revision " + revision + ": "
@@ -98,7 +100,9 @@ final class Wholeness {
         return whole;
     }
 
-    /** Whether a member is one of this cluster and answers with the quorum; who may not read was answered so as well. */
+    /**
+     * Returns whether a member belongs to this cluster and serves quorum reads. A permission error counts as served.
+     */
     private static boolean serves(EtcdConnection etcd, long clusterId) throws EtcdException {
         MemberStatus status = etcd.maintenance().status();
         if (status.clusterId() != clusterId || status.leader() == 0) {
@@ -115,14 +119,14 @@ final class Wholeness {
         }
     }
 
-    private static List<Pod> pods(Run run) {
-        return run.target().podNames().stream()
-                .flatMap(name -> run.pod(name).stream())
+    private static List<Pod> pods(Run context) {
+        return context.target().podNames().stream()
+                .flatMap(name -> context.pod(name).stream())
                 .filter(pod -> pod.getStatus() != null && pod.getStatus().getPodIP() != null)
                 .toList();
     }
 
-    private <T> T ask(Run run, Pod pod, MemberEtcd.Question<T> question) throws EtcdException, ProblemException {
-        return etcd.ask(run.restore(), run.target(), pod, question);
+    private <T> T ask(Run context, Pod pod, MemberEtcd.Question<T> question) throws EtcdException, ProblemException {
+        return etcd.ask(context.restore(), context.target(), pod, question);
     }
 }

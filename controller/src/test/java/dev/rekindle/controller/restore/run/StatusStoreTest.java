@@ -17,15 +17,15 @@ import org.junit.jupiter.api.Test;
 
 @ApiServer
 class StatusStoreTest {
-    /** Or one of them would undo what the other has settled. */
+    /** Otherwise one would undo the other's decisions. */
     @Test
-    void letsOneOfTwoControllersWriteThatHaveReadTheSame(KubernetesApi api, TestNamespace namespace) {
+    void rejectsSecondWriteOfSameVersion(KubernetesApi api, TestNamespace namespace) {
         try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start()) {
             var scene = new SetScene(InstalledApi.complete(api, namespace), etcd);
             EtcdRestore read = scene.pinned();
             var statuses = new StatusStore(scene.installed().controller());
             StatusDraft first = StatusDraft.of(read, Clock.systemUTC());
-            first.attempts(1);
+            first.status().attempts(1);
             StatusDraft second = StatusDraft.of(read, Clock.systemUTC());
             second.say(RestorePhase.FAILED, Reason.BOOT_FAILED, "another view");
 
