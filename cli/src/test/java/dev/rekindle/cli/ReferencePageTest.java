@@ -69,7 +69,6 @@ class ReferencePageTest {
                 # rekindle: commands
 
                 Generated from the commands' own `--help`; do not edit. Every command line shown here is run by a test.
-                What bad input ends with is in [bad-input.md](bad-input.md).
 
                 | exit code | meaning |
                 |---|---|
