@@ -17,8 +17,8 @@ import picocli.CommandLine.Spec;
 /** {@code rekindle completion}. */
 @Command(
         name = "completion",
-        header = "Prints a script that lets a shell complete commands and options.",
-        description = "Source it in the shell's start-up file, or put it where the shell looks for completions.",
+        header = "Prints a shell completion script.",
+        description = "Source it in the shell's startup file, or save it in the shell's completions directory.",
         footer = {
             "  rekindle completion bash > /etc/bash_completion.d/rekindle",
             "  rekindle completion zsh > rekindle.zsh"

@@ -85,7 +85,8 @@ public final class Rekindle {
     private static void requireReadable(List<String> args) throws CommandFailedException {
         boolean utf8 = "UTF-8".equalsIgnoreCase(System.getProperty("sun.jnu.encoding"));
         if (!utf8 && args.stream().anyMatch(argument -> argument.indexOf(UNREADABLE) >= 0)) {
-            throw Complaint.usage("the locale has no letters for one of the arguments", "set LC_ALL=C.UTF-8")
+            throw Complaint.usage(
+                            "an argument has characters that the current locale cannot represent", "set LC_ALL=C.UTF-8")
                     .asException();
         }
     }

@@ -23,7 +23,7 @@ import picocli.CommandLine.ScopeType;
         descriptionHeading = "%n",
         footerHeading = "%nExamples:%n",
         sortOptions = false,
-        header = "Takes, proves and restores snapshots of etcd.",
+        header = "Backs up, verifies and restores etcd.",
         footer = {
             "  rekindle snapshot save --endpoints http://127.0.0.1:2379 new.db",
             "  rekindle snapshot verify backup.db",
@@ -37,15 +37,15 @@ final class RootCommand {
     static void describe(UsageMessageSpec root) {
         root.description(
                 "The result goes to stdout, as text or with -o json as one JSON object; notes, progress and errors go to stderr."
-                        + " With -o json an error is an object on stdout, too.");
+                        + " With -o json, errors are also printed to stdout as a JSON object.");
         Map<String, String> exitCodes = new LinkedHashMap<>();
-        exitCodes.put("0", "Done, or there was nothing to do.");
-        exitCodes.put("10", "The surroundings failed: disk, network, permissions, etcd. A later try may succeed.");
-        exitCodes.put("20", "The bytes are not a sound snapshot, or not the one that was promised. No try will help.");
-        exitCodes.put("30", "The target must not be touched as it is. A person decides.");
-        exitCodes.put("40", "The request itself is wrong.");
+        exitCodes.put("0", "Success, or nothing to do.");
+        exitCodes.put("10", "Environment failure: disk, network, permissions or etcd. A retry may succeed.");
+        exitCodes.put("20", "The snapshot is invalid or is not the expected one. A retry will not help.");
+        exitCodes.put("30", "The target cannot be used in its current state. Manual action is needed.");
+        exitCodes.put("40", "Invalid arguments or options.");
         exitCodes.put("130", "Interrupted by Ctrl-C.");
-        exitCodes.put("143", "Ended by SIGTERM, as a container's runtime sends it.");
+        exitCodes.put("143", "Terminated by SIGTERM, for example by the container runtime.");
         root.exitCodeListHeading("%nExit codes:%n");
         root.exitCodeList(exitCodes);
     }

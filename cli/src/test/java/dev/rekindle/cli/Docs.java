@@ -22,7 +22,7 @@ final class Docs {
                 Files.writeString(page, content);
             }
             assertThat(page)
-                    .as("stale; write it anew: hack/test -D" + WRITE + "=write '*PageTest'")
+                    .as("out of date; regenerate it with hack/test -D" + WRITE + "=write '*PageTest'")
                     .content()
                     .isEqualTo(content);
         } catch (IOException e) {

@@ -136,7 +136,7 @@ class ExamplesTest {
                     "a backup",
                     DEADLINE,
                     () -> keep.output().contains("backed up: "),
-                    () -> "; it said: " + keep.output());
+                    () -> "; output: " + keep.output());
             assertThat(keep.process().isAlive()).isTrue();
         }
     }

@@ -93,7 +93,7 @@ class KeepTest {
     void goesOnAfterAFailure(@EtcdBinary EtcdProcess etcd) throws IOException {
         Files.delete(backups);
         try (RunningCommand keep = keep(etcd).start()) {
-            awaitWord(keep, "does not exist; create it or mount its volume first; the next try is at ");
+            awaitWord(keep, "does not exist; create it or mount its volume first; retrying at ");
 
             Files.createDirectory(backups);
 
@@ -104,7 +104,7 @@ class KeepTest {
     @Test
     void beginsNothingThatWouldFillTheVolume(@EtcdBinary EtcdProcess etcd) throws IOException {
         try (RunningCommand keep = keep(etcd, "--min-free=900000TB").start()) {
-            awaitWord(keep, "would leave less of the volume than --min-free: expected 900 PB free, found ");
+            awaitWord(keep, "would leave less free space than --min-free: expected 900 PB free, found ");
             assertThat(names()).isEmpty();
         }
     }
@@ -112,8 +112,8 @@ class KeepTest {
     @ParameterizedTest
     @CsvSource({
         "--schedule=60 * * * *, --to=file:///tmp/, --schedule '60 * * * *' is not understood",
-        "--schedule=@daily, --to=s3://backups/m1/, --min-free is about the volume of a directory",
-        "--schedule=@daily, --to=/var/backups/, this names no store",
+        "--schedule=@daily, --to=s3://backups/m1/, --min-free requires a file:/// store",
+        "--schedule=@daily, --to=/var/backups/, expected a store URL",
     })
     void endsWhereTheRequestIsWrong(String schedule, String to, String complaint) {
         CommandLineRun run = CommandLineRun.of("keep", schedule, to, "--min-free=1GiB");
@@ -139,7 +139,7 @@ class KeepTest {
     }
 
     private static void awaitWord(RunningCommand command, String word) {
-        Await.until(word, DEADLINE, () -> command.output().contains(word), () -> "; it said: " + command.output());
+        Await.until(word, DEADLINE, () -> command.output().contains(word), () -> "; output: " + command.output());
     }
 
     private static List<String> events(CommandResult result) {

@@ -47,7 +47,7 @@ class MisplacedArgumentsTest {
 
     @Test
     void aPathIsNoStore() {
-        assertAnswered(CommandLineRun.of("list", backups), 40, "write " + backups.toUri());
+        assertAnswered(CommandLineRun.of("list", backups), 40, "use " + backups.toUri());
         assertAnswered(CommandLineRun.of("verify", file), 40, "rekindle snapshot verify");
         assertAnswered(
                 CommandLineRun.of("snapshot", "restore", backups), 20, "rekindle restore --latest " + backups.toUri());
@@ -55,10 +55,10 @@ class MisplacedArgumentsTest {
 
     @Test
     void whatStandsWithoutItsOptionIsToldWhichOne() {
-        assertAnswered(CommandLineRun.of("restore", "s3://b/p/"), 40, "write --from URL, or --latest URL");
-        assertAnswered(CommandLineRun.of("restore", backups), 40, "write --latest " + backups.toUri());
-        assertAnswered(CommandLineRun.of("restore", file), 40, "rekindle snapshot restore takes a file");
-        assertAnswered(CommandLineRun.of("drill", file), 40, "write --from " + file);
+        assertAnswered(CommandLineRun.of("restore", "s3://b/p/"), 40, "use --from URL, or --latest URL");
+        assertAnswered(CommandLineRun.of("restore", backups), 40, "use --latest " + backups.toUri());
+        assertAnswered(CommandLineRun.of("restore", file), 40, "rekindle snapshot restore for a file");
+        assertAnswered(CommandLineRun.of("drill", file), 40, "use --from " + file);
     }
 
     @Test
@@ -67,13 +67,15 @@ class MisplacedArgumentsTest {
                 CommandLineRun.of("prune", backups.toUri(), "--keep-last", 1, "--candidates", file),
                 10,
                 "not a list of candidates",
-                "name another file");
+                "pass another file");
     }
 
     @Test
     void aManifestIsNoBackup() {
         assertAnswered(
-                CommandLineRun.of("restore", "--from", backups.toUri() + "a.manifest.json"), 10, "names a manifest");
+                CommandLineRun.of("restore", "--from", backups.toUri() + "a.manifest.json"),
+                10,
+                "is a manifest, not a backup");
     }
 
     @Test

@@ -126,7 +126,7 @@ class ProcessTest {
             CommandResult result = interrupt(drill);
 
             assertThat(result.exit()).as(result.toString()).isIn(Rekindle.INTERRUPTED, TERMINATED);
-            assertThat(result.err()).contains("objects that the drill had put below " + store.toUri());
+            assertThat(result.err()).contains("objects that the drill had written to " + store.toUri());
             assertThat(store).isDirectoryContaining(foreign::equals);
             assertThat(names(store)).hasSize(1);
             assertThat(names(work)).isEmpty();
@@ -152,7 +152,7 @@ class ProcessTest {
     /** A slow machine may have come to show how far it was. */
     private static String withoutProgress(String err) {
         return err.lines()
-                .filter(line -> !line.matches("(asking|saving|comparing|looking|restoring|waiting) .*"))
+                .filter(line -> !line.matches("(checking|saving|comparing|restoring|syncing) .*"))
                 .reduce("", (a, b) -> a + b);
     }
 

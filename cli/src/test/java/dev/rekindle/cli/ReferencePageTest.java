@@ -84,10 +84,10 @@ class ReferencePageTest {
                         .append(" |\n"));
         page.append("""
 
-                With `-o json` stdout holds one JSON object: the result, or `{"error": {"reason", "exitCode", "message", "expected", "found",
+                With `-o json` stdout contains one JSON object: the result, or `{"error": {"reason", "exitCode", "message", "expected", "found",
                 "next"}}`. The error is told on stderr as text in either case. A reader of stdout that goes away, as `head` does, is no
                 error. Progress goes to stderr, and only for work of more than two seconds: a bar on a terminal, elsewhere a line every five
-                seconds, `--no-progress` for silence.
+                seconds, or nothing with `--no-progress`.
                 """);
         for (CommandLine command : commands()) {
             page.append("\n## ").append(name(command)).append("\n\n```\n").append(command.getUsageMessage());

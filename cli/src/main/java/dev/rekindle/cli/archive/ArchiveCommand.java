@@ -6,13 +6,13 @@ import picocli.CommandLine.Command;
 /** {@code rekindle archive}, which needs a verb. */
 @Command(
         name = "archive",
-        synopsisSubcommandLabel = "VERB",
-        header = "Lists and deletes old data that restores have moved aside.",
+        synopsisSubcommandLabel = "COMMAND",
+        header = "Lists and deletes old data that restores have archived.",
         description = {
-            "A restore into a data directory that holds data moves it to .rekindle/archive-… there, and a rollback moves what it takes back to"
-                    + " .rekindle/rolled-back-…. Both stay until a person deletes them.",
+            "A restore archives existing data in .rekindle/archive-… inside the data directory. A rollback moves the restored data to"
+                    + " .rekindle/rolled-back-…. Both are kept until you delete them.",
             "",
-            "To look into one, name its db: rekindle snapshot ls DIR/.rekindle/archive-…/member/snap/db"
+            "To inspect an archive: rekindle snapshot ls DIR/.rekindle/archive-…/member/snap/db"
         },
         footer = {
             "  rekindle archive list /var/lib/etcd",

@@ -24,22 +24,22 @@ import picocli.CommandLine.Parameters;
 /** {@code rekindle archive delete}. */
 @Command(
         name = "delete",
-        header = "Deletes old data that a restore has moved aside, for good.",
+        header = "Permanently deletes an archive.",
         description =
-                "It is the only way back to the data of before that restore. While a restore of the operator runs it may still bring its archive back,"
-                        + " so what is younger than 24 hours, the longest that a restore takes, needs --restore-ended.",
+                "The archive is the only copy of the data from before the restore. A running EtcdRestore may still need it for a rollback,"
+                        + " so deleting an archive less than 24 hours old (the maximum duration of a restore) requires --restore-ended.",
         footer = {
             "  rekindle archive delete /var/lib/etcd/.rekindle/archive-cli-4f1d2c3b5a697887",
             "  rekindle archive delete --restore-ended /data/.rekindle/archive-7f3k2m9q-etcd"
         })
 final class DeleteVerb implements Verb {
-    @Parameters(paramLabel = "PATH", description = "As rekindle archive list names it.")
+    @Parameters(paramLabel = "PATH", description = "The archive's path, as shown by rekindle archive list.")
     private Path path = Path.of("");
 
     @Option(
             names = "--restore-ended",
             description =
-                    "The restore that has moved it is over: kubectl get etcdrestores.rekindle.dev shows its phase.")
+                    "Confirm that the restore has finished. Check its phase with kubectl get etcdrestores.rekindle.dev.")
     private boolean restoreEnded;
 
     @Override
@@ -49,10 +49,10 @@ final class DeleteVerb implements Verb {
                 .orElseThrow(() -> new Complaint(
                                 ExitCode.ENVIRONMENT,
                                 "SourceNotFound",
-                                path + " is nothing that a restore has moved aside",
+                                path + " is not an archive created by a restore",
                                 "",
                                 "",
-                                "rekindle archive list names what there is")
+                                "run rekindle archive list to see the archives")
                         .asException());
         requireEnded(kept, InstantSource.system().instant());
         try {
@@ -68,11 +68,11 @@ final class DeleteVerb implements Verb {
             throw new Complaint(
                             ExitCode.TARGET,
                             "RestoreMayReturn",
-                            kept.path() + " was moved aside at " + kept.since()
-                                    + ", and a restore that still runs may bring it back",
+                            kept.path() + " was archived at " + kept.since()
+                                    + ", and a running restore may still need it for a rollback",
                             "",
                             "",
-                            "see whether that restore has ended, then give --restore-ended")
+                            "check that the restore has finished, then pass --restore-ended")
                     .asException();
         }
     }

@@ -22,12 +22,11 @@ import picocli.CommandLine.Parameters;
 /** {@code rekindle archive list}. */
 @Command(
         name = "list",
-        header = "Lists old data on a volume, the oldest first.",
-        description =
-                "Each line has the time at which it was moved aside, its size, and its path for the other commands.",
+        header = "Lists the archives on a volume, oldest first.",
+        description = "Each line shows when the data was archived, its size and its path.",
         footer = {"  rekindle archive list /var/lib/etcd", "  rekindle archive list -o json /data"})
 final class ListVerb implements Verb {
-    @Parameters(paramLabel = "DIR", description = "A data directory of etcd, or the volume that it lies on.")
+    @Parameters(paramLabel = "DIR", description = "An etcd data directory, or the volume that contains it.")
     private Path directory = Path.of("");
 
     @Override
@@ -43,10 +42,10 @@ final class ListVerb implements Verb {
         @Override
         public void writeText(TextOutput out) throws IOException {
             if (found.isEmpty()) {
-                out.line("no restore has moved anything aside there");
+                out.line("no archives found");
                 return;
             }
-            var table = new Table(out, Column.left("MOVED ASIDE"), Column.right("SIZE"), Column.left("PATH"));
+            var table = new Table(out, Column.left("ARCHIVED"), Column.right("SIZE"), Column.left("PATH"));
             for (KeptData kept : found) {
                 table.row(
                         kept.since().truncatedTo(ChronoUnit.SECONDS).toString(),

@@ -10,7 +10,7 @@ public final class OutputOptions {
             names = {"-o", "--output"},
             paramLabel = "FORMAT",
             scope = ScopeType.INHERIT,
-            description = "How to print the result: ${COMPLETION-CANDIDATES} (default: text).")
+            description = "Output format: ${COMPLETION-CANDIDATES} (default: text).")
     private @Nullable Format format;
 
     @Option(
@@ -19,19 +19,16 @@ public final class OutputOptions {
             scope = ScopeType.INHERIT,
             hidden = true,
             converter = WriteOutConverter.class,
-            description = "The name of --output in etcdctl and etcdutl: simple, table, fields or json.")
+            description = "Alias for --output, as in etcdctl and etcdutl: simple, table, fields or json.")
     private @Nullable Format writeOut;
 
-    @Option(
-            names = "--no-progress",
-            scope = ScopeType.INHERIT,
-            description = "Say nothing on stderr while work goes on.")
+    @Option(names = "--no-progress", scope = ScopeType.INHERIT, description = "Do not show progress on stderr.")
     private boolean silent;
 
     @Option(
             names = {"-v", "--verbose"},
             scope = ScopeType.INHERIT,
-            description = "Print everything that was found out, not just what is usually wanted.")
+            description = "Print all details.")
     private boolean verbose;
 
     /** The form of stdout. */

@@ -13,7 +13,7 @@ public final class PathConverter implements ITypeConverter<Path> {
     public Path convert(String typed) {
         String text = TypedText.withoutLineEnd(typed);
         if (text.isEmpty()) {
-            throw new TypeConversionException("the path is empty; is a variable not set?");
+            throw new TypeConversionException("the path is empty; check for an unset variable");
         }
         if (StoreUrl.isOne(text)) {
             return ofFile(text);
@@ -21,7 +21,7 @@ public final class PathConverter implements ITypeConverter<Path> {
         try {
             return Path.of(text);
         } catch (InvalidPathException e) {
-            throw new TypeConversionException("is no path: " + e.getReason());
+            throw new TypeConversionException("invalid path: " + e.getReason());
         }
     }
 
@@ -35,6 +35,6 @@ public final class PathConverter implements ITypeConverter<Path> {
         } catch (IllegalArgumentException e) {
             throw new TypeConversionException(String.valueOf(e.getMessage()));
         }
-        throw new TypeConversionException("a store's URL, and a file is expected");
+        throw new TypeConversionException("expected a file, not a store URL");
     }
 }

@@ -91,7 +91,7 @@ public final class Printable {
 
     private static IllegalArgumentException badEscape(String text, int backslash) {
         return new IllegalArgumentException("\"" + text.substring(backslash, Math.min(text.length(), backslash + 4))
-                + "\" is no escape; write \\\\ for a backslash, \\xNN for a byte");
+                + "\" is not a valid escape; use \\\\ for a backslash, \\xNN for a byte");
     }
 
     /** Appends the character that begins at {@code start} if a terminal can show it, and returns how many bytes it has; else 0. */

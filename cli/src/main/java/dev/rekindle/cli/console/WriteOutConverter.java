@@ -11,7 +11,7 @@ public final class WriteOutConverter implements ITypeConverter<Format> {
             case "json" -> Format.JSON;
             case "simple", "table", "fields", "text" -> Format.TEXT;
             default ->
-                throw new TypeConversionException("'" + text + "' is not printed here; write -o text or -o json");
+                throw new TypeConversionException("'" + text + "' is not a supported format; use -o text or -o json");
         };
     }
 }

@@ -73,13 +73,13 @@ final class DamageKit implements AutoCloseable {
     private Damage errorPage() throws IOException {
         String page =
                 "<?xml version=\"1.0\"?><Error><Code>AccessDenied</Code><Message>Access Denied</Message></Error>\n";
-        return small("a store's error page in the place of the object", page.getBytes(StandardCharsets.UTF_8));
+        return small("a store's error page instead of the object", page.getBytes(StandardCharsets.UTF_8));
     }
 
     private Damage emptyStoreWithADigest() throws IOException {
         byte[] sha256OfNothing =
                 HexFormat.of().parseHex("e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855");
-        return small("32 bytes that are the right digest of nothing", sha256OfNothing);
+        return small("only the 32-byte digest of an empty database", sha256OfNothing);
     }
 
     private Damage bitFlip() throws IOException {
@@ -121,11 +121,11 @@ final class DamageKit implements AutoCloseable {
     }
 
     private Damage swapped() {
-        return Damage.file("another sound snapshot in its place", MANIFEST, otherSnapshot, manifest);
+        return Damage.file("a different valid snapshot", MANIFEST, otherSnapshot, manifest);
     }
 
     private Damage foreign() {
-        return Damage.file("a sound snapshot of another cluster", CLUSTER, foreignSnapshot, clusterId);
+        return Damage.file("a valid snapshot of another cluster", CLUSTER, foreignSnapshot, clusterId);
     }
 
     private WorkingCopy fresh() throws IOException {

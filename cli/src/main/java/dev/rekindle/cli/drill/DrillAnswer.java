@@ -29,7 +29,7 @@ record DrillAnswer(DrillReport report, Optional<Path> page) implements Answer {
         if (page.isPresent()) {
             out.line("Report: " + page.get());
         }
-        out.line((report.proved() ? "PROVED: this data comes back; " : "NOT PROVED; ") + figures);
+        out.line((report.proved() ? "PROVED: the data can be restored; " : "NOT PROVED; ") + figures);
     }
 
     @Override

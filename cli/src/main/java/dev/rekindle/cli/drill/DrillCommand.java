@@ -37,17 +37,17 @@ import picocli.CommandLine.Option;
 /** {@code rekindle drill}. */
 @Command(
         name = "drill",
-        header = "Loses a real etcd and gets it back, and proves it; or proves a snapshot of yours.",
+        header = "Tests a full backup and restore on a temporary etcd, or tests a backup of yours.",
         description = {
-            "Without --from, a throw-away etcd is written, backed up, killed, restored and booted; every key, HashKV and a write are proved."
-                    + " The restored etcd is then backed up, lost and restored once more."
-                    + " With --store the backup goes to your store and the restore comes straight from there: the drill puts objects below a"
-                    + " directory rekindle-drill-… of its own, touches no other, and removes exactly those, also when it fails or is"
-                    + " interrupted. It needs the right to delete there.",
-            "With --from, your snapshot or backup is restored and booted beside everything, and compared key by key. A store is only read.",
-            "Either way, damaged and wrong snapshots are offered and must be refused. Ends with 0 only if everything was proved;"
-                    + " with 20 if something did not hold, with 30 if the store is not fit for it, and with 10 if the machine, the"
-                    + " network or the store did not let it be tried."
+            "Without --from, the drill fills a temporary etcd, backs it up, kills it, restores it, and verifies every key, HashKV and a write."
+                    + " It then repeats this with the restored etcd."
+                    + " With --store, it backs up to your store and restores directly from there. It writes only to its own"
+                    + " rekindle-drill-… directory and deletes exactly the objects it wrote, even if it fails or is"
+                    + " interrupted. It needs delete permission there.",
+            "With --from, the drill restores your snapshot or backup to a temporary etcd and compares every key. It does not write to the store.",
+            "In both modes it also checks that damaged and wrong snapshots are refused. Exits with 0 if every check passed,"
+                    + " 20 if a check failed, 30 if the store is not suitable, and 10 if a problem with the machine, the"
+                    + " network or the store prevented a check."
         },
         footer = {
             "  rekindle drill --etcd /usr/local/bin",
@@ -64,29 +64,29 @@ public final class DrillCommand implements Verb {
     @Option(
             names = "--etcd",
             paramLabel = "DIR",
-            description = "Directory with the etcd to boot (default: the one on the PATH).")
+            description = "Directory that contains the etcd binary (default: search the PATH).")
     private Optional<Path> etcd = Optional.empty();
 
     @Option(
             names = "--keys",
             paramLabel = "N",
             defaultValue = "2000",
-            description = "Keys to write (default: ${DEFAULT-VALUE}).")
+            description = "Number of keys to write (default: ${DEFAULT-VALUE}).")
     private int keys;
 
     @Option(
             names = "--store",
             paramLabel = "URL",
             description =
-                    "Back up to this store, s3://…, gs://… or file:///…, and restore from it; what the drill puts there is removed.")
+                    "Back up to and restore from this store: s3://…, gs://… or file:///…. The drill deletes its objects afterwards.")
     private Optional<String> store = Optional.empty();
 
     @Option(
             names = "--from",
             paramLabel = "SNAPSHOT|URL",
             description =
-                    "Prove this snapshot in a file, or this backup in a store; of a directory in a store the newest that a restore would"
-                            + " trust. It is only read.")
+                    "Test this snapshot file or stored backup, without changing it. For a directory, test the backup that"
+                            + " restore --latest would use.")
     private Optional<String> from = Optional.empty();
 
     @Mixin
@@ -102,8 +102,8 @@ public final class DrillCommand implements Verb {
             names = "--user",
             paramLabel = "USER[:PASSWORD]",
             description =
-                    "With --from: a user of the snapshot, where its authentication is on. The password is asked for, or taken from"
-                            + " ETCDCTL_PASSWORD, unless it is given here.")
+                    "With --from: the etcd user, if the snapshot has authentication enabled. If you omit the password, it is read from"
+                            + " ETCDCTL_PASSWORD or prompted for.")
     private Optional<String> user = Optional.empty();
 
     @Option(names = "--report", paramLabel = "DIR", description = "Write report.html into this directory.")
@@ -116,7 +116,7 @@ public final class DrillCommand implements Verb {
             names = "--dir",
             paramLabel = "DIR",
             description =
-                    "Where the drill may work; what it makes there is removed (default: the directory for temporary files).")
+                    "Working directory; the drill deletes its files afterwards (default: the system's temporary directory).")
     private Optional<Path> work = Optional.empty();
 
     private final String version;
@@ -151,13 +151,7 @@ public final class DrillCommand implements Verb {
         write(report);
         console.answer(new DrillAnswer(report, reportDir.map(path -> path.resolve("report.html"))));
         if (report.exitCode() != ExitCode.DONE) {
-            throw new Complaint(
-                            report.exitCode(),
-                            "NotProved",
-                            "not everything was proved",
-                            "",
-                            "",
-                            "read the step that failed")
+            throw new Complaint(report.exitCode(), "NotProved", "the drill failed", "", "", "see the failed step")
                     .asException();
         }
     }
@@ -218,20 +212,20 @@ public final class DrillCommand implements Verb {
 
     private void requireSense() throws CommandFailedException {
         if (keys < FEWEST_KEYS) {
-            throw Complaint.usage("--keys " + keys + " is too few to tell a story", "give at least " + FEWEST_KEYS)
+            throw Complaint.usage("--keys " + keys + " is too few for a drill", "use at least " + FEWEST_KEYS)
                     .asException();
         }
         if (store.isPresent() && from.isPresent()) {
             throw Complaint.usage(
-                            "--store and --from are two drills",
-                            "give --store for a throw-away etcd, or --from for a backup of yours")
+                            "--store and --from are mutually exclusive",
+                            "use --store to test with a temporary etcd, or --from to test an existing backup")
                     .asException();
         }
         boolean fromStore = from.isPresent() && place(from.get()).isPresent();
         if (!fromStore && (trust.given() || keyFiles.given())) {
             throw Complaint.usage(
-                            "--verify-key and --decrypt-key are for a backup in a store",
-                            "name it with --from, such as s3://bucket/path/")
+                            "--verify-key and --decrypt-key only apply to a backup in a store",
+                            "pass its URL with --from, such as s3://bucket/path/")
                     .asException();
         }
     }
@@ -243,7 +237,7 @@ public final class DrillCommand implements Verb {
                         text,
                         Optional.ofNullable(console.environment().get("ETCDCTL_PASSWORD"))
                                 .map(TypedText::withoutLineEnd)
-                                .or(() -> console.askPassword("Password of " + text))
+                                .or(() -> console.askPassword("Password for " + text))
                                 .orElse("")));
     }
 
@@ -252,8 +246,8 @@ public final class DrillCommand implements Verb {
             Path binary = etcd.get().resolve("etcd");
             if (!Files.isExecutable(binary)) {
                 throw Complaint.usage(
-                                "--etcd " + etcd.get() + ": there is no etcd in it",
-                                "name the directory that holds the program etcd")
+                                "--etcd " + etcd.get() + ": no etcd binary found",
+                                "pass the directory that contains the etcd binary")
                         .asException();
             }
             return binary.toAbsolutePath();
@@ -264,7 +258,7 @@ public final class DrillCommand implements Verb {
                 .map(entry -> Path.of(entry, "etcd"))
                 .filter(Files::isExecutable)
                 .findFirst()
-                .orElseThrow(() -> Complaint.usage("no etcd on the PATH to boot", "name its directory with --etcd")
+                .orElseThrow(() -> Complaint.usage("no etcd on the PATH", "pass its directory with --etcd")
                         .asException());
     }
 

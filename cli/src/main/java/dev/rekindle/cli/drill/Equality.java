@@ -71,7 +71,7 @@ final class Equality {
                 return;
             }
             if (!expected.hasNext()) {
-                difference = "etcd serves the key " + show(entry.key()) + ", which should not be there";
+                difference = "etcd serves the key " + show(entry.key()) + ", which should not exist";
                 return;
             }
             Footprint should = expected.next();

@@ -51,7 +51,7 @@ public final class HtmlReport {
         page.append("<header><p class=\"mark\">Rekindle drill</p><h1 class=\"")
                 .append(proved ? "ok" : "bad")
                 .append("\">")
-                .append(proved ? "Proved: this data comes back" : "Not proved: read the step marked failed")
+                .append(proved ? "Proved: the data can be restored" : "Not proved: see the failed step")
                 .append("</h1><p>")
                 .append(escape(report.subject()))
                 .append(" · ")
@@ -114,8 +114,8 @@ public final class HtmlReport {
         if (refusals.isEmpty()) {
             return;
         }
-        page.append("<h2>What was refused, and why</h2>\n<table><thead><tr><th>Verdict</th><th>Damage</th>")
-                .append("<th>Known</th><th>Reason</th><th class=\"num\">Time</th></tr></thead><tbody>\n");
+        page.append("<h2>Damaged and wrong snapshots</h2>\n<table><thead><tr><th>Verdict</th><th>Damage</th>")
+                .append("<th>Checked against</th><th>Reason</th><th class=\"num\">Time</th></tr></thead><tbody>\n");
         for (Refusal refusal : refusals) {
             boolean proved = refusal.verdict() == Verdict.PROVED;
             page.append("<tr class=\"").append(mark(refusal.verdict())).append("\"><td class=\"verdict\">");
@@ -129,7 +129,7 @@ public final class HtmlReport {
     }
 
     private static void identity(StringBuilder page, List<Fact> identity) {
-        page.append("<h2>Which snapshot this speaks of</h2>\n<table class=\"identity\"><tbody>\n");
+        page.append("<h2>Tested snapshot</h2>\n<table class=\"identity\"><tbody>\n");
         for (Fact fact : identity) {
             page.append("<tr><th>")
                     .append(escape(fact.name()))

@@ -38,7 +38,8 @@ record Landmarks(int pageSize, long rootPageOffset, long valueOffset) {
     private static long lastByteOfAValue(BboltFile file) throws IOException {
         Bucket keys = file.root()
                 .bucket(KEY_BUCKET)
-                .orElseThrow(() -> new IOException(file.path() + " has no bucket 'key', so it is no etcd snapshot"));
+                .orElseThrow(
+                        () -> new IOException(file.path() + " has no bucket 'key', so it is not an etcd snapshot"));
         Cursor cursor = keys.cursor();
         for (boolean more = cursor.last(); more; more = cursor.previous()) {
             MemorySegment row = cursor.value();
@@ -49,7 +50,7 @@ record Landmarks(int pageSize, long rootPageOffset, long valueOffset) {
                 return find(file, cursor, row);
             }
         }
-        throw new IOException(file.path() + " holds no key with a value; there is nothing to forge");
+        throw new IOException(file.path() + " has no key with a value that the drill could alter");
     }
 
     /** The cursor's leaf holds the row exactly once; where the row's bytes stand in it says where they stand in the file. */

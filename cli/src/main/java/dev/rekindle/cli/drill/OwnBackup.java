@@ -46,8 +46,8 @@ final class OwnBackup implements OwnSnapshot {
     @Override
     public List<Scene> finding() {
         String claim = place.isDirectory()
-                ? "the newest backup that a restore would trust is found"
-                : "the backup is found, and a manifest vouches for it";
+                ? "the newest verified backup is found"
+                : "the backup is found and has a valid manifest";
         return List.of(new Scene(claim, this::find));
     }
 
@@ -62,7 +62,7 @@ final class OwnBackup implements OwnSnapshot {
 
     @Override
     public String proof() {
-        return "every byte of it is read and proved, and is what its manifest says";
+        return "every byte is read, verified and compared with the manifest";
     }
 
     @Override
@@ -77,7 +77,7 @@ final class OwnBackup implements OwnSnapshot {
 
     @Override
     public String restoring() {
-        return "it is restored straight from the store, by ranges, with a ticket for it alone";
+        return "it is restored directly from the store, with range requests and a ticket";
     }
 
     @Override

@@ -51,7 +51,7 @@ record OwnFile(String name, Path file, Expectations recorded) implements OwnSnap
 
     @Override
     public String proof() {
-        return "the snapshot is sound";
+        return "the snapshot is valid";
     }
 
     @Override
@@ -63,7 +63,7 @@ record OwnFile(String name, Path file, Expectations recorded) implements OwnSnap
 
     @Override
     public String restoring() {
-        return "it is proved again and restored";
+        return "it is verified again and restored";
     }
 
     @Override

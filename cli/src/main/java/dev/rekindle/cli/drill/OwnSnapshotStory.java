@@ -58,7 +58,7 @@ final class OwnSnapshotStory implements Story {
                 new Scene(snapshot.proof(), this::scan),
                 new Scene(snapshot.restoring(), this::restore),
                 new Scene("a real etcd boots from it", this::boot),
-                new Scene("it takes writes", this::takesWrites),
+                new Scene("it accepts writes", this::takesWrites),
                 new Scene("every key is equal: value, revisions, version and lease", this::everyKey),
                 new Scene("HashKV is equal", this::hashKv),
                 new Scene("a second run changes nothing, and another restore is refused", this::restoreAgain),
@@ -71,9 +71,8 @@ final class OwnSnapshotStory implements Story {
         SnapshotReport scanned = snapshot.scan();
         report = Optional.of(scanned);
         if (scanned.authEnabled() && login.isEmpty()) {
-            throw new ClaimFailedException(
-                    "authentication is on in this snapshot, so its keys can be compared only by a user"
-                            + " of its own; name one with --user root");
+            throw new ClaimFailedException("this snapshot has authentication enabled, so comparing its keys requires"
+                    + " a login; pass --user root");
         }
         return outcome.identify(scanned);
     }

@@ -19,7 +19,7 @@ final class Proofs {
         HashKvAnswer answer = etcd.maintenance().hashKv(revision, HASHING);
         if (Math.max(answer.compactRevision(), 0) != Math.max(compactRevision, 0)) {
             throw new ClaimFailedException("HashKV cannot be compared: the snapshot was compacted at " + compactRevision
-                    + ", etcd answered for " + answer.compactRevision());
+                    + ", etcd at " + answer.compactRevision());
         }
         if (answer.hash() != expected) {
             throw new ClaimFailedException("HashKV at revision " + revision + ": expected " + expected + ", found "
@@ -40,7 +40,7 @@ final class Proofs {
         long after = etcd.maintenance().status().revision();
         if (before != after) {
             throw new ClaimFailedException("the probe moved the revision from " + before + " to " + after
-                    + "; somebody else writes to this etcd");
+                    + "; another client is writing to this etcd");
         }
         return List.of(
                 new Fact("lease", String.format(Locale.ROOT, "%x", lease)),

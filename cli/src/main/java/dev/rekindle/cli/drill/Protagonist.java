@@ -178,7 +178,7 @@ final class Protagonist implements AutoCloseable {
             throw e;
         }
         throw new ClaimFailedException(
-                "revision " + revision() + " can still be read; its watchers would miss what was lost");
+                "revision " + revision() + " can still be read, so watchers would not notice the lost writes");
     }
 
     private long revision() {

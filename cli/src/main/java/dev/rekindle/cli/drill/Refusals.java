@@ -21,7 +21,8 @@ final class Refusals {
                     .filter(refusal -> refusal.verdict() != Verdict.PROVED)
                     .findFirst()
                     .orElseThrow();
-            throw new ClaimFailedException(first.damage() + " (known: " + first.knows() + "): " + first.message());
+            throw new ClaimFailedException(
+                    first.damage() + " (checked against: " + first.knows() + "): " + first.message());
         }
         return List.of(new Fact("refused", refused + " of " + refusals.size()));
     }

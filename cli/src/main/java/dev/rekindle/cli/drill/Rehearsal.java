@@ -85,7 +85,7 @@ final class Rehearsal {
             }
             throw e;
         }
-        throw new ClaimFailedException("another restore replaced the data of a member that had served");
+        throw new ClaimFailedException("another restore replaced the data of an existing member");
     }
 
     /** Offers a damaged snapshot to a fresh target and tells whether it was refused without leaving anything there. */

@@ -18,12 +18,12 @@ final class SecondDisaster {
      */
     static List<Scene> scenes(Protagonist etcd, Scene.Action backUp, Callable<Restorable> backup, Path snapshot) {
         return List.of(
-                new Scene("the restored etcd is written to", etcd::write),
+                new Scene("more keys are written to the restored etcd", etcd::write),
                 new Scene("it is backed up; the manifest counts the keys that etcd serves", backUp),
-                new Scene("etcd is killed again and its data directory is gone", etcd::lose),
+                new Scene("etcd is killed again and its data directory is deleted", etcd::lose),
                 new Scene("the backup of the restored etcd is restored", () -> etcd.restore(backup.call())),
                 new Scene("etcd boots from it again", etcd::reboot),
-                new Scene("it takes writes again", etcd::takesWrites),
+                new Scene("it accepts writes again", etcd::takesWrites),
                 new Scene("every key is equal again: value, revisions, version and lease", etcd::everyKey),
                 new Scene("HashKV is equal again", () -> etcd.hashKv(snapshot)));
     }

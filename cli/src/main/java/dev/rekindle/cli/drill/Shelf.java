@@ -77,8 +77,8 @@ final class Shelf implements AutoCloseable {
     StoreProbe probe() throws CommandFailedException, IOException {
         if (place.locks()) {
             throw Complaint.usage(
-                            place + ": with lock nothing that the drill puts could be removed again",
-                            "leave lock out of a drill's URL")
+                            place + ": the lock parameter would prevent the drill from deleting its objects",
+                            "remove the lock parameter from the URL")
                     .asException();
         }
         // A store that does not answer, or does not know us, is not one that is unfit: it says so here.
@@ -90,10 +90,10 @@ final class Shelf implements AutoCloseable {
                 throw new Complaint(
                                 ExitCode.TARGET,
                                 "StoreUnfit",
-                                store.location() + " is not fit for a drill: " + finding.detail(),
+                                store.location() + " is not suitable for a drill: " + finding.detail(),
                                 "",
                                 "",
-                                "rekindle probe tells the whole; name a store from which may be deleted what was put")
+                                "run rekindle probe for details; the store must allow deleting objects")
                         .asException();
             }
         }
@@ -169,7 +169,7 @@ final class Shelf implements AutoCloseable {
                             left() + ": " + e.getMessage(),
                             "",
                             "",
-                            "remove them by hand; nothing takes them for backups")
+                            "delete them manually; they are never treated as backups")
                     .asException();
         }
     }
@@ -180,11 +180,11 @@ final class Shelf implements AutoCloseable {
             throw new Complaint(
                             ExitCode.ENVIRONMENT,
                             "DrillFoundSomething",
-                            "below " + location() + " lies what the drill did not put there, such as "
-                                    + found.getFirst().key() + "; it was not touched",
+                            "the directory " + location() + " contains objects that the drill did not write, such as "
+                                    + found.getFirst().key() + "; they were not changed",
                             "",
                             "",
-                            "find out who wrote there")
+                            "find out who wrote them")
                     .asException();
         }
     }
@@ -226,7 +226,7 @@ final class Shelf implements AutoCloseable {
         try {
             if (count > 0) {
                 clear();
-                console.note("removed " + count + " objects that the drill had put below " + location());
+                console.note("removed " + count + " objects that the drill had written to " + location());
             } else {
                 removeDirectories();
             }

@@ -62,14 +62,14 @@ final class StoreDamageKit implements AutoCloseable {
     private Damage withoutManifest() throws IOException {
         Damaged at = next();
         shelf.put(at.object(), stock.snapshot());
-        return damage("a sound object whose manifest was never written", "no manifest", at);
+        return damage("a valid object without a manifest", "no manifest", at);
     }
 
     private Damage withoutObject() throws IOException {
         Damaged at = next();
         shelf.put(at.manifest(), honest());
         return new Damage(
-                "a manifest whose object is gone",
+                "a manifest whose object is missing",
                 MANIFEST,
                 () -> shelf.named(at.object()),
                 Damage.Due.UNSOUND_OR_GONE);
@@ -80,18 +80,18 @@ final class StoreDamageKit implements AutoCloseable {
         byte[] whole = honest();
         shelf.put(at.object(), stock.snapshot());
         shelf.put(at.manifest(), Arrays.copyOf(whole, whole.length / 2));
-        return damage("a manifest that was cut off", "half a manifest", at);
+        return damage("a truncated manifest", "half a manifest", at);
     }
 
     private Damage manifestOfAnother() throws IOException {
         Damaged at = next();
         shelf.put(at.object(), stock.snapshot());
         shelf.put(at.manifest(), ManifestJson.write(stock.earlier().manifest()));
-        return damage("the manifest of another backup beside it", "another manifest", at);
+        return damage("the manifest of another backup", "another manifest", at);
     }
 
     private Damage anotherInItsPlace() throws IOException {
-        return underTheHonestManifest("another sound snapshot in its place", stock.earlierSnapshot());
+        return underTheHonestManifest("a different valid snapshot", stock.earlierSnapshot());
     }
 
     private Damage errorPage() throws IOException {
@@ -100,7 +100,7 @@ final class StoreDamageKit implements AutoCloseable {
                 "<?xml version=\"1.0\"?><Error><Code>AccessDenied</Code><Message>Access Denied</Message></Error>\n";
         shelf.put(at.object(), page.getBytes(StandardCharsets.UTF_8));
         shelf.put(at.manifest(), honest());
-        return damage("a store's error page in the place of the object", MANIFEST, at);
+        return damage("a store's error page instead of the object", MANIFEST, at);
     }
 
     private Damage truncated() throws IOException {
@@ -125,7 +125,7 @@ final class StoreDamageKit implements AutoCloseable {
         shelf.put(at.manifest(), honest());
         forge();
         return new Damage(
-                "the object exchanged after it was found",
+                "the object replaced after the lookup",
                 MANIFEST + " and a ticket",
                 () -> {
                     Restorable found = shelf.named(at.object());

@@ -58,37 +58,36 @@ final class StoreStory implements Story {
 
     @Override
     public String subject() {
-        return "a throw-away etcd with " + Figures.count(life.keys()) + " keys, over " + place;
+        return "a temporary etcd with " + Figures.count(life.keys()) + " keys, using " + place;
     }
 
     @Override
     public List<Scene> scenes() {
         List<Scene> scenes = new ArrayList<>(List.of(
-                new Scene("the store takes an object, never replaces it, and lets it go", this::probe),
+                new Scene("the store creates an object, refuses to overwrite it, and deletes it", this::probe),
                 new Scene("a real etcd runs", etcd::boot),
                 new Scene(
                         "keys are written, with history, deletions, transactions, leases and a compaction",
                         etcd::write),
-                new Scene("a snapshot streams into the store, proved on the way; its manifest is last", this::backUp),
-                new Scene("the store lists it as the newest that a restore would trust", this::list),
-                new Scene("every byte of it is read back and proved, and is what its manifest says", this::verify),
-                new Scene("damage in the store is refused, and leaves nothing behind", this::refuseDamage),
-                new Scene("etcd is killed and its data directory is gone", etcd::lose),
                 new Scene(
-                        "it is restored straight from the store, by ranges, with a ticket for it alone", this::restore),
+                        "a snapshot is verified while it streams to the store; the manifest comes last", this::backUp),
+                new Scene("the store lists it as the newest verified backup", this::list),
+                new Scene("every byte is read back, verified and compared with the manifest", this::verify),
+                new Scene("damaged backups in the store are refused, and leave nothing behind", this::refuseDamage),
+                new Scene("etcd is killed and its data directory is deleted", etcd::lose),
+                new Scene("it is restored directly from the store, with range requests and a ticket", this::restore),
                 new Scene("etcd boots from it", etcd::reboot),
-                new Scene("it takes writes", etcd::takesWrites),
+                new Scene("it accepts writes", etcd::takesWrites),
                 new Scene("every key is equal: value, revisions, version and lease", etcd::everyKey),
                 new Scene("HashKV is equal", () -> etcd.hashKv(copyOf("backup"))),
                 new Scene(
                         "a second run changes nothing, and another restore is refused",
                         () -> etcd.restoreAgain(newest())),
                 new Scene(
-                        "with a revision bump, watchers of old revisions are told to start over",
-                        () -> etcd.bump(newest()))));
+                        "a revision bump forces watchers of old revisions to start over", () -> etcd.bump(newest()))));
         scenes.addAll(SecondDisaster.scenes(etcd, this::backUpAgain, this::newest, copyOf("second")));
         scenes.add(new Scene(
-                "exactly what the drill put into the store is removed again", this::clear, Scene.When.ALWAYS));
+                "the drill's objects, and no others, are deleted from the store", this::clear, Scene.When.ALWAYS));
         return scenes;
     }
 

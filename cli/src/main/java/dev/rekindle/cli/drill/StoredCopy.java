@@ -47,7 +47,7 @@ final class StoredCopy {
         }
         List<Manifest.Difference> differences = manifest.verify(report);
         if (!differences.isEmpty()) {
-            throw new ClaimFailedException(name + " is not what its manifest says: "
+            throw new ClaimFailedException(name + " does not match its manifest: "
                     + differences.stream().map(Object::toString).collect(Collectors.joining("; ")));
         }
         return report;

@@ -132,8 +132,8 @@ final class ThrowAwayEtcd implements AutoCloseable {
         long deadline = System.nanoTime() + BOOT.toNanos();
         while (System.nanoTime() < deadline) {
             if (process.waitFor(POLL.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw new IOException("etcd exited with " + process.exitValue() + " while it started; its last words:\n"
-                        + lastWords());
+                throw new IOException(
+                        "etcd exited with " + process.exitValue() + " during startup; last log lines:\n" + lastWords());
             }
             try {
                 if (connection.maintenance().status().leader() != 0) {
@@ -143,7 +143,7 @@ final class ThrowAwayEtcd implements AutoCloseable {
                 // It listens only after it has read its data; the deadline bounds the wait.
             }
         }
-        throw new IOException("etcd did not answer within " + BOOT.toSeconds() + " s; its last words:\n" + lastWords());
+        throw new IOException("etcd did not answer within " + BOOT.toSeconds() + " s; last log lines:\n" + lastWords());
     }
 
     private static int freePort() throws IOException {

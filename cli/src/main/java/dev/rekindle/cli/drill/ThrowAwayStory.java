@@ -38,7 +38,7 @@ final class ThrowAwayStory implements Story {
 
     @Override
     public String subject() {
-        return "a throw-away etcd with " + Figures.count(life.keys()) + " keys";
+        return "a temporary etcd with " + Figures.count(life.keys()) + " keys";
     }
 
     @Override
@@ -48,20 +48,18 @@ final class ThrowAwayStory implements Story {
                 new Scene(
                         "keys are written, with history, deletions, transactions, leases and a compaction",
                         etcd::write),
-                new Scene("a snapshot streams over the client port and is proved on the way", this::backUp),
-                new Scene("etcd is killed and its data directory is gone", etcd::lose),
-                new Scene("the snapshot is proved again and restored", () -> etcd.restore(saved())),
+                new Scene("a snapshot is verified while it streams over the client port", this::backUp),
+                new Scene("etcd is killed and its data directory is deleted", etcd::lose),
+                new Scene("the snapshot is verified again and restored", () -> etcd.restore(saved())),
                 new Scene("etcd boots from it", etcd::reboot),
-                new Scene("it takes writes", etcd::takesWrites),
+                new Scene("it accepts writes", etcd::takesWrites),
                 new Scene("every key is equal: value, revisions, version and lease", etcd::everyKey),
                 new Scene("HashKV is equal", () -> etcd.hashKv(snapshot())),
                 new Scene(
                         "a second run changes nothing, and another restore is refused",
                         () -> etcd.restoreAgain(saved())),
                 new Scene("damaged and wrong snapshots are refused, and leave nothing behind", this::refuseDamage),
-                new Scene(
-                        "with a revision bump, watchers of old revisions are told to start over",
-                        () -> etcd.bump(saved()))));
+                new Scene("a revision bump forces watchers of old revisions to start over", () -> etcd.bump(saved()))));
         scenes.addAll(SecondDisaster.scenes(
                 etcd, this::backUpAgain, () -> restorable(secondSnapshot(), second.orElseThrow()), secondSnapshot()));
         return scenes;

@@ -21,7 +21,7 @@ final class Trees {
                 Files.delete(path);
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("the drill could not remove its own " + root, e);
+            throw new UncheckedIOException("the drill could not delete its directory " + root, e);
         }
     }
 }

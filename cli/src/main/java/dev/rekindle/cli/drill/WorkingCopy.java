@@ -113,7 +113,7 @@ final class WorkingCopy implements AutoCloseable {
         ByteBuffer bytes = ByteBuffer.allocate(length);
         while (bytes.hasRemaining()) {
             if (channel.read(bytes, offset + bytes.position()) < 0) {
-                throw new IOException(path + " has no " + length + " bytes at " + offset);
+                throw new IOException(path + " is too short to read " + length + " bytes at " + offset);
             }
         }
         return bytes.array();

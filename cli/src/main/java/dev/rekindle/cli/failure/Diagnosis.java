@@ -51,17 +51,17 @@ public final class Diagnosis {
                 new Complaint(
                         ExitCode.ENVIRONMENT,
                         "OutOfMemory",
-                        "the answer does not fit into memory",
+                        "the result does not fit into memory",
                         "",
                         "",
-                        "ask for fewer keys by a prefix, or give Java more, such as JAVA_TOOL_OPTIONS=-Xmx4g");
+                        "select fewer keys with a prefix, or increase the heap, for example with JAVA_TOOL_OPTIONS=-Xmx4g");
             case EtcdException e -> ofEtcd(e);
             case ObjectStoreException e -> ofStore(e);
             case NoSuchFileException e ->
                 new Complaint(
                         ExitCode.ENVIRONMENT,
                         Reason.SOURCE_NOT_FOUND.toString(),
-                        e.getFile() + ": there is no such file",
+                        e.getFile() + ": no such file",
                         "",
                         "",
                         "check the path");
@@ -88,10 +88,10 @@ public final class Diagnosis {
                 new Complaint(
                         ExitCode.ENVIRONMENT,
                         Reason.PERMISSION_DENIED.toString(),
-                        subject + ": reading is not permitted",
+                        subject + ": permission denied",
                         "",
                         "",
-                        "run as a user who may read it");
+                        "run as a user who can read it");
             case NoSuchFileException _ -> of(e);
             case FileSystemException _ -> ofFailure(Failure.of(e));
             default -> {
@@ -128,7 +128,7 @@ public final class Diagnosis {
                         text(e),
                         "",
                         "",
-                        "bring members back, or save the newest data that is left: rekindle snapshot save --endpoints "
+                        "recover the members, or save the newest remaining data: rekindle snapshot save --endpoints "
                                 + survivor + " --without-quorum survivor.db"))
                 .orElseGet(() -> Complaint.of(ExitCode.ENVIRONMENT, reason, text(e)));
     }
@@ -147,7 +147,7 @@ public final class Diagnosis {
         Complaint complaint = Complaint.of(code, "Encoding" + camelCase(e.reason()), text(e));
         return switch (e.reason()) {
             case KEY_MISSING, NOT_A_RECIPIENT ->
-                complaint.withNext("give the private key of one of them with --decrypt-key, if need be the escrow");
+                complaint.withNext("pass one of the private keys with --decrypt-key (the escrow key also works)");
             case KEY_DAMAGED, MEANING_DIFFERS, OBJECT_DAMAGED, BAD_KEY_FILE -> complaint;
         };
     }

@@ -5,15 +5,15 @@ import java.util.Optional;
 
 /** What to do instead of an option that etcdctl and etcdutl know, and that is not taken here. */
 final class ForeignOptions {
-    private static final String NAME_MEMBERS = "name the members with --endpoints";
-    private static final String LEAVE_OUT = "leave it out; it is not needed here";
+    private static final String NAME_MEMBERS = "list the members with --endpoints";
+    private static final String LEAVE_OUT = "omit it; rekindle does not need it";
 
     private static final Map<String, String> ADVICE = Map.of(
             "--discovery-srv", NAME_MEMBERS,
             "-d", NAME_MEMBERS,
             "--discovery-srv-name", NAME_MEMBERS,
             "--insecure-discovery", LEAVE_OUT,
-            "--debug", "give --verbose",
+            "--debug", "use --verbose",
             "--keepalive-time", LEAVE_OUT,
             "--keepalive-timeout", LEAVE_OUT,
             "--max-request-bytes", LEAVE_OUT,

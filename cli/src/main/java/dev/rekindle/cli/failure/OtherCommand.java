@@ -14,10 +14,10 @@ public final class OtherCommand {
     /** For a store's URL where a file belongs. */
     static String forUrl(String command) {
         return switch (command) {
-            case "rekindle snapshot save" -> "rekindle backup --to URL saves to a store";
-            case "rekindle snapshot verify" -> "rekindle verify URL takes it";
-            case "rekindle snapshot restore" -> "rekindle restore --from URL takes it";
-            default -> "bring it into a file first: rekindle copy URL file:///var/tmp/";
+            case "rekindle snapshot save" -> "use rekindle backup --to URL to save to a store";
+            case "rekindle snapshot verify" -> "use rekindle verify URL";
+            case "rekindle snapshot restore" -> "use rekindle restore --from URL";
+            default -> "copy it to a file first: rekindle copy URL file:///var/tmp/";
         };
     }
 
@@ -26,8 +26,8 @@ public final class OtherCommand {
         if (StoreUrl.isOne(argument)) {
             return switch (command) {
                 case "rekindle restore" ->
-                    Optional.of("write --from URL, or --latest URL for the newest backup of a directory");
-                case "rekindle drill" -> Optional.of("write --from URL");
+                    Optional.of("use --from URL, or --latest URL for the newest backup in a directory");
+                case "rekindle drill" -> Optional.of("use --from URL");
                 default -> Optional.empty();
             };
         }
@@ -39,9 +39,9 @@ public final class OtherCommand {
             case "rekindle restore" ->
                 Optional.of(
                         Files.isDirectory(path)
-                                ? "write --latest " + url(path)
-                                : "rekindle snapshot restore takes a file, with the same flags");
-            case "rekindle drill" -> Optional.of("write --from " + path);
+                                ? "use --latest " + url(path)
+                                : "use rekindle snapshot restore for a file, with the same flags");
+            case "rekindle drill" -> Optional.of("use --from " + path);
             default -> Optional.empty();
         };
     }
@@ -50,10 +50,10 @@ public final class OtherCommand {
     public static Complaint forPath(Path path) {
         if (Files.isRegularFile(path)) {
             return Complaint.usage(
-                    "this names no store but a file: " + path,
-                    "give a file to rekindle snapshot verify, status, ls or restore");
+                    "expected a store URL, not a file: " + path,
+                    "for a file, use rekindle snapshot verify, status, ls or restore");
         }
-        return Complaint.usage("this names no store but a path: " + path, "write " + url(path));
+        return Complaint.usage("expected a store URL, not a path: " + path, "use " + url(path));
     }
 
     /** For a directory where a snapshot is to be written. */
@@ -65,8 +65,8 @@ public final class OtherCommand {
                             file + " is a directory",
                             "",
                             "",
-                            "name a file in it, such as " + file.resolve("etcd.db") + ", or let rekindle backup --to "
-                                    + url(file) + " choose names")
+                            "specify a file, such as " + file.resolve("etcd.db") + ", or use rekindle backup --to "
+                                    + url(file) + " for generated names")
                     .asException();
         }
     }

@@ -20,7 +20,7 @@ public final class ParameterComplaints {
             case UnmatchedArgumentException unmatched -> ofUnmatched(unmatched, help);
             case MissingParameterException missing -> Complaint.usage(lowerFirst(missing.getMessage()), help);
             case OverwrittenOptionException twice ->
-                Complaint.usage(lowerFirst(twice.getMessage()), "give it once; " + help);
+                Complaint.usage(lowerFirst(twice.getMessage()), "pass it only once; " + help);
             default ->
                 Complaint.usage(
                         lowerFirst(e.getMessage()),
@@ -37,7 +37,7 @@ public final class ParameterComplaints {
                 (e.isUnknownOption() ? "unknown option " : "unexpected argument ") + quoted(first, e.isUnknownOption());
         boolean verbExpected = !e.getCommandLine().getSubcommands().isEmpty();
         if (!e.isUnknownOption() && verbExpected) {
-            what = "unknown verb " + quoted(first, false);
+            what = "unknown command " + quoted(first, false);
         }
         Optional<String> advice = e.isUnknownOption()
                 ? ForeignOptions.advice(first)
@@ -49,7 +49,9 @@ public final class ParameterComplaints {
         List<String> suggestions = e.isUnknownOption() && !first.startsWith("--") ? List.of() : e.getSuggestions();
         return Complaint.usage(
                 what,
-                suggestions.isEmpty() ? help : "did you mean " + String.join(" or ", suggestions) + "? Else " + help);
+                suggestions.isEmpty()
+                        ? help
+                        : "did you mean " + String.join(" or ", suggestions) + "? Otherwise " + help);
     }
 
     private static String quoted(String argument, boolean option) {
@@ -66,7 +68,7 @@ public final class ParameterComplaints {
     public static Complaint missingVerb(CommandLine command) {
         String name = command.getCommandSpec().qualifiedName();
         return Complaint.usage(
-                "no verb given: " + name + " "
+                "missing command: " + name + " "
                         + String.join("|", command.getSubcommands().keySet()),
                 "see " + name + " --help");
     }

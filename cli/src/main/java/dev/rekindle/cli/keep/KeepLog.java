@@ -33,7 +33,7 @@ final class KeepLog {
     void waiting(Instant until) throws IOException {
         say(
                 "Waiting",
-                "the next backup begins at " + seconds(until),
+                "the next backup starts at " + seconds(until),
                 json -> json.writeStringField("until", until.toString()));
     }
 
@@ -57,13 +57,13 @@ final class KeepLog {
     /** A pass of retention is over; silent where nothing was to go, and nothing is to be said. */
     void tidied(Housekeeping.Pass pass) throws IOException {
         for (String note : pass.notes()) {
-            say("RetentionNote", "of old backups: " + note, json -> json.writeStringField("note", note));
+            say("RetentionNote", "retention: " + note, json -> json.writeStringField("note", note));
         }
         for (Pruned pruned : pass.report().pruned()) {
             String key = pruned.entry().key().value();
             switch (pruned.outcome()) {
                 case PruneOutcome.Deleted _ ->
-                    say("Removed", "removed " + key + ", which no rule keeps", json -> {
+                    say("Removed", "removed " + key + ", which is past retention", json -> {
                         json.writeStringField("key", key);
                         json.writeNumberField("size", pruned.entry().bytes());
                     });
@@ -75,7 +75,7 @@ final class KeepLog {
     }
 
     private void stays(String key, String reason) throws IOException {
-        say("NotRemoved", key + " was to go and stays: " + reason, json -> {
+        say("NotRemoved", key + " could not be removed: " + reason, json -> {
             json.writeStringField("key", key);
             json.writeStringField("reason", reason);
         });
@@ -83,7 +83,7 @@ final class KeepLog {
 
     /** No backup was taken. */
     void failed(Complaint complaint, Instant again) throws IOException {
-        say("Failed", sentence(complaint) + "; the next try is at " + seconds(again), json -> {
+        say("Failed", sentence(complaint) + "; retrying at " + seconds(again), json -> {
             details(complaint, json);
             json.writeStringField("again", again.toString());
         });
@@ -93,13 +93,13 @@ final class KeepLog {
     void retentionFailed(Complaint complaint) throws IOException {
         say(
                 "RetentionFailed",
-                "nothing more was removed: " + sentence(complaint) + "; the next pass follows the next backup",
+                "retention stopped: " + sentence(complaint) + "; it runs again after the next backup",
                 json -> details(complaint, json));
     }
 
     /** The figures are those of before. */
     void metricsFailed(Complaint complaint) throws IOException {
-        say("MetricsFailed", "no figures were written: " + sentence(complaint), json -> details(complaint, json));
+        say("MetricsFailed", "cannot write metrics: " + sentence(complaint), json -> details(complaint, json));
     }
 
     private static String sentence(Complaint complaint) {

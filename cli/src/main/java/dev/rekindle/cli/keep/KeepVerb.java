@@ -24,14 +24,14 @@ import picocli.CommandLine.Option;
 /** {@code rekindle keep}. */
 @Command(
         name = "keep",
-        header = "Backs up at set times, and removes what no rule keeps, until it is ended.",
+        header = "Takes backups on a schedule and prunes old ones, until it is stopped.",
         description = {
-            "For the machine that etcd runs on, since it needs nothing else. Each backup is taken and proved as by rekindle backup; afterwards goes what"
-                    + " rekindle prune would remove twice in a row. What was missed while nothing ran is made up for.",
+            "Meant to run on the etcd host; it needs no other service. Each backup is taken and verified as by rekindle backup. Afterwards it deletes the backups"
+                    + " that rekindle prune would select twice in a row. If a backup was missed during downtime, it takes one after startup.",
             "",
-            "Where --endpoints names one member, the members of its cluster take turns: each begins at another part of the time between two backups, of an"
-                    + " hour at most. Whatever fails is told and tried again; only a request that is wrong ends it. It tells what it does in lines on stdout, with"
-                    + " -o json as one object each."
+            "If --endpoints lists a single member, the members of the cluster stagger their backups evenly across the schedule's interval, up to one"
+                    + " hour. Failures are logged and retried; only invalid options stop the command. It logs one line per event to stdout, or with"
+                    + " -o json one object per event."
         },
         footer = {
             "  rekindle keep --endpoints http://127.0.0.1:2379 --to file:///var/backups/ --schedule @hourly \\",
@@ -52,7 +52,7 @@ public final class KeepVerb implements Verb {
             paramLabel = "TIMES",
             required = true,
             description =
-                    "When: the five fields of cron, as in '17 * * * *', @hourly and the like, or '@every 20m'; in the time zone of --zone.")
+                    "A five-field cron expression such as '17 * * * *', a macro such as @hourly, or '@every 20m'. Uses the time zone of --zone.")
     private String schedule = "";
 
     @Mixin
@@ -63,14 +63,14 @@ public final class KeepVerb implements Verb {
             paramLabel = "SIZE",
             converter = SizeConverter.class,
             description =
-                    "Begin no backup that would leave less than this of the volume of a file:/// directory, such as 2GiB; what no rule keeps goes first.")
+                    "For file:/// stores: do not start a backup that would leave less than SIZE free, such as 2GiB. Retention runs first.")
     private @Nullable Long minFree;
 
     @Option(
             names = "--metrics-file",
             paramLabel = "FILE",
             description =
-                    "Write figures for the textfile collector of Prometheus' node exporter, whose files end with .prom.")
+                    "Write metrics for the textfile collector of the Prometheus node exporter, which reads *.prom files.")
     private @Nullable Path metrics;
 
     @Override
@@ -100,7 +100,7 @@ public final class KeepVerb implements Verb {
         } catch (IllegalArgumentException e) {
             Complaint complaint = Complaint.of(ExitCode.USAGE, Reason.BAD_REQUEST.toString(), "--" + e.getMessage());
             throw (complaint.next().isEmpty()
-                            ? complaint.withNext("write --schedule '17 * * * *' for every hour")
+                            ? complaint.withNext("for example, use --schedule '17 * * * *' for hourly backups")
                             : complaint)
                     .asException();
         }
@@ -112,8 +112,8 @@ public final class KeepVerb implements Verb {
         }
         if (place.scheme() != StoreUrl.Scheme.FILE) {
             throw Complaint.usage(
-                            "--min-free is about the volume of a directory, and " + place + " has none",
-                            "leave it out, or write --to file:///var/lib/rekindle/")
+                            "--min-free requires a file:/// store, and " + place + " is not one",
+                            "omit it, or use --to file:///var/lib/rekindle/")
                     .asException();
         }
         return Room.of(Path.of(place.path()), minFree);

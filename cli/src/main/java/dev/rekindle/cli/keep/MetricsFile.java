@@ -19,22 +19,26 @@ record MetricsFile(Path file, String store) {
     /** Writes them anew. */
     void write(Instant due, Optional<Manifest> newest) throws IOException {
         var text = new StringBuilder();
-        add(text, "due_timestamp_seconds", "When the next backup is due. In the past: it is missing.", seconds(due));
+        add(
+                text,
+                "due_timestamp_seconds",
+                "When the next backup is due. A past time means it is overdue.",
+                seconds(due));
         newest.ifPresent(manifest -> {
             add(
                     text,
                     "last_success_timestamp_seconds",
-                    "When the newest backup was complete.",
+                    "When the newest backup completed.",
                     seconds(manifest.time().finished()));
             add(
                     text,
                     "last_size_bytes",
-                    "Size of its snapshot, as etcd sent it.",
+                    "Snapshot size of the newest backup, before compression and encryption.",
                     String.valueOf(manifest.plain().size()));
             add(
                     text,
                     "last_revision",
-                    "Its revision.",
+                    "Revision of the newest backup.",
                     String.valueOf(manifest.snapshot().revision()));
         });
         Path temporary = file.resolveSibling(file.getFileName() + ".new");

@@ -37,9 +37,9 @@ record Room(Volume volume, long minimum) {
         return new Complaint(
                 ExitCode.ENVIRONMENT,
                 "NoRoom",
-                "no backup was begun: one of " + ByteSize.of(bytes) + " would leave less of the volume than --min-free",
+                "backup not started: writing " + ByteSize.of(bytes) + " would leave less free space than --min-free",
                 ByteSize.of(bytes + minimum) + " free",
                 ByteSize.of(volume.free()),
-                "keep fewer backups, or give them a larger volume; the newest one stays in any case");
+                "keep fewer backups or use a larger volume; the newest backup is always kept");
     }
 }

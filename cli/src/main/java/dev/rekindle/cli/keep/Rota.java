@@ -37,6 +37,6 @@ record Rota(Timetable timetable, Turn turn) {
     private Instant next(Instant after) {
         return timetable
                 .next(after)
-                .orElseThrow(() -> new IllegalStateException("a timetable is only made of what comes again"));
+                .orElseThrow(() -> new IllegalStateException("a valid schedule always has a next time"));
     }
 }

@@ -16,7 +16,7 @@ record Turn(int place, int members) {
 
     Turn {
         if (place < 0 || place >= members) {
-            throw new IllegalArgumentException("there is no place " + place + " among " + members);
+            throw new IllegalArgumentException("invalid slot " + place + " of " + members);
         }
     }
 

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "count",
         header = "Counts the live keys of a snapshot.",
-        description = "As many as a read of etcd at that revision would return.",
+        description = "Counts the keys that etcd would return at the given revision.",
         footer = {
             "  rekindle snapshot count backup.db",
             "  rekindle snapshot count backup.db /registry/ --rev 5",
@@ -28,7 +28,7 @@ final class CountVerb implements Verb {
             index = "1",
             arity = "0..1",
             paramLabel = "PREFIX",
-            description = "Only keys that begin with it (default: all).")
+            description = "Only keys with this prefix (default: all).")
     private String prefix = "";
 
     @Mixin

@@ -22,8 +22,8 @@ import picocli.CommandLine.Parameters;
         name = "diff",
         header = "Compares the live keys of two snapshots.",
         description = {
-            "+ only in AFTER, - only in BEFORE, ~ in both but with another revision, lease or value."
-                    + " Ends with 0 whether they differ or not; -o json has the field equal."
+            "+ only in AFTER, - only in BEFORE, ~ in both but with a different revision, lease or value."
+                    + " Exits with 0 even if they differ; with -o json, check the field equal."
         },
         footer = {
             "  rekindle snapshot diff backup.db later.db",
@@ -40,7 +40,7 @@ final class DiffVerb implements Verb {
             index = "2",
             arity = "0..1",
             paramLabel = "PREFIX",
-            description = "Only keys that begin with it (default: all).")
+            description = "Only keys with this prefix (default: all).")
     private String prefix = "";
 
     @Mixin

@@ -26,19 +26,16 @@ public final class EtcdOptions {
             split = ",",
             hideParamSyntax = true,
             description = {
-                "Client URLs of the members that may be asked.",
+                "Client URLs of the etcd members.",
                 "Default: http://127.0.0.1:2379",
-                "A flag that is not given is read from etcdctl's variable: ETCDCTL_ENDPOINTS, ETCDCTL_CACERT and so on."
+                "Connection flags default to etcdctl's environment variables: ETCDCTL_ENDPOINTS, ETCDCTL_CACERT and so on."
             })
     private @Nullable List<String> endpoints;
 
-    @Option(
-            names = "--cacert",
-            paramLabel = "FILE",
-            description = "Certificates of the authority that signed the members'.")
+    @Option(names = "--cacert", paramLabel = "FILE", description = "CA bundle for verifying the members' certificates.")
     private @Nullable Path authority;
 
-    @Option(names = "--cert", paramLabel = "FILE", description = "Client certificate; with --key.")
+    @Option(names = "--cert", paramLabel = "FILE", description = "Client certificate; requires --key.")
     private @Nullable Path certificate;
 
     @Option(names = "--key", paramLabel = "FILE", description = "Private key of the client certificate.")
@@ -49,7 +46,7 @@ public final class EtcdOptions {
             arity = "0..1",
             fallbackValue = "true",
             paramLabel = "true|false",
-            description = "Trust any certificate of a member: whoever answers gets the password.")
+            description = "Do not verify the members' certificates. Any server that answers receives the password.")
     private @Nullable Boolean unverified;
 
     @Option(
@@ -65,35 +62,35 @@ public final class EtcdOptions {
             names = "--user",
             paramLabel = "USER[:PASSWORD]",
             description =
-                    "User of etcd with the role root. A password here is seen by everyone on this machine: better leave it out, and it"
-                            + " is taken from --password-file, the variable ETCDCTL_PASSWORD, or asked for.")
+                    "An etcd user with the root role. A password given here is visible to all local users. If you omit it, it"
+                            + " is read from --password-file or ETCDCTL_PASSWORD, or prompted for.")
     private @Nullable String user;
 
     @Option(
             names = "--password",
             paramLabel = "PASSWORD",
             hidden = true,
-            description = "The password, seen by everyone on this machine: better give --password-file.")
+            description = "The password. It is visible to all local users, so prefer --password-file.")
     private @Nullable String password;
 
     @Option(
             names = "--password-file",
             paramLabel = "FILE",
-            description = "Holds the password in its first line; - is stdin.")
+            description = "Read the password from the first line of FILE; - means stdin.")
     private @Nullable String passwordFile;
 
     @Option(
             names = "--dial-timeout",
             paramLabel = "TIME",
             converter = TimeConverter.class,
-            description = "How long a connection may take (default: 5s).")
+            description = "Connection timeout (default: 5s).")
     private @Nullable Duration dialTimeout;
 
     @Option(
             names = "--command-timeout",
             paramLabel = "TIME",
             converter = TimeConverter.class,
-            description = "How long etcd may take for an answer other than the snapshot (default: 30s).")
+            description = "Timeout for etcd requests other than the snapshot stream (default: 30s).")
     private @Nullable Duration callTimeout;
 
     /** The members to ask. */
@@ -108,7 +105,7 @@ public final class EtcdOptions {
         try {
             return parse(endpoints, assumed);
         } catch (IllegalArgumentException e) {
-            throw Complaint.usage("--endpoints: " + e.getMessage(), "separate several by commas")
+            throw Complaint.usage("--endpoints: " + e.getMessage(), "separate multiple endpoints with commas")
                     .asException();
         }
     }
@@ -118,7 +115,7 @@ public final class EtcdOptions {
         var variables = new EtcdctlVariables(console.environment());
         List<String> passedOver = variables.passedOver();
         if (!passedOver.isEmpty()) {
-            console.note("note: set and not followed: " + String.join(", ", passedOver));
+            console.note("note: ignoring unsupported variables: " + String.join(", ", passedOver));
         }
         ConnectionOptions usual = ConnectionOptions.DEFAULTS;
         ConnectionOptions options = usual.withTls(tls(variables))
@@ -145,7 +142,7 @@ public final class EtcdOptions {
         Optional<Path> chain = certificate(variables);
         Optional<Path> privateKey = variables.either(key, "KEY", EtcdOptions::path);
         if (chain.isPresent() != privateKey.isPresent()) {
-            throw Complaint.usage("--cert and --key belong together", "give both or neither")
+            throw Complaint.usage("--cert and --key must be used together", "pass both or neither")
                     .asException();
         }
         var files = new TlsFiles(authority(variables), chain, privateKey, Optional.empty());
@@ -177,7 +174,8 @@ public final class EtcdOptions {
         int colon = named.get().indexOf(':');
         String name = colon < 0 ? named.get() : named.get().substring(0, colon);
         if (name.isEmpty()) {
-            throw Complaint.usage("--user names no user", "write --user root").asException();
+            throw Complaint.usage("--user has an empty user name", "for example, use --user root")
+                    .asException();
         }
         if (colon >= 0) {
             return Optional.of(new Login(name, named.get().substring(colon + 1)));
@@ -189,7 +187,7 @@ public final class EtcdOptions {
         // The variable may be there for other programs, and the etcd that is asked may want no login.
         Optional<Login> login = source.seek(console).map(found -> new Login(name, found));
         if (login.isEmpty()) {
-            console.note("note: ETCDCTL_USER is set and not followed, since there is no password for " + name);
+            console.note("note: ignoring ETCDCTL_USER because there is no password for " + name);
         }
         return login;
     }
@@ -203,7 +201,7 @@ public final class EtcdOptions {
             }
         }
         if (parsed.isEmpty()) {
-            throw new IllegalArgumentException("no endpoint is named; write http://host:port");
+            throw new IllegalArgumentException("no endpoint specified; use http://host:port");
         }
         return parsed;
     }

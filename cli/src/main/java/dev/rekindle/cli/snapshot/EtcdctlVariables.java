@@ -50,7 +50,7 @@ record EtcdctlVariables(Map<String, String> environment) {
         } catch (RuntimeException e) {
             throw Complaint.usage(
                             PREFIX + name + ": " + e.getMessage(),
-                            "correct the variable " + PREFIX + name + ", or give the flag")
+                            "correct the variable " + PREFIX + name + ", or pass the flag")
                     .asException();
         }
     }

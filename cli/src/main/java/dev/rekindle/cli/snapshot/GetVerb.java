@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "get",
         header = "Prints one key of a snapshot and its value.",
-        description = "As a read of etcd at that revision would return them. A key that is not there ends with 40.",
+        description = "Prints what etcd would return at the given revision. Exits with 40 if the key does not exist.",
         footer = {
             "  rekindle snapshot get backup.db /registry/a",
             "  rekindle snapshot get backup.db /registry/a --rev 5",
@@ -37,7 +37,7 @@ final class GetVerb implements Verb {
     @Mixin
     private final RevisionOption revision = new RevisionOption();
 
-    @Option(names = "--raw", description = "Print the bytes of the value and nothing else; for files and pipes.")
+    @Option(names = "--raw", description = "Print only the raw bytes of the value, for files and pipes.")
     private boolean raw;
 
     @Mixin
@@ -56,7 +56,7 @@ final class GetVerb implements Verb {
             if (found.isEmpty()) {
                 throw Complaint.usage(
                                 "there is no key " + form.show(wanted) + " at revision " + at,
-                                "rekindle snapshot ls shows what there is; rekindle snapshot history, what became of it")
+                                "use rekindle snapshot ls to list the keys, or rekindle snapshot history to see this key's changes")
                         .asException();
             }
             if (raw) {

@@ -22,10 +22,10 @@ import picocli.CommandLine.Parameters;
         name = "hashkv",
         header = "Computes etcd's HashKV over the key history of a snapshot.",
         description = {
-            "To compare it with what a live member says (etcdctl endpoint hashkv) or with another file. Equal hashes prove equal keys only at equal revisions and equal compact revisions.",
+            "Use it to compare the snapshot with a live member (etcdctl endpoint hashkv) or with another file. Hashes are comparable only at the same revision and compact revision.",
             "",
-            "With --compact-revision the hash is foretold that a member reports after that compaction, which the snapshot itself"
-                    + " has not seen."
+            "With --compact-revision, it computes the hash that a member reports after that compaction, even if the snapshot"
+                    + " was taken before it."
         },
         footer = {
             "  rekindle snapshot hashkv backup.db",
@@ -35,23 +35,20 @@ final class HashKvVerb implements Verb {
     @Parameters(paramLabel = "FILE", description = "The snapshot, or the db of a stopped member.")
     private Path file = Path.of("");
 
-    @Option(
-            names = "--rev",
-            paramLabel = "N",
-            description = "Hash rows up to this revision (default: the snapshot's own, 0).")
+    @Option(names = "--rev", paramLabel = "N", description = "Hash rows up to this revision (default: 0, the latest).")
     private long revision = SnapshotFile.CURRENT;
 
     @Option(
             names = "--compact-revision",
             paramLabel = "N",
-            description = "As after a compaction at this revision; -1 for none (default: the snapshot's own).")
+            description =
+                    "Assume a compaction at this revision; -1 for none (default: the snapshot's compact revision).")
     private @Nullable Long compactRevision;
 
     @Override
     public void run(Console console) throws Exception {
         if (revision < 0) {
-            throw Complaint.usage(
-                            "--rev " + revision + " is negative", "give a revision from 1, or 0 for the current one")
+            throw Complaint.usage("--rev " + revision + " is negative", "use a positive revision, or 0 for the latest")
                     .asException();
         }
         HashKv hash = LocalSnapshot.read(file, open -> {

@@ -22,8 +22,8 @@ import picocli.CommandLine.Parameters;
 /** {@code rekindle snapshot history}. */
 @Command(
         name = "history",
-        header = "Prints every write and deletion of a key that a snapshot still knows.",
-        description = "Oldest first. What a compaction removed is gone.",
+        header = "Prints the writes and deletions of a key in a snapshot.",
+        description = "Oldest first. Compacted revisions are not available.",
         footer = {
             "  rekindle snapshot history backup.db /registry/a",
             "  rekindle snapshot history backup.db /registry/a --values"

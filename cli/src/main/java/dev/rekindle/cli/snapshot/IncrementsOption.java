@@ -13,7 +13,7 @@ public final class IncrementsOption {
     @Option(
             names = "--ignore-increments",
             description =
-                    "Take a full snapshot of etcd-druid (Full-…) without the events that it has stored afterwards (Incr-…): they are then missing.")
+                    "Use an etcd-druid full snapshot (Full-…) without its later delta snapshots (Incr-…). Their changes are not restored.")
     private boolean ignored;
 
     /**
@@ -31,7 +31,7 @@ public final class IncrementsOption {
                             name + ": " + increments.get().missing(),
                             "",
                             "",
-                            "etcdbrctl restore applies them; to go on without them, give --ignore-increments")
+                            "use etcdbrctl restore to apply them, or pass --ignore-increments to continue without them")
                     .asException();
         }
     }

@@ -35,7 +35,7 @@ enum KeyText {
         } catch (IllegalArgumentException e) {
             throw Complaint.usage(
                             what + " '" + text + "' is not " + form(),
-                            this == TEXT ? String.valueOf(e.getMessage()) : "leave the flag out to give it as text")
+                            this == TEXT ? String.valueOf(e.getMessage()) : "omit the flag to pass it as text")
                     .asException();
         }
     }
@@ -43,8 +43,8 @@ enum KeyText {
     private String form() {
         return switch (this) {
             case TEXT -> "text with escapes";
-            case HEX -> "hexadecimal, though --hex says so";
-            case BASE64 -> "base64, though --base64 says so";
+            case HEX -> "hexadecimal, as --hex requires";
+            case BASE64 -> "base64, as --base64 requires";
         };
     }
 }

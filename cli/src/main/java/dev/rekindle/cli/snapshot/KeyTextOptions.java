@@ -11,10 +11,10 @@ final class KeyTextOptions {
 
     /** At most one of them. */
     static final class Choice {
-        @Option(names = "--hex", description = "Keys and values in hexadecimal, typed and printed.")
+        @Option(names = "--hex", description = "Read and print keys and values in hexadecimal.")
         private boolean hex;
 
-        @Option(names = "--base64", description = "Keys and values in base64, typed and printed.")
+        @Option(names = "--base64", description = "Read and print keys and values in base64.")
         private boolean base64;
     }
 

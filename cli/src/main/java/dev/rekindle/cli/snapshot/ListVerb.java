@@ -26,9 +26,9 @@ import picocli.CommandLine.Parameters;
         name = "ls",
         header = "Lists the live keys of a snapshot.",
         description = {
-            "They come in byte order. Kubernetes' values are recognised and labelled with group, version and kind;"
-                    + " they are not decoded. Keys are printed with escapes where a terminal could not show them; the same"
-                    + " escapes are understood in PREFIX."
+            "Keys are listed in byte order. Kubernetes objects are labelled with group, version and kind,"
+                    + " but not decoded. Unprintable bytes in keys are escaped, and PREFIX accepts the same"
+                    + " escapes."
         },
         footer = {
             "  rekindle snapshot ls backup.db /registry/",
@@ -44,16 +44,16 @@ final class ListVerb implements Verb {
             index = "1",
             arity = "0..1",
             paramLabel = "PREFIX",
-            description = "Only keys that begin with it (default: all).")
+            description = "Only keys with this prefix (default: all).")
     private String prefix = "";
 
     @Mixin
     private final RevisionOption revision = new RevisionOption();
 
-    @Option(names = "--limit", paramLabel = "N", description = "At most so many keys; 0 for all (default).")
+    @Option(names = "--limit", paramLabel = "N", description = "Maximum number of keys; 0 for all (default).")
     private long limit;
 
-    @Option(names = "--after", paramLabel = "KEY", description = "Only keys behind this one: for the next page.")
+    @Option(names = "--after", paramLabel = "KEY", description = "Start after this key, to get the next page.")
     private @Nullable String after;
 
     @ArgGroup
@@ -64,7 +64,7 @@ final class ListVerb implements Verb {
 
     /** At most one of them. */
     static final class Shown {
-        @Option(names = "--keys-only", description = "Print the keys alone, one a line.")
+        @Option(names = "--keys-only", description = "Print only the keys, one per line.")
         private boolean keys;
 
         @Option(names = "--values", description = "Print the values, too.")
@@ -78,7 +78,7 @@ final class ListVerb implements Verb {
     @Override
     public void run(Console console) throws Exception {
         if (limit < 0) {
-            throw Complaint.usage("--limit " + limit + " is negative", "give a positive number, or 0 for all")
+            throw Complaint.usage("--limit " + limit + " is negative", "use a positive number, or 0 for all")
                     .asException();
         }
         KeyText form = keyText.get();
@@ -93,7 +93,7 @@ final class ListVerb implements Verb {
             var output = new RowOutput(open, form, shown == null ? RowDetail.FACTS : shown.detail());
             console.answer(new Listing(output, page, at));
             if (page.more() && console.format() == Format.TEXT) {
-                console.note("note: " + page.rows().size() + " of " + page.matching() + " keys; go on with --after "
+                console.note("note: " + page.rows().size() + " of " + page.matching() + " keys; continue with --after "
                         + ShellWord.quote(output.key(page.rows().getLast())));
             }
             return page;

@@ -21,7 +21,7 @@ import java.util.Optional;
 /** A snapshot in a file that a person named: whatever is wrong with it is told with the file's name in front. */
 final class LocalSnapshot {
     private static final String HOW_TO_TAKE_A_COPY =
-            "if this is the db of a stopped member, which has no SHA-256 at its end, give --allow-missing-hash";
+            "if this is the db file of a stopped member, which has no trailing SHA-256, pass --allow-missing-hash";
 
     private LocalSnapshot() {}
 
@@ -67,7 +67,7 @@ final class LocalSnapshot {
 
     private static void requireFile(Path path) throws CommandFailedException, NoSuchFileException {
         if (path.toString().isEmpty()) {
-            throw Complaint.usage("the name of the snapshot file is empty", "name a file")
+            throw Complaint.usage("the name of the snapshot file is empty", "specify a file")
                     .asException();
         }
         requireNoDirectory(path, "rekindle verify");
@@ -75,10 +75,10 @@ final class LocalSnapshot {
             throw new Complaint(
                             ExitCode.ENVIRONMENT,
                             Reason.SOURCE_NOT_FOUND.toString(),
-                            path + ": is a symbolic link to something that does not exist",
+                            path + ": is a broken symbolic link",
                             "",
                             "",
-                            "check where it leads")
+                            "check the link's target")
                     .asException();
         }
         if (!Files.exists(path)) {
@@ -105,7 +105,7 @@ final class LocalSnapshot {
                             path + ": is a directory",
                             "a file",
                             "a directory",
-                            "name the snapshot file itself, or give the directory to " + command + " "
+                            "specify the snapshot file, or pass the directory to " + command + " "
                                     + OtherCommand.url(path))
                     .asException();
         }

@@ -69,10 +69,9 @@ public final class ManifestFacts {
                 .filter(member -> member.verdict().equals("equal"))
                 .count();
         return switch (source.comparison()) {
-            case "agreed" -> equal + " of " + source.members().size() + " hold the same keys (HashKV), none differs";
-            case "others-differ" -> "others than the source differ; the snapshot is good, they need repair";
-            default ->
-                source.isOfSurvivor() ? "NO QUORUM: nobody could confirm that this data is the newest" : "not compared";
+            case "agreed" -> equal + " of " + source.members().size() + " have the same keys (HashKV), none differs";
+            case "others-differ" -> "other members differ from the source and need repair; the snapshot is valid";
+            default -> source.isOfSurvivor() ? "NO QUORUM: this data may not be the newest" : "not compared";
         };
     }
 }

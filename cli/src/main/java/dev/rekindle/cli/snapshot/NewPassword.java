@@ -32,21 +32,21 @@ final class NewPassword {
             names = "--reset-password-of",
             paramLabel = "USER",
             description =
-                    "Give this user of etcd a new password in the restored data, if nobody knows the one from the time of the backup."
-                            + " It is taken from --password-file, the variable ETCDCTL_PASSWORD, or asked for. Give the same for every member.")
+                    "Set a new password for this etcd user in the restored data, in case the old one is lost."
+                            + " It is read from --password-file or ETCDCTL_PASSWORD, or prompted for. Use the same password for every member.")
     private @Nullable String user;
 
     @Option(
             names = "--password-file",
             paramLabel = "FILE",
-            description = "Holds the new password in its first line; - is stdin.")
+            description = "Read the new password from the first line of FILE; - means stdin.")
     private @Nullable String file;
 
     /** What was asked for; may ask a person for the password. */
     Optional<PasswordReset> reset(MemberPlan member, Console console) throws Exception {
         if (user == null) {
             if (file != null) {
-                throw Complaint.usage("--password-file means nothing without --reset-password-of", "name the user")
+                throw Complaint.usage("--password-file requires --reset-password-of", "specify the user")
                         .asException();
             }
             return Optional.empty();
@@ -62,7 +62,7 @@ final class NewPassword {
     private static CommandFailedException refused(String user, int length) {
         return Complaint.usage(
                         "the new password of " + user + " has " + length + " bytes",
-                        "etcd takes 1 to " + LONGEST + " bytes; choose another")
+                        "etcd accepts 1 to " + LONGEST + " bytes; choose another password")
                 .asException();
     }
 

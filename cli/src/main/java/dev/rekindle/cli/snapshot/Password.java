@@ -20,8 +20,8 @@ record Password(@Nullable String file, String user) {
     String find(Console console) throws Exception {
         return seek(console)
                 .orElseThrow(() -> Complaint.usage(
-                                "no password for etcd user " + user + ", and no terminal to ask on",
-                                "give --password-file, or set " + VARIABLE)
+                                "no password for etcd user " + user + ", and no terminal for a prompt",
+                                "pass --password-file, or set " + VARIABLE)
                         .asException());
     }
 
@@ -33,7 +33,7 @@ record Password(@Nullable String file, String user) {
         // A file of variables may have left a line end behind it.
         Optional<String> variable =
                 Optional.ofNullable(console.environment().get(VARIABLE)).map(TypedText::withoutLineEnd);
-        return variable.isPresent() ? variable : console.askPassword("Password of etcd user " + user);
+        return variable.isPresent() ? variable : console.askPassword("Password for etcd user " + user);
     }
 
     private static String fromFile(String name, Console console) throws Exception {

@@ -58,9 +58,9 @@ record ReportText(SnapshotReport report, KeyCounts keys) {
 
     private String trailer() {
         return switch (report.trailer()) {
-            case VERIFIED -> "SHA-256 of the pages, right";
-            case DIFFERS -> "SHA-256 of other pages";
-            case ABSENT -> "none: a copy of a db";
+            case VERIFIED -> "SHA-256 matches the pages";
+            case DIFFERS -> "SHA-256 does not match the pages";
+            case ABSENT -> "none (a copied db file)";
         };
     }
 

@@ -23,7 +23,7 @@ record RestoreAnswer(RestoreResult result, Path dataDir, String name, OptionalLo
     public void writeText(TextOutput out) throws IOException {
         switch (result) {
             case RestoreResult.AlreadyDone _ ->
-                out.line("already restored: " + dataDir + " bears this restore's name; nothing was changed");
+                out.line("already restored: " + dataDir + " has the same restore ID; nothing was changed");
             case RestoreResult.StartsEmpty(Optional<Path> archived) ->
                 out.line("empty: " + dataDir
                         + archived.map(path -> ", old data in " + path).orElse(""));
@@ -69,8 +69,7 @@ record RestoreAnswer(RestoreResult result, Path dataDir, String name, OptionalLo
                                 + restored.report().sha256())
                 .add("  time", Elapsed.of(total));
         restored.archived().ifPresent(path -> facts.add("  old data", path));
-        facts.add(
-                "  next", "start etcd with --name " + name + " --data-dir " + dataDir + " and the peer URL given here");
+        facts.add("  next", "start etcd with --name " + name + " --data-dir " + dataDir + " and the same peer URL");
         facts.print(out);
     }
 

@@ -38,7 +38,7 @@ import picocli.CommandLine.Option;
 /** Where a snapshot is restored to and as which member, in etcdutl's words, whatever the snapshot comes from. */
 public final class RestoreFlags {
     private static final String HOW_TO_TAKE_A_COPY =
-            "if this is the db of a stopped member, which has no SHA-256 at its end, give --skip-hash-check; what was written in its last moments may be in its log alone";
+            "if this is the db file of a stopped member, which has no trailing SHA-256, pass --skip-hash-check; the member's last writes may exist only in its WAL";
     private static final String DEFAULT_PEER_URL = "http://localhost:2380";
 
     @Option(names = "--data-dir", paramLabel = "DIR", description = "The member's data directory (default: NAME.etcd).")
@@ -68,36 +68,36 @@ public final class RestoreFlags {
     @Option(
             names = "--initial-cluster-token",
             paramLabel = "TOKEN",
-            description = "Makes the new cluster's ids differ from any old one's (default: etcd-cluster).")
+            description = "A new token gives the cluster and its members new IDs (default: etcd-cluster).")
     private String clusterToken = "etcd-cluster";
 
     @Option(
             names = "--bump-revision",
             paramLabel = "N",
-            description = "Raise the revision by N, so that no client has seen a later one; needs --mark-compacted.")
+            description =
+                    "Increase the revision by N, past any revision that clients have seen; requires --mark-compacted.")
     private long bumpRevision;
 
     @Option(
             names = "--mark-compacted",
-            description = "Mark all history as compacted, so that watchers start over; needs --bump-revision.")
+            description = "Mark all history as compacted, so that watchers start over; requires --bump-revision.")
     private boolean markCompacted;
 
     @Option(
             names = "--existing-data",
             paramLabel = "refuse|archive",
-            description =
-                    "What to do with a member that is there: refuse (default), or archive it below DIR/.rekindle.")
+            description = "What to do with existing member data: refuse (default), or archive it in DIR/.rekindle.")
     private ExistingData existingData = ExistingData.REFUSE;
 
     @Option(
             names = "--target-version",
             paramLabel = "X.Y",
-            description = "The etcd that will start from it; a snapshot of a newer one is refused.")
+            description = "The etcd version that will use the data. Snapshots from a newer version are refused.")
     private @Nullable String targetVersion;
 
     @Option(
             names = "--allow-empty",
-            description = "Restore a snapshot to which no key was ever written; usually it is the wrong one.")
+            description = "Allow a snapshot to which no key was ever written, which is usually a mistake.")
     private boolean allowEmpty;
 
     @Mixin
@@ -107,7 +107,7 @@ public final class RestoreFlags {
             names = "--restore-id",
             paramLabel = "ID",
             description =
-                    "Names this restore: where a member already bears this name, nothing is done, and that is well.")
+                    "ID of this restore. If the member was already restored with this ID, exit with 0 and change nothing.")
     private @Nullable String restoreId;
 
     /**
@@ -158,14 +158,14 @@ public final class RestoreFlags {
     private OptionalLong bump() throws CommandFailedException {
         if (bumpRevision < 0 || bumpRevision > RevisionBump.LARGEST) {
             throw Complaint.usage(
-                            "--bump-revision " + bumpRevision + " is not from 0 to " + RevisionBump.LARGEST,
-                            "1000000000 is enough for years")
+                            "--bump-revision " + bumpRevision + " must be between 0 and " + RevisionBump.LARGEST,
+                            "use 1000000000, which covers years of writes")
                     .asException();
         }
         if ((bumpRevision > 0) != markCompacted) {
             throw Complaint.usage(
-                            "--bump-revision and --mark-compacted belong together",
-                            "give both or neither: watchers of the old history must be told that it is gone")
+                            "--bump-revision and --mark-compacted must be used together",
+                            "pass both or neither: without the compaction, watchers do not notice that history was lost")
                     .asException();
         }
         return bumpRevision == 0 ? OptionalLong.empty() : OptionalLong.of(bumpRevision);
@@ -177,12 +177,11 @@ public final class RestoreFlags {
         if (e.reason() == Reason.TARGET_NOT_EMPTY) {
             return complaint
                     .firstSentence()
-                    .withNext("choose another --data-dir, or move the old data aside with --existing-data archive");
+                    .withNext("choose another --data-dir, or archive the old data with --existing-data archive");
         }
         return e.reason() == Reason.EMPTY_KEYSPACE
-                ? complaint.withNext(
-                        "a cluster restored from it would look healthy and hold nothing; if that is what you"
-                                + " want, give --allow-empty")
+                ? complaint.withNext("the restored cluster would look healthy but be empty; if that is what you"
+                        + " want, pass --allow-empty")
                 : complaint;
     }
 

@@ -14,18 +14,18 @@ final class RestoreProgress implements Progress, AutoCloseable {
     RestoreProgress(Console console, String source) {
         this.console = console;
         this.source = source;
-        this.bar = console.progress("looking at the target");
+        this.bar = console.progress("checking the target");
     }
 
     @Override
     public void entered(Step step) {
         bar.begin(
                 switch (step) {
-                    case INSPECT -> "looking at the target";
+                    case INSPECT -> "checking the target";
                     case STREAM -> "restoring " + source;
-                    case PROVE -> "comparing with what was promised";
+                    case PROVE -> "comparing with the expected values";
                     case MATERIALIZE -> "writing the new membership";
-                    case SYNC -> "waiting for the disk";
+                    case SYNC -> "syncing to disk";
                     case PUBLISH -> "publishing";
                 });
     }

@@ -32,7 +32,7 @@ public final class RestoreSource {
     static SnapshotSource of(String source) throws UsageException {
         if (!isUrl(source)) {
             if (source.isEmpty()) {
-                throw new UsageException("the name of the snapshot is empty; name a file or a URL");
+                throw new UsageException("the name of the snapshot is empty; specify a file or a URL");
             }
             return UnpackedSource.of(new FileSource(Path.of(source)));
         }
@@ -40,7 +40,7 @@ public final class RestoreSource {
             return UnpackedSource.of(HttpSource.of(new URI(source), Map.of()));
         } catch (URISyntaxException | IllegalArgumentException _) {
             throw new UsageException(
-                    "the URL of the snapshot is malformed; give https://host/path, quoted against the shell, without user and password");
+                    "the snapshot URL is malformed; use https://host/path, in shell quotes and without user or password");
         }
     }
 
@@ -57,9 +57,9 @@ public final class RestoreSource {
                             ExitCode.SNAPSHOT,
                             "BackupNotVerified",
                             "the manifest of " + manifest.object().key() + " contradicts itself",
-                            "revision " + content.revision() + " in its hash of the keys, too",
+                            "revision " + content.revision() + " in its HashKV as well",
                             "revision " + hash.get().revision(),
-                            "somebody changed it; restore from another backup, and find out who")
+                            "the manifest was modified; restore from another backup and find out who changed it")
                     .asException();
         }
         return new Expectations(

@@ -24,14 +24,14 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
         name = "restore",
-        header = "Makes a member's data directory from a snapshot.",
+        header = "Restores a member's data directory from a snapshot.",
         description = {
-            "Flags and defaults are etcdutl's. The snapshot is proved while it is read;"
-                    + " nothing is visible in the data directory before all of it is proved and synced, then all of it at once."
-                    + " What an interrupted run left is settled by the next one.",
+            "Flags and defaults match etcdutl. The snapshot is verified while it is read."
+                    + " The data appears in the data directory atomically, after it is fully verified and synced."
+                    + " If a run is interrupted, the next run recovers from it.",
             "",
-            "For a cluster of several members run it once for each, with the same snapshot, the same --initial-cluster and the same"
-                    + " --initial-cluster-token; choose a new token for every restore, so that a survivor of the old cluster cannot"
+            "For a multi-member cluster, run it once per member with the same snapshot, --initial-cluster and"
+                    + " --initial-cluster-token. Use a new token for every restore, so that surviving members of the old cluster cannot"
                     + " talk to the new one."
         },
         footer = {
@@ -56,14 +56,13 @@ final class RestoreVerb implements Verb {
     @Option(
             names = "--skip-hash-check",
             description =
-                    "Take a file whose SHA-256 is missing or wrong, such as a copied db. Its structure is proved all the same.")
+                    "Accept a file whose SHA-256 is missing or wrong, such as a copied db file. Its structure is still verified.")
     private boolean skipHashCheck;
 
     @Option(
             names = "--manifest",
             paramLabel = "FILE",
-            description =
-                    "The manifest that the snapshot must match (default: the one beside the file, if there is one).")
+            description = "The manifest that the snapshot must match (default: the one next to the file, if any).")
     private @Nullable Path manifest;
 
     @Mixin
@@ -78,8 +77,8 @@ final class RestoreVerb implements Verb {
     public void run(Console console) throws Exception {
         if (StoreUrl.isOne(source)) {
             throw Complaint.usage(
-                            "this verb reads a file or an http or https URL, and not from a store",
-                            "rekindle restore --from reads a backup from a store, with the same flags")
+                            "this command accepts a file or an http or https URL, not a store URL",
+                            "use rekindle restore --from for a backup in a store, with the same flags")
                     .asException();
         }
         SnapshotSource from = RestoreSource.of(source);

@@ -10,14 +10,13 @@ final class RevisionOption {
     @Option(
             names = "--rev",
             paramLabel = "N",
-            description = "As of this revision, which must not be compacted (default: the snapshot's own, 0).")
+            description = "Read at this revision, which must not be compacted (default: 0, the latest).")
     private long revision = SnapshotFile.CURRENT;
 
     /** The revision that was asked for, as {@code file} counts. */
     long of(SnapshotFile file) throws CommandFailedException {
         if (revision < 0) {
-            throw Complaint.usage(
-                            "--rev " + revision + " is negative", "give a revision from 1, or 0 for the current one")
+            throw Complaint.usage("--rev " + revision + " is negative", "use a positive revision, or 0 for the latest")
                     .asException();
         }
         return revision == SnapshotFile.CURRENT ? file.revision() : revision;

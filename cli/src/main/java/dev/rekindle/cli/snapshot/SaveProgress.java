@@ -18,7 +18,7 @@ public final class SaveProgress implements BackupListener, AutoCloseable {
     public SaveProgress(Console console, String name) {
         this.console = console;
         this.name = name;
-        this.bar = console.progress("asking the members");
+        this.bar = console.progress("checking the members");
     }
 
     @Override
@@ -41,7 +41,8 @@ public final class SaveProgress implements BackupListener, AutoCloseable {
     private void tellOf(long spooled) {
         if (spooled > 0 && !spoolTold) {
             spoolTold = true;
-            console.note("note: the store is slower than --spool-below; the rest waits on disk, so that etcd need not");
+            console.note(
+                    "note: the store is slower than --spool-below; spooling the rest to disk so that etcd does not have to wait");
         }
     }
 

@@ -30,9 +30,9 @@ import picocli.CommandLine.Parameters;
         name = "save",
         header = "Takes a snapshot of a live etcd.",
         description = {
-            "A healthy follower among the endpoints is chosen, never a learner or a member that lags. The"
-                    + " snapshot is proved while it streams, and compared with every member's HashKV. FILE appears complete or not"
-                    + " at all, and FILE.manifest.json after it; neither is ever replaced."
+            "Prefers a healthy follower among the endpoints, and never uses a learner or a lagging member. The"
+                    + " snapshot is verified while it streams and compared with every member's HashKV. FILE is created"
+                    + " atomically, then FILE.manifest.json. Existing files are never overwritten."
         },
         footer = {
             "  rekindle snapshot save --endpoints http://127.0.0.1:2379 new.db",
@@ -45,7 +45,7 @@ final class SaveVerb implements Verb {
     /** Begins names that the file store keeps for itself. */
     private static final String RESERVED = ".rekindle-";
 
-    @Parameters(paramLabel = "FILE", description = "Where to put the snapshot; must not exist yet.")
+    @Parameters(paramLabel = "FILE", description = "The file to write; must not exist.")
     private Path file = Path.of("");
 
     @Mixin
@@ -55,12 +55,12 @@ final class SaveVerb implements Verb {
             names = "--timeout",
             paramLabel = "TIME",
             converter = TimeConverter.class,
-            description = "How long the stream may take, such as 90s, 10m, 2h (default: 1h).")
+            description = "Timeout for the snapshot stream, such as 90s, 10m or 2h (default: 1h).")
     private Duration timeout = StreamLimits.DEFAULTS.deadline();
 
     @Option(
             names = "--no-compare",
-            description = "Do not ask every member for its HashKV, which makes each read its whole database.")
+            description = "Skip the HashKV comparison, which makes every member read its whole database.")
     private boolean notCompared;
 
     @Mixin
@@ -88,7 +88,7 @@ final class SaveVerb implements Verb {
         try (var progress = new SaveProgress(console, String.valueOf(file.getFileName()))) {
             saved = new SnapshotSave(progress, InstantSource.system()).run(request);
         } catch (SnapshotCorruptException e) {
-            throw Diagnosis.ofSnapshot("the snapshot that etcd streams", e).asException();
+            throw Diagnosis.ofSnapshot("the snapshot from etcd", e).asException();
         }
         console.answer(new SaveAnswer(saved));
     }
@@ -96,17 +96,18 @@ final class SaveVerb implements Verb {
     private void requireName() throws CommandFailedException {
         Path name = file.getFileName();
         if (name == null || name.toString().isEmpty()) {
-            throw Complaint.usage("FILE names no file", "give the file to write")
+            throw Complaint.usage("FILE has no file name", "specify the file to write")
                     .asException();
         }
         if (name.toString().startsWith(RESERVED)) {
-            throw Complaint.usage("names that begin with " + RESERVED + " are kept for uploads", "choose another name")
+            throw Complaint.usage(
+                            "names that start with " + RESERVED + " are reserved for uploads", "choose another name")
                     .asException();
         }
         try {
             var _ = new ObjectKey(name.toString());
         } catch (IllegalArgumentException e) {
-            throw Complaint.usage("FILE cannot be used as a name: " + e.getMessage(), "choose another name")
+            throw Complaint.usage("FILE is not a valid name: " + e.getMessage(), "choose another name")
                     .asException();
         }
     }

@@ -18,7 +18,7 @@ record Scan(SnapshotReport report, KeyCounts keys) {
 
     /** Proves the file. */
     static Scan of(SnapshotFile file, Path path, TrailerPolicy trailer, Console console) throws IOException {
-        try (var progress = console.progress("proving " + path.getFileName())) {
+        try (var progress = console.progress("verifying " + path.getFileName())) {
             SnapshotReport report = file.scan(
                     ScanOptions.snapshot().trailer(trailer).collectingRows(ROW_BUDGET_BYTES),
                     (done, total) -> progress.update(done, OptionalLong.of(total)));
@@ -42,7 +42,7 @@ record Scan(SnapshotReport report, KeyCounts keys) {
         try (var _ = console.progress("hashing keys")) {
             return file.hashKv(SnapshotFile.CURRENT);
         } catch (dev.rekindle.snapshot.RevisionUnavailableException impossible) {
-            throw new IllegalStateException("the current revision is always there", impossible);
+            throw new IllegalStateException("the current revision is always available", impossible);
         }
     }
 }

@@ -7,9 +7,9 @@ import picocli.CommandLine.Command;
 /** {@code rekindle snapshot}, which needs a verb. */
 @Command(
         name = "snapshot",
-        synopsisSubcommandLabel = "VERB",
-        header = "Takes, proves, restores and looks into snapshots.",
-        description = "A snapshot is the file that etcd streams: its database and, at the end, the SHA-256 of it.",
+        synopsisSubcommandLabel = "COMMAND",
+        header = "Saves, verifies, restores and inspects snapshot files.",
+        description = "A snapshot is the file that etcd streams: its database, followed by the database's SHA-256.",
         footer = {"  rekindle snapshot verify backup.db", "  rekindle snapshot ls backup.db /registry/secrets/"})
 public final class SnapshotCommand {
     private SnapshotCommand() {}

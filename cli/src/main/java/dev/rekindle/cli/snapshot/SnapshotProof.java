@@ -28,12 +28,12 @@ final class SnapshotProof {
         step(
                 "length",
                 report.size() + " bytes: " + report.pages() + " pages of " + report.pageSize()
-                        + ", as the first page says"
+                        + ", as recorded in the meta page"
                         + (report.trailer() == Trailer.ABSENT ? "" : ", and 32 bytes of SHA-256"));
         if (report.trailer() == Trailer.VERIFIED) {
-            step("trailer", "the SHA-256 behind the pages is that of the pages");
+            step("trailer", "the trailing SHA-256 matches the pages");
         }
-        step("structure", "every page in use: its number, type and bounds, keys ascending, referenced once");
+        step("structure", "every page in use has a valid number, type and bounds, sorted keys and one reference");
         step("history", "revisions ascend to " + report.revision() + "; members, leases, alarms and users can be read");
     }
 
@@ -42,7 +42,7 @@ final class SnapshotProof {
         if (!expected.equalsIgnoreCase(report.sha256())) {
             throw differs(Reason.DIGEST_MISMATCH, "SHA-256 of the file", expected, report.sha256());
         }
-        step("digest", "SHA-256 of the whole file is the one given");
+        step("digest", "the file's SHA-256 matches --sha256");
     }
 
     /** Compares all that the manifest says, HashKV included. */
@@ -50,9 +50,13 @@ final class SnapshotProof {
         List<Difference> differences = choice.manifest().verify(report);
         if (!differences.isEmpty()) {
             Difference first = differences.getFirst();
-            throw differs(reason(first), "by " + choice.path() + ", " + first.field(), first.expected(), first.found());
+            throw differs(
+                    reason(first),
+                    "according to " + choice.path() + ", " + first.field(),
+                    first.expected(),
+                    first.found());
         }
-        step("manifest", choice.path() + ": size, SHA-256, revisions, counts, versions and cluster are this file's");
+        step("manifest", choice.path() + ": size, SHA-256, revisions, counts, versions and cluster match");
         if (choice.manifest().snapshot().hashKv().isPresent()) {
             compareHashKv(choice.manifest().snapshot().hashKv().get(), open);
         }
@@ -78,7 +82,7 @@ final class SnapshotProof {
         if (!wanted.equals(found)) {
             throw differs(Reason.HASH_KV_MISMATCH, "HashKV", wanted, found);
         }
-        step("hashkv", "HashKV of all keys is the manifest's: " + wanted);
+        step("hashkv", "HashKV matches the manifest: " + wanted);
     }
 
     private void step(String name, String proved) {
@@ -102,7 +106,7 @@ final class SnapshotProof {
                         file + ": this is not the expected snapshot: " + what + " differs",
                         expected,
                         found,
-                        "the file is sound in itself, but another one was promised; use the one that belongs to it")
+                        "the file is a valid snapshot, but a different one; use the snapshot that matches the digest or manifest")
                 .asException();
     }
 }

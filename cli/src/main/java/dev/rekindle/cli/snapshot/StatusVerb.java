@@ -20,12 +20,12 @@ import picocli.CommandLine.Parameters;
 /** {@code rekindle snapshot status}. */
 @Command(
         name = "status",
-        header = "Says what a snapshot holds, in the words of etcdutl.",
+        header = "Prints the status of a snapshot, like etcdutl.",
         description = {
-            "The values are those of etcdutl 3.6 and later: hash, revision, live keys, size, storage version. The whole"
-                    + " file is proved on the way, in one pass; -v prints all that was seen.",
+            "The values match etcdutl 3.6 and later: hash, revision, live keys, size, storage version. The whole"
+                    + " file is verified in the same pass. Use -v for all details.",
             "",
-            "Takes a copy of a stopped member's db as well, which has no SHA-256 at its end."
+            "Also accepts a copy of a stopped member's db file, which has no trailing SHA-256."
         },
         footer = {
             "  rekindle snapshot status backup.db",

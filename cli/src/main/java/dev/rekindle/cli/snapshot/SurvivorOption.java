@@ -12,8 +12,8 @@ public final class SurvivorOption {
     @Option(
             names = "--without-quorum",
             description =
-                    "Save the one member that --endpoints names, though the cluster has lost its quorum and nobody can confirm that its data is"
-                            + " the newest. The manifest says so, and no command takes such a backup by itself.")
+                    "Save the single member in --endpoints even though the cluster has lost quorum. Its data may not be"
+                            + " the newest. The manifest records this, and such a backup is never selected automatically.")
     private boolean withoutQuorum;
 
     /**
@@ -27,8 +27,8 @@ public final class SurvivorOption {
         }
         if (endpoints.size() != 1) {
             throw Complaint.usage(
-                            "--without-quorum saves one member, and --endpoints names " + endpoints.size(),
-                            "name the one with the highest revision; without the option the command says which that is")
+                            "--without-quorum saves one member, but --endpoints lists " + endpoints.size(),
+                            "pass only the member with the highest revision; run without --without-quorum to find it")
                     .asException();
         }
         return options.ofSurvivor();

@@ -11,7 +11,8 @@ public final class TimeConverter implements ITypeConverter<Duration> {
     public Duration convert(String text) {
         Duration time = any(text);
         if (!time.isPositive()) {
-            throw new TypeConversionException("'" + text + "' is no time at all; write 90s, 10m or 2h");
+            throw new TypeConversionException(
+                    "'" + text + "' is not a positive duration; use a value such as 90s, 10m or 2h");
         }
         return time;
     }

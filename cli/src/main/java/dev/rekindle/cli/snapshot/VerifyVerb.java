@@ -23,12 +23,12 @@ import picocli.CommandLine.Parameters;
 /** {@code rekindle snapshot verify}. */
 @Command(
         name = "verify",
-        header = "Proves a snapshot and lists what was proved.",
+        header = "Verifies a snapshot and lists the checks that passed.",
         description = {
-            "Ends with 20 if anything is wrong with it.",
+            "Exits with 20 if a check fails.",
             "",
-            "A sound snapshot can still be another one than was taken: with --sha256, or with the manifest that snapshot save wrote, that is"
-                    + " ruled out, too. A manifest beside the file (FILE.manifest.json) is found by itself."
+            "A valid snapshot can still be the wrong one. To rule that out, pass --sha256 or the manifest that snapshot save"
+                    + " wrote. A manifest next to the file (FILE.manifest.json) is used automatically."
         },
         footer = {
             "  rekindle snapshot verify backup.db",
@@ -41,24 +41,24 @@ final class VerifyVerb implements Verb {
     @Parameters(paramLabel = "FILE", description = "The snapshot.")
     private Path file = Path.of("");
 
-    @Option(names = "--sha256", paramLabel = "HEX", description = "What the SHA-256 of the whole file must be.")
+    @Option(names = "--sha256", paramLabel = "HEX", description = "Expected SHA-256 of the whole file.")
     private @Nullable String sha256;
 
     @Option(
             names = "--manifest",
             paramLabel = "FILE",
-            description = "The manifest to compare with (default: the one beside the snapshot, if there is one).")
+            description = "The manifest to compare with (default: the one next to the snapshot, if any).")
     private @Nullable Path manifest;
 
     @Option(
             names = "--allow-missing-hash",
-            description = "Take a copy of a stopped member's db, which has no SHA-256 at its end.")
+            description = "Accept a copy of a stopped member's db file, which has no trailing SHA-256.")
     private boolean hashMayBeMissing;
 
     @Override
     public void run(Console console) throws Exception {
         if (sha256 != null && !SHA256.matcher(sha256).matches()) {
-            throw Complaint.usage("--sha256 is not 64 hexadecimal digits", "give what sha256sum printed")
+            throw Complaint.usage("--sha256 is not 64 hexadecimal digits", "pass the digest that sha256sum prints")
                     .asException();
         }
         Verdict verdict = LocalSnapshot.read(file, open -> {
@@ -99,10 +99,10 @@ final class VerifyVerb implements Verb {
                 out.line("");
             }
             String which = switch (binding) {
-                case PROMISED -> " and the one that was promised";
-                case NONE -> "; nothing at hand says which one it must be (--sha256, --manifest)";
+                case PROMISED -> " and is the expected one";
+                case NONE -> "; pass --sha256 or --manifest to check which snapshot it is";
             };
-            out.line("sound: " + file + " is a whole snapshot at revision "
+            out.line("sound: " + file + " is a valid snapshot at revision "
                     + scan.report().revision() + " with " + scan.keys().readable() + " live keys" + which);
         }
 

@@ -29,9 +29,9 @@ import picocli.CommandLine.Option;
         name = "backup",
         header = "Backs up a live etcd to a store.",
         description = {
-            "The snapshot streams from a healthy follower through its proof into the store; nothing is spooled unless --spool says where, and nothing is"
-                    + " visible before all of it is proved, compared with every member and read back. The object is NAME-TIME.db, its manifest comes last, and"
-                    + " neither ever replaces anything."
+            "The snapshot is verified while it streams from a healthy follower to the store; it is spooled to disk only with --spool. The backup becomes"
+                    + " visible only after it is fully verified, compared with every member and read back. The object is named NAME-TIME.db, and its manifest is"
+                    + " written last. Existing objects are never overwritten."
         },
         footer = {
             "  rekindle backup --endpoints http://127.0.0.1:2379 --to s3://backups/prod/",
@@ -52,14 +52,14 @@ final class BackupVerb implements Verb {
             names = "--spool",
             paramLabel = "DIR",
             description =
-                    "Where the rest of a snapshot waits when the store is slow, so that etcd need not; needs room for all of it.")
+                    "If the store is slow, buffer the rest of the snapshot in DIR so that etcd does not have to wait. Needs space for a whole snapshot.")
     private @Nullable Path spoolDirectory;
 
     @Option(
             names = "--spool-below",
             paramLabel = "RATE",
             converter = RateConverter.class,
-            description = "A store is slow that stays below this for two seconds (default: 20MB/s).")
+            description = "The store counts as slow when it stays below RATE for two seconds (default: 20MB/s).")
     private @Nullable Long spoolBelow;
 
     @Mixin
@@ -83,7 +83,7 @@ final class BackupVerb implements Verb {
                 var progress = new SaveProgress(console, request.keys().object().name())) {
             result = new BackupPipeline(store, signer, progress, clock).run(request);
         } catch (SnapshotCorruptException e) {
-            throw Diagnosis.ofSnapshot("the snapshot that etcd streams", e).asException();
+            throw Diagnosis.ofSnapshot("the snapshot from etcd", e).asException();
         }
         console.answer(new BackupAnswer(place.below(""), result));
     }
@@ -91,7 +91,7 @@ final class BackupVerb implements Verb {
     private Optional<Spool> spool() throws CommandFailedException {
         if (spoolDirectory == null) {
             if (spoolBelow != null) {
-                throw Complaint.usage("--spool-below says when to spool, but not where", "add --spool /var/tmp")
+                throw Complaint.usage("--spool-below requires --spool", "add --spool /var/tmp")
                         .asException();
             }
             return Optional.empty();
@@ -99,7 +99,7 @@ final class BackupVerb implements Verb {
         try {
             return Optional.of(new Spool(spoolDirectory, spoolBelow == null ? Spool.USUAL_FLOOR : spoolBelow));
         } catch (IllegalArgumentException e) {
-            throw Complaint.usage("--spool: " + e.getMessage(), "name a directory on a disk with room for the backup")
+            throw Complaint.usage("--spool: " + e.getMessage(), "use a directory with enough free space for the backup")
                     .asException();
         }
     }

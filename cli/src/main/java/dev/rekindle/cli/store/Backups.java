@@ -60,8 +60,8 @@ public final class Backups {
             CatalogueEntry entry = catalogue
                     .newestVerified()
                     .orElseThrow(() -> missing(
-                                    url + " holds no verified backup",
-                                    "see what is there: rekindle list, with the same URL")
+                                    url + " contains no verified backup",
+                                    "run rekindle list with the same URL to see its contents")
                             .asException());
             List<Taken> taken = CatalogueEntry.taken(catalogue.entries());
             Optional<String> doubt = TwoClusters.ofNewest(taken)
@@ -73,8 +73,8 @@ public final class Backups {
             catalogue.entries().stream()
                     .takeWhile(newer -> !newer.equals(entry))
                     .filter(newer -> !newer.state().isBystander())
-                    .forEach(newer -> console.note(
-                            "note: passed over " + newer.key() + ", which is newer: " + newer.explanation()));
+                    .forEach(newer ->
+                            console.note("note: skipped " + newer.key() + ", which is newer: " + newer.explanation()));
             return found(store, entry);
         } catch (CommandFailedException | IOException | RuntimeException e) {
             store.close();
@@ -89,7 +89,7 @@ public final class Backups {
         try {
             Optional<CatalogueEntry> entry = new CatalogueReader(store, verifier).readOne(opened.key());
             if (entry.isEmpty() && BackupKeys.isManifest(opened.key())) {
-                throw missing(url + " names a manifest, and no backup", "name the object beside it")
+                throw missing(url + " is a manifest, not a backup", "specify the backup object next to it")
                         .asException();
             }
             if (entry.isEmpty()) {
@@ -111,11 +111,11 @@ public final class Backups {
             throw new Complaint(
                             ExitCode.SNAPSHOT,
                             "BackupNotVerified",
-                            store.location() + entry.key() + " has no manifest that says what it must be: "
+                            store.location() + entry.key() + " has no manifest to verify it against: "
                                     + entry.explanation(),
                             "",
                             "",
-                            "if another tool has taken it, give --without-manifest, or restore it as a file: rekindle snapshot restore")
+                            "if another tool created it, pass --without-manifest, or restore it as a file with rekindle snapshot restore")
                     .asException();
         }
         throw new Complaint(
@@ -125,7 +125,7 @@ public final class Backups {
                         "",
                         "",
                         entry.signatureCheck() instanceof SignatureCheck.BadSignature
-                                ? "check that --verify-key is the key that signs your backups: rekindle list with it shows which can be trusted"
+                                ? "check that --verify-key matches the key that signs your backups; rekindle list --verify-key shows the trusted ones"
                                 : "restore from another backup: rekindle list shows which are complete")
                 .asException();
     }
@@ -134,10 +134,10 @@ public final class Backups {
         return new Complaint(
                 ExitCode.USAGE,
                 "BackupAmbiguous",
-                "which backup in " + url + " is meant? " + doubt,
+                "the latest backup in " + url + " is ambiguous: " + doubt,
                 "",
                 "",
-                "name the backup or its directory: rekindle list shows them all; let each cluster have a directory of its own");
+                "specify the backup or its directory (see rekindle list), and use a separate directory for each cluster");
     }
 
     private static Complaint missing(String what, String next) {

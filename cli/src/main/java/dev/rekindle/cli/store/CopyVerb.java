@@ -34,11 +34,11 @@ import picocli.CommandLine.Parameters;
 /** {@code rekindle copy}. */
 @Command(
         name = "copy",
-        header = "Copies a backup from one store to another, proved on the way.",
+        header = "Copies a backup to another store and verifies it.",
         description = {
-            "The bytes go through the proof once and appear at TO when they are what the manifest says, its copy last. Nothing is spooled and nothing"
-                    + " is replaced. A signature does not hold for a copy, which has another key: say with which key to sign anew,"
-                    + " or that it may go."
+            "The backup is verified while it streams and appears at TO only if it matches its manifest, which is copied last. Nothing is spooled or"
+                    + " overwritten. A signature covers the object key, so it is not valid for the copy: sign the copy with --sign-key,"
+                    + " or pass --drop-signature."
         },
         footer = {
             "  rekindle copy s3://backups/prod/nightly-20261126T020000Z.db gs://offsite/prod/",
@@ -51,7 +51,7 @@ final class CopyVerb implements Verb {
     @Parameters(
             index = "0",
             paramLabel = "FROM",
-            description = "A backup, or a directory, of which the newest is taken.")
+            description = "A backup, or a directory to copy the newest backup from.")
     private String from = "";
 
     @Parameters(index = "1", paramLabel = "TO", description = "A directory, or the object to write.")
@@ -63,7 +63,8 @@ final class CopyVerb implements Verb {
     @Option(
             names = "--sign-key",
             paramLabel = "FILE",
-            description = "Sign the copy with this private key (rekindle key generate --signing); with --verify-key.")
+            description =
+                    "Sign the copy with this private key (rekindle key generate --signing); requires --verify-key.")
     private @Nullable Path signKey;
 
     @Option(names = "--drop-signature", description = "Leave the copy unsigned.")
@@ -96,8 +97,8 @@ final class CopyVerb implements Verb {
             if (e.reason() == CopyException.Reason.SIGNATURE && signature instanceof CopySignature.Refuse) {
                 throw Complaint.usage(
                                 Place.parse(from)
-                                        + " is signed, and its signature does not hold for a copy, which has another key",
-                                "check it with --verify-key and sign the copy with --sign-key, or give"
+                                        + " is signed, and the signature is not valid for a copy, which has a different object key",
+                                "check it with --verify-key and sign the copy with --sign-key, or pass"
                                         + " --drop-signature")
                         .asException();
             }
@@ -114,8 +115,8 @@ final class CopyVerb implements Verb {
                 || !BackupKeys.encoding(target.key()).equals(BackupKeys.encoding(source))) {
             target.store().close();
             throw Complaint.usage(
-                            target.key().name() + " is no name for a copy of " + source.name(),
-                            "end it with " + suffix + ", or name a directory, which ends with '/'")
+                            target.key().name() + " is not a valid name for a copy of " + source.name(),
+                            "end it with " + suffix + ", or specify a directory ending in '/'")
                     .asException();
         }
     }
@@ -130,8 +131,8 @@ final class CopyVerb implements Verb {
         if (signKey != null) {
             if (dropSignature || verifier.isEmpty()) {
                 throw Complaint.usage(
-                                "--sign-key needs --verify-key, and not --drop-signature",
-                                "name the key that the source is signed with")
+                                "--sign-key requires --verify-key and cannot be combined with --drop-signature",
+                                "pass the public key of the source's signer with --verify-key")
                         .asException();
             }
             return new CopySignature.Replace(verifier.get(), ManifestSigner.of(signKey));
@@ -146,8 +147,8 @@ final class CopyVerb implements Verb {
             out.line("  " + ByteSize.of(result.stored().size()) + ", SHA-256 "
                     + result.manifest().object().sha256() + ", "
                     + switch (result.proof()) {
-                        case SNAPSHOT -> "proved to be the snapshot that its manifest describes";
-                        case BYTES -> "size and digest are its manifest's; what is inside was not looked into";
+                        case SNAPSHOT -> "verified against its manifest";
+                        case BYTES -> "size and digest match its manifest; the content was not verified";
                     });
         }
 

@@ -6,11 +6,11 @@ import picocli.CommandLine.Command;
 /** {@code rekindle key}, which needs a verb. */
 @Command(
         name = "key",
-        synopsisSubcommandLabel = "VERB",
-        header = "Makes keys to encrypt and to sign backups.",
+        synopsisSubcommandLabel = "COMMAND",
+        header = "Generates keys for encrypting and signing backups.",
         description = {
-            "Encrypted, a backup can be read only by its recipients, each with a key of their own. Signed, it can be told from one that somebody else"
-                    + " put there. Each has pairs of keys of its own:",
+            "An encrypted backup can be read only with the private key of one of its recipients. A signature shows that a backup is yours and was not"
+                    + " planted by someone else. Encryption and signatures use separate key pairs:",
             "",
             "              the private key    the public key",
             "  encryption  --decrypt-key      --recipient",

@@ -27,16 +27,16 @@ import picocli.CommandLine.Option;
 /** {@code rekindle key generate}. */
 @Command(
         name = "generate",
-        header = "Makes a pair of keys.",
+        header = "Generates a key pair.",
         description = {
-            "For a recipient of encrypted backups: a backup is encrypted for the public keys of at least two (--recipient), usually the operator and"
-                    + " an escrow that is kept offline. Whoever has one of the private keys can restore it (--decrypt-key); without"
-                    + " any, nobody can.",
+            "By default the pair is for encryption. A backup is encrypted for at least two public keys (--recipient), usually the operator's key and"
+                    + " an escrow key that is kept offline. Any one of the private keys can restore it (--decrypt-key). If all of them"
+                    + " are lost, the backup cannot be restored.",
             "",
-            "With --signing for signatures: who makes backups signs them with the private key (--sign-key), who restores checks them with the"
-                    + " public one (--verify-key).",
+            "With --signing the pair is for signatures. Backups are signed with the private key (--sign-key) and checked with the"
+                    + " public key (--verify-key).",
             "",
-            "Neither file is ever replaced."
+            "Existing files are never overwritten."
         },
         footer = {
             "  rekindle key generate --private operator.key --public operator.pub",
@@ -48,13 +48,13 @@ final class KeyGenerateVerb implements Verb {
             names = "--private",
             paramLabel = "FILE",
             required = true,
-            description = "Where to put the private key, mode 0600.")
+            description = "File for the private key, created with mode 0600.")
     private Path privateFile = Path.of("");
 
-    @Option(names = "--public", paramLabel = "FILE", required = true, description = "Where to put the public key.")
+    @Option(names = "--public", paramLabel = "FILE", required = true, description = "File for the public key.")
     private Path publicFile = Path.of("");
 
-    @Option(names = "--signing", description = "Make a pair that signs (Ed25519, PEM) instead of a recipient's.")
+    @Option(names = "--signing", description = "Generate signing keys (Ed25519, PEM) instead of encryption keys.")
     private boolean signing;
 
     @Override
@@ -85,10 +85,10 @@ final class KeyGenerateVerb implements Verb {
             throw new Complaint(
                             ExitCode.TARGET,
                             "KeyExists",
-                            file + " exists and is never replaced",
+                            file + " already exists and will not be overwritten",
                             "",
                             "",
-                            "choose another name: a lost key is a lost backup")
+                            "choose another name; existing backups may depend on this key")
                     .asException();
         } catch (IOException e) {
             throw Diagnosis.of(e).during("writing " + file).asException();
@@ -98,11 +98,11 @@ final class KeyGenerateVerb implements Verb {
     /** What a pair is for, and what to do with its halves. */
     private enum Purpose {
         ENCRYPTION(
-                "keep it, and keep it secret: it reads every backup made for it (--decrypt-key)",
+                "keep it safe and secret: it decrypts every backup encrypted for it (--decrypt-key)",
                 "for rekindle backup --recipient"),
         SIGNING(
-                "keep it secret: who has it can sign (rekindle backup --sign-key)",
-                "for everybody who is to check signatures (--verify-key)");
+                "keep it secret: anyone who has it can sign (rekindle backup --sign-key)",
+                "for checking signatures (--verify-key)");
 
         private final String ofPrivate;
         private final String ofPublic;

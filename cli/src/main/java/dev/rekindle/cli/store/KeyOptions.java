@@ -16,8 +16,7 @@ public final class KeyOptions {
     @Option(
             names = "--decrypt-key",
             paramLabel = "FILE",
-            description =
-                    "Decrypt: the private key of a recipient (the other half of a --recipient). May be given several times.")
+            description = "Decrypt with this private key, which belongs to a --recipient. Can be repeated.")
     private List<Path> files = List.of();
 
     /** Whether any is named. */

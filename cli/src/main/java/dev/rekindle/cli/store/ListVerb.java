@@ -29,13 +29,13 @@ import picocli.CommandLine.Parameters;
 /** {@code rekindle list}. */
 @Command(
         name = "list",
-        header = "Lists the backups in a store, and whatever else lies among them.",
+        header = "Lists the backups and other objects in a store.",
         description = {
-            "Newest first. A backup is an object and the manifest that describes it; an object without a manifest, a manifest without its object,"
-                    + " a manifest of another object and foreign objects are each named.",
+            "Newest first. A backup consists of an object and its manifest. The list also shows objects without a manifest, manifests without an object,"
+                    + " mismatched manifests and unrelated (foreign) objects.",
             "",
-            "TAKEN is when the snapshot began to stream, by its manifest; the name has the time when the command began. SIZE is that of the object,"
-                    + " as stored."
+            "TAKEN is when the snapshot stream started, according to the manifest; the time in the name is when the command started. SIZE is the size of"
+                    + " the stored object."
         },
         footer = {
             "  rekindle list s3://backups/prod/",
@@ -43,7 +43,7 @@ import picocli.CommandLine.Parameters;
             "  rekindle list -o json file:///var/backups/"
         })
 final class ListVerb implements Verb {
-    @Parameters(paramLabel = "URL", description = "The directory of the backups: s3://…, gs://… or file:///….")
+    @Parameters(paramLabel = "URL", description = "The backup directory: s3://…, gs://… or file:///….")
     private String url = "";
 
     @Mixin
@@ -81,13 +81,13 @@ final class ListVerb implements Verb {
                         entry.key() + (entry.verified() ? "" : "  (" + entry.explanation() + ")"));
             }
             for (String name : catalogue.unnameable()) {
-                table.row("-", "-", "-", "NOT VERIFIED", name + "  (no name that a backup can have)");
+                table.row("-", "-", "-", "NOT VERIFIED", name + "  (not a valid backup name)");
             }
             table.end();
             out.line("");
             out.line(summary(catalogue.summary()));
             if (catalogue.entries().isEmpty()) {
-                out.line("nothing lies there; is the path right?");
+                out.line("the directory is empty; check the path");
             }
         }
 
@@ -121,11 +121,11 @@ final class ListVerb implements Verb {
                     .filter(entry -> entry.restorable() && entry.isOfSurvivor())
                     .count());
             add(clauses, survivors, "saved without a quorum");
-            add(clauses, summary.suspect() - survivors, "not to be trusted");
-            add(clauses, summary.incomplete(), "without a manifest that fits");
+            add(clauses, summary.suspect() - survivors, "not trusted");
+            add(clauses, summary.incomplete(), "without a matching manifest");
             add(clauses, summary.manifestsWithoutObject(), "manifests without their object");
             add(clauses, summary.foreign(), "foreign");
-            clauses.add(ByteSize.of(summary.bytes()) + " in all");
+            clauses.add(ByteSize.of(summary.bytes()) + " in total");
             return String.join(", ", clauses);
         }
 

@@ -24,8 +24,8 @@ public final class OtherToolOptions {
     @Option(
             names = "--without-manifest",
             description =
-                    "Take a snapshot that another tool has stored, packed or not, which has no manifest. It is proved in itself (etcd's SHA-256, every page,"
-                            + " the order of all keys); nobody can say which etcd it is of.")
+                    "Accept a snapshot from another tool, compressed or not, that has no manifest. Its integrity is verified (etcd's SHA-256, every page,"
+                            + " key order), but not which cluster it came from.")
     private boolean withoutManifest;
 
     @Mixin
@@ -44,8 +44,8 @@ public final class OtherToolOptions {
         }
         if (place.isDirectory()) {
             throw Complaint.usage(
-                            "--without-manifest takes one object, and " + place + " is a directory",
-                            "name the object: rekindle list shows what is there")
+                            "--without-manifest requires a single object, but " + place + " is a directory",
+                            "specify the object; rekindle list shows the directory's contents")
                     .asException();
         }
         StoreUrl.Opened opened = Place.object(place, console);
@@ -59,8 +59,8 @@ public final class OtherToolOptions {
             }
             if (trust.given()) {
                 throw Complaint.usage(
-                                place + " has no manifest, and so no signature that --verify-key could check",
-                                "leave --verify-key out if you trust whoever could write there")
+                                place + " has no manifest, so there is no signature for --verify-key to check",
+                                "omit --verify-key if you trust everyone with write access to the store")
                         .asException();
             }
             increments.requireNone(opened.key().name(), beside(store, opened.key()));

@@ -51,8 +51,8 @@ final class OtherToolsSnapshot {
             return new Verdict(
                     key,
                     Soundness.SOUND,
-                    "every byte proved in itself, revision " + scanner.finish().revision()
-                            + "; without a manifest nobody can say which etcd it is of");
+                    "every byte verified, revision " + scanner.finish().revision()
+                            + "; the source cluster is unknown without a manifest");
         } catch (SnapshotCorruptException | SnapshotRefusedException e) {
             return new Verdict(key, Soundness.NOT_SOUND, String.valueOf(e.getMessage()));
         } catch (RestoreException e) {

@@ -11,7 +11,7 @@ import java.io.IOException;
 
 /** A store's URL on the command line. */
 public final class Place {
-    private static final String FORMS = "write s3://bucket/path/, gs://bucket/path/ or file:///path/";
+    private static final String FORMS = "use s3://bucket/path/, gs://bucket/path/ or file:///path/";
 
     private Place() {}
 

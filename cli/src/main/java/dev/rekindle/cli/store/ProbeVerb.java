@@ -21,10 +21,10 @@ import picocli.CommandLine.Parameters;
 /** {@code rekindle probe}. */
 @Command(
         name = "probe",
-        header = "Tells what a store can and cannot do.",
+        header = "Checks whether a store is suitable for backups.",
         description = {
-            "Writes, reads, lists and deletes an object of its own below URL, tries whether a taken name is refused in one step, and asks what the"
-                    + " store tells of itself. Ends with 0 if backups are safe there, with 30 if not."
+            "Writes, reads, lists and deletes a test object under URL, checks that the store atomically refuses to overwrite it, and reads the"
+                    + " store's settings. Exits with 0 if backups are safe there, otherwise with 30."
         },
         footer = {
             "  rekindle probe s3://backups/prod/?region=eu-west-1",
@@ -52,10 +52,10 @@ final class ProbeVerb implements Verb {
             throw new Complaint(
                             ExitCode.TARGET,
                             "StoreUnfit",
-                            probe.location() + " is not fit for backups",
+                            probe.location() + " is not suitable for backups",
                             "",
                             "",
-                            "mend what the table calls bad")
+                            "fix the checks marked bad")
                     .asException();
         }
     }
@@ -63,7 +63,7 @@ final class ProbeVerb implements Verb {
     private record Findings(StoreProbe probe) implements Answer {
         @Override
         public void writeText(TextOutput out) throws IOException {
-            var table = new Table(out, Column.left("CHECK"), Column.left("VERDICT"), Column.left("WHAT WAS FOUND"));
+            var table = new Table(out, Column.left("CHECK"), Column.left("VERDICT"), Column.left("DETAILS"));
             for (Finding finding : probe.findings()) {
                 table.row(spelled(finding.check()), spelled(finding.verdict()), finding.detail());
             }

@@ -50,8 +50,8 @@ record PruneAnswer(String location, RetentionPlan plan, Optional<PruneReport> re
         }
         out.line(summary());
         if (swept > 0) {
-            out.line("removed what " + swept + (swept == 1 ? " upload" : " uploads")
-                    + " that died more than a day ago had left");
+            out.line("removed " + swept + (swept == 1 ? " unfinished upload" : " unfinished uploads")
+                    + " older than a day");
         }
     }
 
@@ -59,14 +59,14 @@ record PruneAnswer(String location, RetentionPlan plan, Optional<PruneReport> re
         int all = plan.decisions().size();
         int going = plan.deletions().size();
         if (all == 0) {
-            return "nothing is in " + location;
+            return "no backups in " + location;
         }
         if (going == 0) {
             long next = plan.decisions().stream()
                     .filter(decided -> decided.decision() instanceof Decision.Candidate)
                     .count();
             return (report.isEmpty() ? "dry run: " : "") + "nothing to remove from " + location + ", all " + all
-                    + " stay" + (next > 0 ? "; " + next + " of them will go if the next run finds so again" : "");
+                    + " kept" + (next > 0 ? "; " + next + " will be removed if the next run selects them again" : "");
         }
         if (report.isEmpty()) {
             return "dry run: " + going + " of " + all + " would be removed from " + location;
@@ -74,8 +74,8 @@ record PruneAnswer(String location, RetentionPlan plan, Optional<PruneReport> re
         long removed = report.get().pruned().stream()
                 .filter(pruned -> pruned.outcome() instanceof PruneOutcome.Deleted)
                 .count();
-        return "removed " + removed + " of the " + going + " that were to go from " + location + ", "
-                + ByteSize.of(report.get().freedBytes()) + " freed, manifests among them";
+        return "removed " + removed + " of " + going + " selected backups from " + location + ", "
+                + ByteSize.of(report.get().freedBytes()) + " freed including manifests";
     }
 
     @Override

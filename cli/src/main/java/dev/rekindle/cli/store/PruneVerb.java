@@ -36,13 +36,13 @@ import picocli.CommandLine.Parameters;
 /** {@code rekindle prune}. */
 @Command(
         name = "prune",
-        header = "Removes backups that no rule keeps, and says for each why it stays or goes.",
+        header = "Deletes backups that are past retention, and explains each decision.",
         description = {
-            "A backup is kept by any rule that wants it, or by all limits together. Whatever the rules say, the newest verified backup, what is"
-                    + " younger than --min-age, what is not a verified backup, and everything while the newest backup is not verified or"
-                    + " clocks differ, stays. See docs/explanation/retention.md.",
+            "A backup is kept if any --keep rule selects it, or if it is within all the limits that you set. Prune never deletes the newest verified backup, backups"
+                    + " younger than --min-age, or objects that are not verified backups. It deletes nothing while the newest backup is not verified or"
+                    + " the clocks disagree. See docs/explanation/retention.md.",
             "",
-            "With --candidates a backup goes only if the run before found it removable, too; without, this run is the only one, so look at"
+            "With --candidates, a backup is deleted only if the previous run also selected it. Without it, a single run deletes, so check with"
                     + " --dry-run first."
         },
         footer = {
@@ -54,7 +54,7 @@ final class PruneVerb implements Verb {
     /** An upload that began longer ago has died. */
     private static final Duration UNFINISHED = Duration.ofDays(1);
 
-    @Parameters(paramLabel = "URL", description = "The directory of the backups: s3://…, gs://… or file:///….")
+    @Parameters(paramLabel = "URL", description = "The backup directory: s3://…, gs://… or file:///….")
     private String url = "";
 
     @Mixin
@@ -63,12 +63,12 @@ final class PruneVerb implements Verb {
     @Option(
             names = "--candidates",
             paramLabel = "FILE",
-            description = "Remembers what a run found removable; only what two runs in a row found is removed.")
+            description = "Record deletion candidates in FILE, and delete only those that two consecutive runs select.")
     private @Nullable Path candidates;
 
     @Option(
             names = {"--dry-run", "-n"},
-            description = "Show the plan, remove nothing, remember nothing.")
+            description = "Show the plan without deleting or recording anything.")
     private boolean dryRun;
 
     @Mixin
@@ -115,7 +115,8 @@ final class PruneVerb implements Verb {
         } catch (IOException e) {
             Complaint complaint = Diagnosis.of(e);
             throw (complaint.what().contains("not a list of candidates")
-                            ? complaint.withNext("name another file with --candidates; it is made where there is none")
+                            ? complaint.withNext(
+                                    "pass another file to --candidates; it is created if it does not exist")
                             : complaint)
                     .asException();
         }
@@ -126,7 +127,7 @@ final class PruneVerb implements Verb {
         try {
             return store.sweep(ObjectPrefix.ROOT, UNFINISHED);
         } catch (ObjectStoreException e) {
-            console.note("note: unfinished uploads were not looked for: " + e.getMessage());
+            console.note("note: cannot check for unfinished uploads: " + e.getMessage());
             return 0;
         }
     }
@@ -144,7 +145,7 @@ final class PruneVerb implements Verb {
                                     + ": " + reasons.getFirst(),
                             "",
                             "",
-                            "the table says why for each; the next run tries again")
+                            "see the table for the reasons; the next run retries")
                     .asException();
         }
     }

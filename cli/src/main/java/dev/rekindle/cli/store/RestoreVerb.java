@@ -21,11 +21,11 @@ import picocli.CommandLine.Option;
 /** {@code rekindle restore}. */
 @Command(
         name = "restore",
-        header = "Makes a member's data directory from a backup in a store.",
+        header = "Restores a member's data directory from a backup in a store.",
         description = {
-            "The object is read by parallel ranges straight into the data directory's staging area, pinned to one version,"
-                    + " and proved against the manifest in the same pass. Nothing is spooled; nothing is visible before all of it is"
-                    + " proved. Reading needs a ticket for that one object only, as in the init container."
+            "One version of the object is downloaded with parallel range requests into a staging area in the data directory,"
+                    + " and verified against the manifest in the same pass. Nothing is spooled, and the data becomes visible only after it is fully"
+                    + " verified. As in the init container, the download uses a ticket that is valid for this object only."
         },
         footer = {
             "  rekindle restore --from s3://backups/prod/nightly-20261126T020000Z.db --data-dir restored.etcd",
@@ -37,13 +37,13 @@ import picocli.CommandLine.Option;
             "      --initial-advertise-peer-urls http://10.0.0.1:2380"
         })
 final class RestoreVerb implements Verb {
-    @Option(names = "--from", paramLabel = "URL", description = "The backup: the object's URL.")
+    @Option(names = "--from", paramLabel = "URL", description = "URL of the backup object.")
     private @Nullable String from;
 
     @Option(
             names = "--latest",
             paramLabel = "URL",
-            description = "A directory of backups, of which the newest verified one is taken.")
+            description = "Restore the newest verified backup in this directory.")
     private @Nullable String latest;
 
     @Mixin
@@ -68,7 +68,7 @@ final class RestoreVerb implements Verb {
         StoreUrl place = place();
         Optional<SnapshotSource> other = others.find(place, trust, console);
         if (other.isPresent()) {
-            console.note("restoring " + place + ", which has no manifest: it is proved in itself");
+            console.note("restoring " + place + ", which has no manifest: only its integrity is verified");
             flags.restore(console, other.get(), Expectations.NONE, TrailerPolicy.REQUIRED);
             return;
         }
@@ -81,7 +81,7 @@ final class RestoreVerb implements Verb {
             }
             if (found.entry().rewritten()) {
                 console.note(
-                        "note: this object was written anew after its manifest; if it is not what the manifest says, it is refused");
+                        "note: this object was rewritten after its manifest; the restore fails if it does not match the manifest");
             }
             flags.restore(
                     console,
@@ -105,10 +105,10 @@ final class RestoreVerb implements Verb {
             if (!place.isDirectory()) {
                 return place;
             }
-            throw Complaint.usage(place + " is a directory", "name the object, or give --latest " + place)
+            throw Complaint.usage(place + " is a directory", "specify the object, or use --latest " + place)
                     .asException();
         }
-        throw Complaint.usage("give either --from or --latest", "see rekindle restore --help")
+        throw Complaint.usage("pass either --from or --latest", "see rekindle restore --help")
                 .asException();
     }
 }

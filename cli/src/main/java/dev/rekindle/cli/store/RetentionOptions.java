@@ -19,49 +19,55 @@ import picocli.CommandLine.Option;
 
 /** Which backups stay. */
 public final class RetentionOptions {
-    @Option(names = "--keep-last", paramLabel = "N", description = "Keep the newest N.")
+    @Option(names = "--keep-last", paramLabel = "N", description = "Keep the newest N backups.")
     private int last;
 
-    @Option(names = "--keep-hourly", paramLabel = "N", description = "Keep the newest of each of N hours.")
+    @Option(names = "--keep-hourly", paramLabel = "N", description = "Keep the newest backup of each of N hours.")
     private int hourly;
 
-    @Option(names = "--keep-daily", paramLabel = "N", description = "Keep the newest of each of N days.")
+    @Option(names = "--keep-daily", paramLabel = "N", description = "Keep the newest backup of each of N days.")
     private int daily;
 
-    @Option(names = "--keep-weekly", paramLabel = "N", description = "Keep the newest of each of N weeks.")
+    @Option(names = "--keep-weekly", paramLabel = "N", description = "Keep the newest backup of each of N weeks.")
     private int weekly;
 
-    @Option(names = "--keep-monthly", paramLabel = "N", description = "Keep the newest of each of N months.")
+    @Option(names = "--keep-monthly", paramLabel = "N", description = "Keep the newest backup of each of N months.")
     private int monthly;
 
-    @Option(names = "--zone", paramLabel = "ZONE", description = "Time zone of hours and days (default: UTC).")
+    @Option(
+            names = "--zone",
+            paramLabel = "ZONE",
+            description = "Time zone for hour and day boundaries (default: UTC).")
     private ZoneId zone = ZoneOffset.UTC;
 
     @Option(
             names = "--max-age",
             paramLabel = "TIME",
             converter = TimeConverter.class,
-            description = "What no rule keeps stays no longer than this, such as 30d or 720h.")
+            description = "Maximum age of backups that no --keep rule selects, such as 30d or 720h.")
     private @Nullable Duration maxAge;
 
     @Option(
             names = "--max-total-size",
             paramLabel = "SIZE",
             converter = SizeConverter.class,
-            description = "What no rule keeps stays within this size, such as 100GiB.")
+            description = "Total size limit, such as 100GiB. Never deletes a backup that a --keep rule selects.")
     private @Nullable Long maxTotalSize;
 
-    @Option(names = "--min-verified", paramLabel = "N", description = "So many verified ones always stay (default: 1).")
+    @Option(
+            names = "--min-verified",
+            paramLabel = "N",
+            description = "Always keep at least N verified backups (default: 1).")
     private int minVerified = Guards.DEFAULTS.minVerified();
 
     @Option(
             names = "--min-age",
             paramLabel = "TIME",
             converter = AgeConverter.class,
-            description = "Nothing younger is removed (default: 24h).")
+            description = "Never delete backups younger than this (default: 24h).")
     private Duration minAge = Guards.DEFAULTS.minAge();
 
-    @Option(names = "--max-deletes", paramLabel = "N", description = "Remove at most N in one run (default: 25).")
+    @Option(names = "--max-deletes", paramLabel = "N", description = "Delete at most N backups per run (default: 25).")
     private int maxDeletes = Guards.DEFAULTS.maxDeletesPerRun();
 
     /** The time zone of the rules. */

@@ -35,13 +35,13 @@ public final class TakingOptions {
             names = "--to",
             paramLabel = "URL",
             required = true,
-            description = "The directory of the backups: s3://…, gs://… or file:///….")
+            description = "The backup directory: s3://…, gs://… or file:///….")
     private String to = "";
 
     @Option(
             names = "--name",
             paramLabel = "NAME",
-            description = "Begins the name of the object; lower-case letters, digits, '-' and '.' (default: backup).")
+            description = "Prefix of the object name: lower-case letters, digits, '-' and '.' (default: backup).")
     private String name = "backup";
 
     @Option(
@@ -49,22 +49,22 @@ public final class TakingOptions {
             paramLabel = "TIME",
             converter = TimeConverter.class,
             description =
-                    "How long the stream may take, during which etcd keeps old pages: 90s, 10m, 2h (default: 1h).")
+                    "Timeout for the snapshot stream, during which etcd cannot reuse old pages: 90s, 10m, 2h (default: 1h).")
     private Duration deadline = StreamLimits.DEFAULTS.deadline();
 
     @Option(
             names = "--no-compare",
-            description = "Do not ask every member for its HashKV, which makes each read its whole database.")
+            description = "Skip the HashKV comparison, which makes every member read its whole database.")
     private boolean notCompared;
 
-    @Option(names = "--compress", description = "Store it as gzip; the name then ends with .gz.")
+    @Option(names = "--compress", description = "Compress the backup with gzip and add .gz to its name.")
     private boolean compressed;
 
     @Option(
             names = "--recipient",
             paramLabel = "FILE",
             description =
-                    "Encrypt it for the holder of this public key (rekindle key generate); at least two, one of them kept offline.")
+                    "Encrypt the backup for this public key (rekindle key generate). Pass at least two, and keep one private key offline.")
     private List<Path> recipients = List.of();
 
     @Option(
@@ -111,7 +111,7 @@ public final class TakingOptions {
                     compressed ? Compression.GZIP : Compression.NONE,
                     keys.isEmpty() ? Optional.empty() : Optional.of(new Recipients(keys)));
         } catch (IllegalArgumentException e) {
-            throw Complaint.usage("--recipient: " + e.getMessage(), "give --recipient twice or more")
+            throw Complaint.usage("--recipient: " + e.getMessage(), "pass --recipient at least twice")
                     .asException();
         }
     }
@@ -120,7 +120,7 @@ public final class TakingOptions {
         try {
             return BackupKeys.named(ObjectPrefix.ROOT, name, now);
         } catch (IllegalArgumentException e) {
-            throw Complaint.usage("--name: " + e.getMessage(), "write --name nightly")
+            throw Complaint.usage("--name: " + e.getMessage(), "for example, use --name nightly")
                     .asException();
         }
     }

@@ -14,8 +14,8 @@ public final class TrustOptions {
             names = "--verify-key",
             paramLabel = "FILE",
             description =
-                    "Check signatures: only manifests that this key signed (PEM, the public half of a --sign-key) are trusted. May be"
-                            + " given several times.")
+                    "Trust only manifests whose signature matches this public key (PEM, the counterpart of a --sign-key). Can be"
+                            + " repeated.")
     private List<Path> publicKeys = List.of();
 
     /** Whether any key is named. */

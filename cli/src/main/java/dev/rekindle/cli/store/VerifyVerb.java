@@ -39,14 +39,14 @@ import picocli.CommandLine.Parameters;
 /** {@code rekindle verify}. */
 @Command(
         name = "verify",
-        header = "Proves backups in a store.",
+        header = "Verifies backups in a store.",
         description = {
-            "Without --deep no byte of a backup is read: object and manifest are there, agree in name and size, and the signature permits it, if keys are"
-                    + " given. With --deep every byte is read and proved as a restore proves it, and compared with the manifest.",
+            "By default it does not read the backup data. It checks that object and manifest exist and agree in name and size, and with --verify-key it checks the"
+                    + " signature. With --deep it reads every byte, verifies it as a restore does, and compares it with the manifest.",
             "",
-            "A snapshot that another tool has stored has no manifest. With --deep it is proved in itself: etcd's SHA-256, every page, the order of all keys.",
+            "Snapshots from other tools have no manifest. --deep verifies their integrity: etcd's SHA-256, every page and the key order.",
             "",
-            "Of a directory every backup is looked at. Ends with 20 if one of them is not sound."
+            "For a directory, every backup is checked. Exits with 20 if any of them is invalid."
         },
         footer = {
             "  rekindle verify s3://backups/prod/",
@@ -57,7 +57,7 @@ final class VerifyVerb implements Verb {
     @Parameters(paramLabel = "URL", description = "A backup, or a directory of them: s3://…, gs://… or file:///….")
     private String url = "";
 
-    @Option(names = "--deep", description = "Read and prove every byte.")
+    @Option(names = "--deep", description = "Read and verify every byte.")
     private boolean deep;
 
     @Mixin
@@ -75,7 +75,7 @@ final class VerifyVerb implements Verb {
             throw new Complaint(
                             ExitCode.ENVIRONMENT,
                             "SourceNotFound",
-                            place + " holds no backup",
+                            place + " contains no backup",
                             "",
                             "",
                             "check the path")
@@ -87,10 +87,10 @@ final class VerifyVerb implements Verb {
             throw new Complaint(
                             ExitCode.SNAPSHOT,
                             "BackupNotSound",
-                            bad + " of " + verdicts.size() + " did not pass",
+                            bad + " of " + verdicts.size() + " failed verification",
                             "",
                             "",
-                            "the table says why for each; do not restore from one whose bytes differ")
+                            "see the table for the reasons; do not restore a backup whose content differs")
                     .asException();
         }
         long untrusted = count(verdicts, Soundness.NOT_TRUSTED);
@@ -98,24 +98,24 @@ final class VerifyVerb implements Verb {
             throw new Complaint(
                             ExitCode.SNAPSHOT,
                             "BackupNotTrusted",
-                            untrusted + " of " + verdicts.size() + " are not signed by the key that was given",
+                            untrusted + " of " + verdicts.size() + " are not signed by a trusted key",
                             "",
                             "",
-                            "their bytes were not looked at; without --verify-key they are, and whoever could write to the store may have made them")
+                            "their content was not checked; omit --verify-key to check it, but anyone with write access to the store could have created them")
                     .asException();
         }
         long locked = count(verdicts, Soundness.NOT_PROVED);
         long unread = count(verdicts, Soundness.NOT_READ);
         if (unread > 0) {
             throw Complaint.usage(
-                            unread + " of " + verdicts.size() + " have no manifest, and nothing of them was read",
-                            "give --deep, which proves them in themselves")
+                            unread + " of " + verdicts.size() + " have no manifest and were not read",
+                            "pass --deep to verify their integrity")
                     .asException();
         }
         if (locked > 0) {
             throw Complaint.usage(
-                            locked + " of " + verdicts.size() + " are encrypted and could not be proved",
-                            "give the private key of a recipient with --decrypt-key")
+                            locked + " of " + verdicts.size() + " are encrypted and could not be verified",
+                            "pass the private key of a recipient with --decrypt-key")
                     .asException();
         }
     }
@@ -183,11 +183,11 @@ final class VerifyVerb implements Verb {
             SnapshotReport report = scan(store, entry.object().orElseThrow(), manifest, console);
             List<Manifest.Difference> differences = manifest.verify(report);
             return differences.isEmpty()
-                    ? new Verdict(key, Soundness.SOUND, "every byte proved, revision " + report.revision())
+                    ? new Verdict(key, Soundness.SOUND, "every byte verified, revision " + report.revision())
                     : new Verdict(
                             key,
                             Soundness.NOT_SOUND,
-                            "not what its manifest says: "
+                            "does not match its manifest: "
                                     + differences.stream().map(Object::toString).collect(Collectors.joining("; ")));
         } catch (EncodingException e) {
             return switch (e.reason()) {
@@ -210,7 +210,7 @@ final class VerifyVerb implements Verb {
             throws IOException {
         Optional<DataKey> key = keys.dataKey(manifest);
         var read = new AtomicLong();
-        try (var progress = console.progress("proving " + object.key().name())) {
+        try (var progress = console.progress("verifying " + object.key().name())) {
             return DeepScan.of(
                     store,
                     object,
@@ -225,7 +225,7 @@ final class VerifyVerb implements Verb {
     private record Verdicts(List<Verdict> verdicts, Depth depth) implements Answer {
         @Override
         public void writeText(TextOutput out) throws IOException {
-            var table = new Table(out, Column.left("BACKUP"), Column.left("VERDICT"), Column.left("WHAT WAS FOUND"));
+            var table = new Table(out, Column.left("BACKUP"), Column.left("VERDICT"), Column.left("DETAILS"));
             for (Verdict verdict : verdicts) {
                 boolean unread = verdict.sound() && depth == Depth.NAMES_AND_SIZES;
                 table.row(
@@ -236,8 +236,8 @@ final class VerifyVerb implements Verb {
             out.line("");
             out.line(sound + " of " + verdicts.size()
                     + (depth == Depth.EVERY_BYTE
-                            ? " sound, each byte of them read"
-                            : " complete by name and size; --deep reads and proves every byte"));
+                            ? " sound, every byte read"
+                            : " complete by name and size; --deep reads and verifies every byte"));
         }
 
         @Override

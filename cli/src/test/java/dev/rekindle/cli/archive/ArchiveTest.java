@@ -42,7 +42,7 @@ class ArchiveTest {
 
         CommandLineRun young = CommandLineRun.of("archive", "delete", oldest);
         assertThat(young.exit()).isEqualTo(30);
-        assertThat(young.err()).contains("may bring it back", "--restore-ended");
+        assertThat(young.err()).contains("may still need it for a rollback", "--restore-ended");
         assertThat(oldest).exists();
         CommandLineRun.of("archive", "delete", "--restore-ended", oldest).orFail();
         assertThat(oldest).doesNotExist();
@@ -50,8 +50,7 @@ class ArchiveTest {
         Files.setLastModifiedTime(other, FileTime.from(Instant.now().minus(Duration.ofHours(25))));
         CommandLineRun.of("archive", "delete", other).orFail();
 
-        assertThat(CommandLineRun.of("archive", "list", volume).orFail().out())
-                .contains("no restore has moved anything");
+        assertThat(CommandLineRun.of("archive", "list", volume).orFail().out()).contains("no archives found");
         assertThat(dataDir.resolve("member/snap/db")).exists();
     }
 
@@ -63,7 +62,7 @@ class ArchiveTest {
         for (Path other : new Path[] {dataDir, dataDir.resolve("member"), volume.resolve("nothing"), Path.of("/")}) {
             CommandLineRun refused = CommandLineRun.of("archive", "delete", "--restore-ended", other);
             assertThat(refused.exit()).isEqualTo(10);
-            assertThat(refused.err()).contains("nothing that a restore has moved aside");
+            assertThat(refused.err()).contains("not an archive created by a restore");
         }
         assertThat(dataDir.resolve("member/snap/db")).exists();
     }

@@ -66,7 +66,7 @@ class PrintableTest {
     void refusesEscapesThatItNeverPrints(String text) {
         assertThatThrownBy(() -> Printable.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("is no escape");
+                .hasMessageContaining("is not a valid escape");
     }
 
     private static String escape(String text) {

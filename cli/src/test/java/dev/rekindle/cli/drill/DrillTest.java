@@ -102,7 +102,7 @@ class DrillTest {
         }
 
         assertThat(report.exitCode()).isEqualTo(ExitCode.ENVIRONMENT);
-        assertThat(report.steps().getFirst().message()).contains("etcd exited with 1 while it started");
+        assertThat(report.steps().getFirst().message()).contains("etcd exited with 1 during startup");
     }
 
     private Path ownSnapshot() throws Exception {

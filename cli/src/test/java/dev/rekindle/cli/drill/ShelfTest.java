@@ -49,7 +49,7 @@ class ShelfTest {
         assertThat(Thread.interrupted()).isTrue();
         assertThat(directory).isEmptyDirectory();
         assertThat(err.toString(StandardCharsets.UTF_8))
-                .startsWith("removed 1 objects that the drill had put below file:");
+                .startsWith("removed 1 objects that the drill had written to file:");
     }
 
     @Test
@@ -63,7 +63,7 @@ class ShelfTest {
                     .isInstanceOfSatisfying(
                             CommandFailedException.class,
                             e -> assertThat(e.complaint().what())
-                                    .contains("did not put there", "theirs.db", "not touched"));
+                                    .contains("did not write", "theirs.db", "not changed"));
 
             assertThat(theirs).hasContent("theirs");
             assertThat(directory.resolve(shelf.own().value() + "a.db")).doesNotExist();

@@ -112,7 +112,7 @@ class StoreDrillTest {
                 .hasSize(12)
                 .containsOnly("PROVED");
         assertThat(report.path("identity").path("object").asText()).endsWith(newest);
-        assertThat(drill.err()).contains("passed over nightly-29990101T000000Z.db");
+        assertThat(drill.err()).contains("skipped nightly-29990101T000000Z.db");
         assertThat(store.contents().all()).isEqualTo(before);
     }
 
@@ -202,15 +202,15 @@ class StoreDrillTest {
         CommandLineRun drill = drill("--store", store.url() + "&lock=governance&lock-for=1d");
 
         assertThat(drill.exit()).isEqualTo(40);
-        assertThat(drill.json().path("steps").get(0).path("message").asText()).contains("leave lock out");
+        assertThat(drill.json().path("steps").get(0).path("message").asText()).contains("remove the lock parameter");
         assertThat(store.contents().all()).isEmpty();
     }
 
     @Test
     void tellsWhatMakesNoSense() {
         assertThat(drill("--store", "file:///tmp/", "--from", "b.db").exit()).isEqualTo(40);
-        assertThat(drill("--store", "backups").err()).contains("names no store");
-        assertThat(drill("--decrypt-key", "k").err()).contains("are for a backup in a store");
+        assertThat(drill("--store", "backups").err()).contains("expected a store URL");
+        assertThat(drill("--decrypt-key", "k").err()).contains("only apply to a backup in a store");
         assertThat(drill("--from", "b.db", "--verify-key", "k").exit()).isEqualTo(40);
     }
 

@@ -69,8 +69,8 @@ class KeeperTest {
         List<String> lines = said().lines()
                 .map(line -> line.replaceFirst("^[^ ]+ ([a-z]+ [a-z]+).*", "$1"))
                 .toList();
-        assertThat(lines.getFirst()).as(said()).isEqualTo("no backup");
-        assertThat(lines.stream().filter(line -> !line.equals("no backup")))
+        assertThat(lines.getFirst()).as(said()).isEqualTo("backup not");
+        assertThat(lines.stream().filter(line -> !line.equals("backup not")))
                 .as(said())
                 .startsWith("removed backup", "removed backup", "backed up");
         assertThat(names()).contains(newest).hasSize(2);
@@ -95,7 +95,7 @@ class KeeperTest {
         backUp(etcd, due.minus(Duration.ofHours(1)));
 
         Thread thread = run(etcd, onceAYear(due), Room.ANY, time::get);
-        awaitWord("the next backup begins at " + due);
+        awaitWord("the next backup starts at " + due);
         time.set(due.minus(Duration.ofDays(200)));
         awaitWord("backed up: ");
         end(thread);
@@ -126,7 +126,7 @@ class KeeperTest {
     }
 
     private void awaitWord(String word) {
-        Await.until(word, DEADLINE, () -> said().contains(word), () -> "; it said: " + said());
+        Await.until(word, DEADLINE, () -> said().contains(word), () -> "; output: " + said());
     }
 
     private static void end(Thread thread) throws InterruptedException {

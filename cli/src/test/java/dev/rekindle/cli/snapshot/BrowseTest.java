@@ -82,7 +82,7 @@ class BrowseTest {
         CommandLineRun last = ls("--keys-only", "--limit", "2", "--after", "/shop/widget");
 
         assertThat(first.out().lines()).containsExactly("\\x00\\xffk", "/registry/a");
-        assertThat(first.err()).isEqualTo("note: 2 of 5 keys; go on with --after /registry/a\n");
+        assertThat(first.err()).isEqualTo("note: 2 of 5 keys; continue with --after /registry/a\n");
         assertThat(second.out().lines()).containsExactly("/registry/c", "/shop/widget");
         assertThat(last.out().lines()).containsExactly("ctl\\x1b[31mred");
         assertThat(last.err()).isEmpty();

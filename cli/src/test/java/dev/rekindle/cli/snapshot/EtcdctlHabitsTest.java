@@ -78,7 +78,7 @@ class EtcdctlHabitsTest {
             etcd.api().auth().enable(password);
             CommandLineRun withPassword = save("b.db", with(user, "ETCDCTL_PASSWORD", password + "\r\n"));
 
-            assertThat(withoutPassword.orFail().err()).contains("note: ETCDCTL_USER is set and not followed");
+            assertThat(withoutPassword.orFail().err()).contains("note: ignoring ETCDCTL_USER");
             assertThat(withPassword.orFail().err()).doesNotContain("note:");
         }
     }
@@ -88,7 +88,7 @@ class EtcdctlHabitsTest {
         "ETCDCTL_ENDPOINTS, ftp://h:1, 40, 'error: ETCDCTL_ENDPOINTS: '",
         "ETCDCTL_DIAL_TIMEOUT, soon, 40, 'error: ETCDCTL_DIAL_TIMEOUT: '",
         "ETCDCTL_INSECURE_SKIP_TLS_VERIFY, perhaps, 40, 'error: ETCDCTL_INSECURE_SKIP_TLS_VERIFY: '",
-        "ETCDCTL_DISCOVERY_SRV, example.com, 10, 'note: set and not followed: ETCDCTL_DISCOVERY_SRV'"
+        "ETCDCTL_DISCOVERY_SRV, example.com, 10, 'note: ignoring unsupported variables: ETCDCTL_DISCOVERY_SRV'"
     })
     void aVariableThatDoesNotWorkIsNamed(String name, String value, int exit, String said) {
         CommandLineRun run = save("a.db", with(Map.of("ETCDCTL_ENDPOINTS", NOBODY), name, value));
@@ -101,7 +101,7 @@ class EtcdctlHabitsTest {
     @CsvSource({
         "--debug, --verbose",
         "--discovery-srv=example.com, --endpoints",
-        "--keepalive-time=5s, leave it out",
+        "--keepalive-time=5s, omit it",
         "--write-out=protobuf, -o json"
     })
     void aFlagThatIsNotTakenIsAnsweredWithOurs(String flag, String ours) {

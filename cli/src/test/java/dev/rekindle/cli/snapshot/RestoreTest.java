@@ -234,7 +234,7 @@ class RestoreTest {
         Path snapshot = SnapshotShape.ONE_KEY.of(EtcdVersion.V3_6).file();
 
         assertThat(restore(snapshot, "--password-file", "-").err()).contains("--reset-password-of");
-        assertThat(restore(snapshot, "--reset-password-of", "root").err()).contains("no terminal to ask on");
+        assertThat(restore(snapshot, "--reset-password-of", "root").err()).contains("no terminal for a prompt");
         for (String password : List.of("", "x".repeat(73))) {
             CommandLineRun refused = CommandLineRun.with(
                     Map.of("ETCDCTL_PASSWORD", password),

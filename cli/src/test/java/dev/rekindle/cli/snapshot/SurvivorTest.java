@@ -84,7 +84,7 @@ class SurvivorTest {
 
         CommandLineRun latest =
                 CommandLineRun.inJson("restore", "--latest", store, "--data-dir", directory.resolve("latest"));
-        assertThat(latest.err()).contains("passed over " + backup.path("key").asText());
+        assertThat(latest.err()).contains("skipped " + backup.path("key").asText());
         assertThat(latest.json().path("revision").asLong()).isLessThan(KEYS);
         CommandLineRun.inJson(
                         "restore", "--from", backup.path("object").asText(), "--data-dir", directory.resolve("named"))

@@ -50,7 +50,7 @@ class VerifyTest {
         assertThat(run.out())
                 .contains("sound: ")
                 .contains("revision 9 with 5 live keys")
-                .contains("nothing at hand says which");
+                .contains("to check which snapshot it is");
     }
 
     @Test
@@ -112,7 +112,7 @@ class VerifyTest {
         CommandLineRun right = CommandLineRun.of("snapshot", "verify", saved, "--sha256", sha256);
         CommandLineRun wrong = CommandLineRun.of("snapshot", "verify", known.backup(), "--sha256", sha256);
 
-        assertThat(right.orFail().out()).contains("digest ").contains("and the one that was promised");
+        assertThat(right.orFail().out()).contains("digest ").contains("and is the expected one");
         assertThat(wrong.exit()).isEqualTo(20);
         assertThat(wrong.err()).contains("expected: " + sha256);
     }

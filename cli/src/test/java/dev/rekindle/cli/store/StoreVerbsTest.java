@@ -157,7 +157,7 @@ class StoreVerbsTest {
 
         assertThat(latest.exit()).as(latest.err()).isZero();
         assertThat(latest.err())
-                .contains("passed over backup-29990101T000000Z.db")
+                .contains("skipped backup-29990101T000000Z.db")
                 .contains("restoring " + good.path("object").asText());
     }
 
@@ -166,7 +166,7 @@ class StoreVerbsTest {
         CommandLineRun verify = run("verify", "--deep", store);
 
         assertThat(verify.exit()).isEqualTo(10);
-        assertThat(verify.err()).contains("holds no backup");
+        assertThat(verify.err()).contains("contains no backup");
     }
 
     @Test
@@ -182,7 +182,7 @@ class StoreVerbsTest {
         assertThat(list.path("entries").findValuesAsText("state"))
                 .containsExactlyInAnyOrder("ObjectWithoutManifest", "Foreign");
         assertThat(latest.exit()).isEqualTo(10);
-        assertThat(latest.err()).contains("holds no verified backup");
+        assertThat(latest.err()).contains("contains no verified backup");
     }
 
     @Test
@@ -245,7 +245,7 @@ class StoreVerbsTest {
                 .json();
 
         assertThat(latest.exit()).isEqualTo(40);
-        assertThat(latest.err()).contains("which backup", "two etcd clusters take turns: second-", " and of-another-");
+        assertThat(latest.err()).contains("is ambiguous", "two etcd clusters take turns: second-", " and of-another-");
         assertThat(directory.resolve("whose.etcd")).doesNotExist();
         assertThat(pruned.path("backups").findValuesAsText("outcome")).isEmpty();
         assertThat(pruned.path("notes").toString()).contains("give each cluster a directory of its own");
@@ -278,7 +278,7 @@ class StoreVerbsTest {
                 .json();
 
         assertThat(latest.exit()).as(latest.toString()).isEqualTo(40);
-        assertThat(latest.err()).contains("which backup", "after-", " is at revision 0, and before-", " at 2: ");
+        assertThat(latest.err()).contains("is ambiguous", "after-", " is at revision 0, and before-", " at 2: ");
         assertThat(directory.resolve("which.etcd")).doesNotExist();
         assertThat(pruned.path("backups").findValuesAsText("outcome")).isEmpty();
         restore("--from", before, "of-before.etcd");
@@ -379,13 +379,13 @@ class StoreVerbsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "list backup.db,                             40, names no store",
+        "list backup.db,                             40, expected a store URL",
         "list file:///does/not/exist/,               10, does not exist",
         "list s3://,                                 40, bucket is missing",
         "list file:///tmp/?colour=red,               40, unknown parameter 'colour'",
         "restore --data-dir d,                       40, either --from or --latest",
         "backup --to file:///tmp/ --name UPPER,      40, lower-case",
-        "backup --to file:///tmp/ --spool-below 5MB/s,                            40, but not where",
+        "backup --to file:///tmp/ --spool-below 5MB/s,                            40, requires --spool",
         "backup --to file:///tmp/ --spool /does/not/exist,                        40, is not a directory",
         "backup --to file:///tmp/ --spool /tmp --spool-below fast,                40, is not a rate such as",
         "probe file:///does/not/exist/,              10, does not exist",

@@ -97,7 +97,7 @@ class VersionedBucketTest {
 
         assertThat(list.path("unnameable").path(0).asText()).isEqualTo("'two\\u000alines.db'");
         assertThat(list.path("summary").path("foreign").asInt()).isEqualTo(1);
-        assertThat(text.out()).contains("'two\\u000alines.db'  (no name that a backup can have)", "1 foreign");
+        assertThat(text.out()).contains("'two\\u000alines.db'  (not a valid backup name)", "1 foreign");
     }
 
     @Test

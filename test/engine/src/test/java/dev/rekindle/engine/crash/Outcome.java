@@ -31,7 +31,7 @@ record Outcome(String where, CommandResult disturbed, Remains left, CommandResul
 
     @Override
     public String toString() {
-        return "%s: exit code %d, left %s; again: exit code %d, %s; it said: %s"
+        return "%s: exit code %d, left %s; again: exit code %d, %s; output: %s"
                 .formatted(
                         where,
                         disturbed.exit(),

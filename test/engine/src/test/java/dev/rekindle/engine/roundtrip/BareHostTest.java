@@ -49,7 +49,7 @@ class BareHostTest {
             etcd.api().put("größe", "zwölf");
             expected = ExpectedKeyspace.observe(etcd);
             String saved = bare(rekindle("snapshot", "save", "--endpoints", etcd.clientUrl(), snapshot));
-            assertThat(saved).contains("1 of 1 hold the same keys");
+            assertThat(saved).contains("1 of 1 have the same keys");
         }
 
         assertThat(bare(rekindle("snapshot", "ls", "--values", snapshot))).contains("größe", "zwölf");
@@ -72,7 +72,8 @@ class BareHostTest {
         CommandResult inPod = intoUmlaut(localize(snapshot));
 
         assertThat(byHand.exit()).isEqualTo(40);
-        assertThat(byHand.err()).contains("the locale has no letters for one of the arguments", "LC_ALL=C.UTF-8");
+        assertThat(byHand.err())
+                .contains("an argument has characters that the current locale cannot represent", "LC_ALL=C.UTF-8");
         assertThat(inPod.exit()).isEqualTo(40);
         assertThat(inPod.out()).contains(UNREADABLE);
         try (Stream<Path> files = Files.list(work)) {
