@@ -12,7 +12,7 @@
 
   <artifactId>rekindle-bench</artifactId>
   <name>Rekindle: benchmarks</name>
-  <description>JMH for the hot loops, whole processes against their peers.</description>
+  <description>JMH benchmarks of hot loops, and whole-process comparisons with other tools.</description>
 
   <dependencies>
     <dependency>

@@ -12,10 +12,10 @@
 
   <artifactId>rekindle-cli</artifactId>
   <name>Rekindle: command line</name>
-  <description>rekindle: the same work without Kubernetes, and disaster drills.</description>
+  <description>rekindle: backups, restores and disaster drills without Kubernetes.</description>
 
   <properties>
-    <!-- Most of these tests wait for servers and run each line once: the second compiler would take two fifths of the processors. -->
+    <!-- Most of these tests wait for servers and run each line once: the C2 compiler would use 40% of the CPU. -->
     <tests.java>-XX:TieredStopAtLevel=1</tests.java>
   </properties>
 

@@ -13,18 +13,18 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Runs subjects in turn, round by round, so that a noisy minute hurts all of them, and keeps every measurement. */
+/** Runs the commands in alternating rounds, so that background noise affects them equally. */
 final class Contest {
     private final Path scratch;
     private final int rounds;
     private final UnaryOperator<Path> traces;
 
-    /** Runs {@code rounds} rounds with working directories under {@code scratch}, which must lie on the disk to be measured. */
+    /** @param scratch the parent of the working directories, on the disk to measure */
     Contest(Path scratch, int rounds) {
         this(scratch, rounds, UnaryOperator.identity());
     }
 
-    /** As well, with what a run leaves elsewhere: a directory, given the run's own, to be deleted after it if it is there. */
+    /** @param traces maps a run's working directory to another directory to delete after the run */
     Contest(Path scratch, int rounds, UnaryOperator<Path> traces) {
         this.scratch = scratch;
         this.rounds = rounds;
@@ -32,10 +32,10 @@ final class Contest {
     }
 
     /**
-     * Measures each subject once a round.
+     * Measures each command once per round.
      *
-     * @param input a file or a tree of files, read once before a warm run, so that it lies in the page cache
-     * @throws IOException when a subject cannot be started or does not exit with 0; its output is in the message
+     * @param input a file or directory that is read into the page cache before a warm run
+     * @throws IOException if a command fails; the message includes its output
      */
     Map<String, List<Measurement>> run(String title, Condition condition, Path input, List<Subject> subjects)
             throws IOException, InterruptedException {
@@ -63,7 +63,7 @@ final class Contest {
             throws IOException, InterruptedException {
         Path dir = Files.createTempDirectory(scratch, "run-");
         try {
-            // The work of the run before must not be written back on this one's time.
+            // Flush the previous run's writes so that they do not count against this one.
             new ProcessBuilder("sync").inheritIO().start().waitFor();
             List<String> command = subject.command().apply(dir);
             switch (condition) {

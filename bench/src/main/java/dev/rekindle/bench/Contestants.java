@@ -5,11 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The command lines that are compared.
+ * The commands to compare.
  *
- * @param rekindle our launcher
- * @param etcd a directory with etcd, etcdctl and etcdutl, the peers
- * @param snapshot the input
+ * @param rekindle the launcher
+ * @param etcd a directory with etcd, etcdctl and etcdutl
  */
 record Contestants(Path rekindle, Path etcd, Path snapshot) {
     static final String OURS = "rekindle";
@@ -41,7 +40,7 @@ record Contestants(Path rekindle, Path etcd, Path snapshot) {
                 new Subject(ETCDUTL, dir -> List.of(peer("etcdutl"), "snapshot", "status", file())));
     }
 
-    /** No peer verifies as much; the nearest are etcdutl's structural check and the bare digest. */
+    /** No other tool verifies as much. The closest are etcdutl's structural check and a plain digest. */
     List<Subject> verify() {
         return List.of(
                 new Subject(OURS, dir -> ours("snapshot", "verify", file())),

@@ -7,7 +7,7 @@ import java.net.InetSocketAddress;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** A server that answers every request with 404 and remembers when the first one came: how long a process took to ask for its first byte. */
+/** A server that records the time of its first request and always responds with 404. */
 final class FirstByte implements AutoCloseable {
     private final HttpServer server;
     private final ArrayBlockingQueue<Long> first = new ArrayBlockingQueue<>(1);
@@ -22,12 +22,11 @@ final class FirstByte implements AutoCloseable {
         server.start();
     }
 
-    /** The address that the process under measurement shall ask. */
     String url() {
         return "http://127.0.0.1:" + server.getAddress().getPort() + "/snapshot.db";
     }
 
-    /** Seconds from {@code start} (a reading of {@link System#nanoTime}) to the first request. */
+    /** Returns the seconds from {@code start}, a {@link System#nanoTime} value, to the first request. */
     double secondsSince(long start) throws InterruptedException, IOException {
         Long at = first.poll(30, TimeUnit.SECONDS);
         if (at == null) {

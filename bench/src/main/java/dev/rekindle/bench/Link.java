@@ -5,21 +5,21 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The network's side of a measurement: the loopback of a network namespace of our own, made as slow as a node's way to its store, where the server is on
- * other cores than the client. Needs root, and {@code tc} of iproute2.
+ * Throttles the loopback interface of a private network namespace to simulate a remote store. Needs root and {@code tc}
+ * from iproute2.
  */
 final class Link {
-    /** As {@code tc} writes it. */
+    /** In {@code tc} syntax. */
     static final String SPEED = "1gbit";
 
     private Link() {}
 
-    /** Slows the loopback down; {@link #widen} ends it. */
+    /** Throttles loopback until {@link #widen} is called. */
     static void narrow() throws IOException, InterruptedException {
         tc("add", "dev", "lo", "root", "tbf", "rate", SPEED, "burst", "256kb", "latency", "50ms");
     }
 
-    /** Gives the loopback its speed again. */
+    /** Removes the limit. */
     static void widen() throws IOException, InterruptedException {
         tc("del", "dev", "lo", "root");
     }

@@ -83,7 +83,7 @@ final class LiveEtcd implements AutoCloseable {
                         return;
                     }
                 } catch (IOException notYet) {
-                    // It listens only after it has read its data; ask again until the deadline.
+                    // etcd listens only after loading its data. Retry until the deadline.
                 }
                 process.waitFor(200, TimeUnit.MILLISECONDS);
             }

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 
-/** The machine that figures were taken on, as a line for people. */
+/** Describes the benchmark machine in one line. */
 final class Machine {
     private Machine() {}
 

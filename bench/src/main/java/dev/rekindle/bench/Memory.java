@@ -7,7 +7,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The kernel's side of a measurement: the page cache, and a memory cgroup of version 1 or 2. Both need root. */
+/** Controls the page cache and a memory cgroup (v1 or v2). Both need root. */
 final class Memory {
     private static final Path DROP_CACHES = Path.of("/proc/sys/vm/drop_caches");
     private static final Path V1 = Path.of("/sys/fs/cgroup/memory");
@@ -15,7 +15,7 @@ final class Memory {
 
     private Memory() {}
 
-    /** Whether the page cache can be dropped and a cgroup made. */
+    /** Returns whether this process can drop the page cache and create a cgroup. */
     static boolean canBeControlled() {
         return Files.isWritable(DROP_CACHES) && (Files.isWritable(V1) || Files.isWritable(V2));
     }
@@ -26,7 +26,7 @@ final class Memory {
         Files.writeString(DROP_CACHES, "3");
     }
 
-    /** Returns {@code command} so wrapped that it runs in a fresh cgroup with at most {@code bytes} of memory, page cache included. */
+    /** Wraps a command so that it runs in a cgroup limited to {@code bytes} of memory, including page cache. */
     static List<String> confine(List<String> command, long bytes) throws IOException {
         boolean v1 = Files.exists(V1.resolve("memory.limit_in_bytes"));
         Path group = (v1 ? V1 : V2).resolve("rekindle-bench");
@@ -45,7 +45,7 @@ final class Memory {
         return wrapped;
     }
 
-    /** Removes the cgroup again; nothing may run in it. */
+    /** Deletes the cgroup, which must be empty. */
     static void release() throws IOException {
         for (Path parent : List.of(V1, V2)) {
             Path group = parent.resolve("rekindle-bench");

@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** What was measured of one job: for each condition a series for each subject, ours first. */
+/** The measurements of one operation, by condition and command. */
 final class Results {
     private final String job;
     private final Map<Condition, List<Series>> series = new EnumMap<>(Condition.class);
@@ -21,12 +21,12 @@ final class Results {
         measured.forEach((subject, runs) -> all.add(new Series(subject, runs)));
     }
 
-    /** How many times longer {@code peer} took than we did; empty when either was not measured under this condition. */
+    /** Returns the median time of {@code peer} divided by that of {@code ours}, or empty if either is missing. */
     Optional<Double> speedup(Condition condition, String ours, String peer) {
         return find(condition, peer).flatMap(p -> find(condition, ours).map(o -> p.median() / o.median()));
     }
 
-    /** Our largest resident set under any condition, in bytes; 0 when nothing was measured. */
+    /** Returns a command's peak RSS in bytes across all conditions, or 0 if it was not measured. */
     long peakRss(String ours) {
         return series.values().stream()
                 .flatMap(List::stream)
@@ -42,10 +42,12 @@ final class Results {
                 .findFirst();
     }
 
-    /** A Markdown table; the last column is each median over ours, so that more than 1 means that we were faster. */
+    /**
+     * Renders a Markdown table. The last column is the time relative to Rekindle, so above 1 means Rekindle is faster.
+     */
     String markdown(String ours) {
         var text = new StringBuilder("### " + job + "\n\n")
-                .append("| condition | subject | median s | min–max | peak RSS MiB | × ours |\n")
+                .append("| condition | command | median s | min–max | peak RSS MiB | time ÷ rekindle |\n")
                 .append("|---|---|---:|---:|---:|---:|\n");
         series.forEach((condition, all) -> {
             double base = find(condition, ours).map(Series::median).orElse(Double.NaN);

@@ -6,22 +6,21 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The command lines that go to an S3 store and come back from it. The peers are what people do without us: etcd's own tools, and AWS's transfer
- * manager, which copies in parallel parts and proves nothing. Credentials come from the environment.
+ * The S3 backup and restore commands to compare. The baseline is etcd's tools plus AWS's transfer manager, which copies
+ * parts in parallel without verifying the snapshot. Credentials come from the environment.
  *
- * @param rekindle our launcher
+ * @param rekindle the launcher
  * @param etcd a directory with etcdctl and etcdutl
- * @param s3cp the transfer manager's command
+ * @param s3cp the transfer manager's binary
  * @param store the server's address
- * @param bucket on it
  */
 record StoreContestants(Path rekindle, Path etcd, Path s3cp, String store, String bucket) {
     static final String NOT_COMPARED = "rekindle --no-compare";
     static final String SAVE_AND_COPY = "etcdctl snapshot save, then s3cp put";
     static final String COPY_AND_RESTORE = "s3cp get, then etcdutl snapshot restore";
-    static final String COPY = "s3cp get + fsync, nothing proved";
+    static final String COPY = "s3cp get + fsync, no verification";
 
-    /** From a live etcd into the store; each run's object lies under a prefix that is named like the run's directory. */
+    /** Returns the backup commands. Each run writes under a prefix named after its working directory. */
     List<Subject> backup(String endpoint) {
         return List.of(
                 new Subject(
@@ -44,12 +43,12 @@ record StoreContestants(Path rekindle, Path etcd, Path s3cp, String store, Strin
                                 dir)));
     }
 
-    /** Our backup, to a prefix of the bucket. */
+    /** Returns Rekindle's backup command for a prefix. */
     List<String> backup(String endpoint, String prefix) {
         return List.of(rekindle.toString(), "backup", "--endpoints", endpoint, "--to", url(prefix));
     }
 
-    /** From the store into a data directory. */
+    /** Returns the restore commands. */
     List<Subject> restore(String key) {
         return List.of(
                 new Subject(

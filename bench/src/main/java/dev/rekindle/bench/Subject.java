@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * One contestant: a name and the command that does the work.
+ * A command to measure.
  *
- * @param name as it stands in the table
- * @param command the argument vector, given a directory that exists, is empty, and is deleted afterwards
+ * @param name the label in the report
+ * @param command builds the arguments for an empty working directory, which is deleted afterwards
  */
 record Subject(String name, Function<Path, List<String>> command) {}

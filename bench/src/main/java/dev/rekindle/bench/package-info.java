@@ -1,6 +1,6 @@
 /**
- * Measures Rekindle beside its peers: whole processes in one alternating run ({@link dev.rekindle.bench.Compare}), and the hot loops with JMH.
- * Nothing is asserted here; a figure is printed with the machine that it was taken on.
+ * Benchmarks: whole processes compared with other tools ({@link dev.rekindle.bench.Compare}), and hot loops with JMH.
+ * They report results together with the machine and assert nothing.
  */
 @NullMarked
 package dev.rekindle.bench;

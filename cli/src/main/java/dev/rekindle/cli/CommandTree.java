@@ -14,13 +14,13 @@ import java.nio.file.Path;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 
-/** Wires all commands by hand: whoever wants to know what {@code rekindle} can do begins here. */
+/** Registers all commands of {@code rekindle}. */
 final class CommandTree {
     private static final int HELP_WIDTH = 100;
 
     private CommandTree() {}
 
-    /** The root command with everything below it, for one run; help is printed to {@code out}. */
+    /** Builds the command tree for one run. Help is printed to {@code out}. */
     static CommandLine build(OutputOptions options, Writer out) {
         var root = new CommandLine(new RootCommand(options));
         // Top-down, because a command inherits options and --help from its parent when it is added.

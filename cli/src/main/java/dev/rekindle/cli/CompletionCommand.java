@@ -30,11 +30,9 @@ final class CompletionCommand implements Verb {
     @Parameters(paramLabel = "SHELL", description = "One of: ${COMPLETION-CANDIDATES}.")
     private Shell shell = Shell.BASH;
 
-    /** A shell that can be taught. */
     enum Shell {
-        /** GNU Bash. */
         BASH,
-        /** Z shell, by its bash compatibility. */
+        /** Uses zsh's bash compatibility. */
         ZSH;
 
         @Override

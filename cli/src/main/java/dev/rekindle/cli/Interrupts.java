@@ -6,8 +6,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Ctrl-C and SIGTERM: interrupts the working thread and gives it time to remove what it has begun, before the JVM goes down with the
- * exit code of the signal.
+ * Handles Ctrl-C and SIGTERM: interrupts the worker thread and gives it time to clean up before the JVM exits with the
+ * signal's exit code.
  */
 final class Interrupts implements AutoCloseable {
     private static final Duration GRACE = Duration.ofSeconds(8);
@@ -27,7 +27,7 @@ final class Interrupts implements AutoCloseable {
         return interrupts;
     }
 
-    /** A verb begins. */
+    /** Sets the interrupt behavior of the command that is about to run. */
     void expect(WhenInterrupted whatItWants) {
         wanted = whatItWants;
     }
@@ -38,21 +38,21 @@ final class Interrupts implements AutoCloseable {
         }
         worker.interrupt();
         try {
-            // Not longer: what is left behind then, the next run removes.
+            // The next run deletes anything that is left after the grace period.
             boolean _ = ended.await(GRACE.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** The work has ended: the JVM may go. */
+    /** Signals that the work has finished, so the JVM may exit. */
     @Override
     public void close() {
         ended.countDown();
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException _) {
-            // The JVM is going down already: that is what the hook was for.
+            // The JVM is already shutting down.
             return;
         }
     }

@@ -7,11 +7,14 @@ import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Options that stand before the verb, as etcd's guides write them: {@code etcdctl --endpoints URL snapshot save FILE}. */
+/**
+ * Supports options before the subcommand, as in etcd's documentation: {@code etcdctl --endpoints URL snapshot save
+ * FILE}.
+ */
 final class LeadingOptions {
     private LeadingOptions() {}
 
-    /** The same command line with such options behind the verb that they are for. */
+    /** Moves leading options after the subcommand. */
     static List<String> behindVerb(CommandLine root, List<String> arguments) {
         int verb = verb(root, arguments);
         if (root.getCommandSpec().optionsMap().keySet().containsAll(names(arguments.subList(0, verb)))) {
@@ -24,7 +27,7 @@ final class LeadingOptions {
         return ordered;
     }
 
-    /** Where the verb stands; 0 where there is none. */
+    /** Returns the index of the subcommand, or 0 if there is none. */
     private static int verb(CommandLine root, List<String> arguments) {
         int at = 0;
         while (at < arguments.size() && arguments.get(at).startsWith("-")) {
@@ -33,7 +36,7 @@ final class LeadingOptions {
         return at < arguments.size() && root.getSubcommands().containsKey(arguments.get(at)) ? at : 0;
     }
 
-    /** How many words name a command, as the two of {@code snapshot save}. */
+    /** Counts the words of the command name, such as two for {@code snapshot save}. */
     private static int verbs(CommandLine command, List<String> words) {
         CommandLine below = words.isEmpty() ? null : command.getSubcommands().get(words.getFirst());
         return below == null ? 0 : 1 + verbs(below, words.subList(1, words.size()));

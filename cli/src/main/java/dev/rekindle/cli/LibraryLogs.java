@@ -1,6 +1,6 @@
 package dev.rekindle.cli;
 
-/** What gRPC, Netty and the stores' SDKs log. It is for developers, while stderr is for the people who run a command: whatever matters is in its answer. */
+/** Keeps the logs of gRPC, Netty and the store SDKs off stderr. Commands report relevant failures themselves. */
 final class LibraryLogs {
     private static final String FILE = "java.util.logging.config.file";
     private static final String CLASS = "java.util.logging.config.class";
@@ -8,8 +8,8 @@ final class LibraryLogs {
     private LibraryLogs() {}
 
     /**
-     * Silences them, unless whoever started this Java says how to log. By a configuration without any handler, which is read when something is logged for
-     * the first time: most commands log nothing and need not load what does it.
+     * Disables library logging unless the user has configured it. An empty configuration file is read lazily, so
+     * commands that log nothing do not load the logging classes.
      */
     static void silence() {
         if (System.getProperty(FILE) == null && System.getProperty(CLASS) == null) {

@@ -22,11 +22,11 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
 /**
- * The command line. Exit codes are those of {@link ExitCode}, and {@value #INTERRUPTED} after Ctrl-C. A reader of stdout that goes away, as
- * {@code head} does, ends a command quietly and well.
+ * The command line's entry point. Exit codes are those of {@link ExitCode}, or {@value #INTERRUPTED} after Ctrl-C. If
+ * stdout is closed early, as by {@code head}, the command exits with 0.
  */
 public final class Rekindle {
-    /** How a process ends after Ctrl-C: 128 and the number of SIGINT. */
+    /** The exit code after Ctrl-C: 128 + SIGINT. */
     public static final int INTERRUPTED = 130;
 
     private static final char UNREADABLE = '\uFFFD';
@@ -74,14 +74,17 @@ public final class Rekindle {
         } catch (Exception | OutOfMemoryError e) {
             Complaint complaint = Diagnosis.of(e);
             if (complaint.isInterruption()) {
-                console.complain("", complaint::writeJson); // a person knows, a script asked for an object
+                console.complain("", complaint::writeJson); // no text, but -o json still needs an object
                 return INTERRUPTED;
             }
             return complain(console, complaint);
         }
     }
 
-    /** Java reads arguments in the locale's encoding, and puts a sign of its own where that has no letter for what was typed. */
+    /**
+     * Rejects undecodable arguments. Java decodes them with the locale's encoding and substitutes U+FFFD for unknown
+     * characters.
+     */
     private static void requireReadable(List<String> args) throws CommandFailedException {
         boolean utf8 = "UTF-8".equalsIgnoreCase(System.getProperty("sun.jnu.encoding"));
         if (!utf8 && args.stream().anyMatch(argument -> argument.indexOf(UNREADABLE) >= 0)) {
@@ -91,7 +94,7 @@ public final class Rekindle {
         }
     }
 
-    /** The verb that was asked for, its options filled in; empty if it was help or the version, which is then printed. */
+    /** Parses the arguments into a command. Returns empty after printing help or the version. */
     private static Optional<Verb> parse(CommandLine root, List<String> args) throws CommandFailedException {
         ParseResult parsed = root.parseArgs(
                 LeadingOptions.behindVerb(root, askedByOption(args)).toArray(String[]::new));
@@ -108,7 +111,7 @@ public final class Rekindle {
         throw ParameterComplaints.missingVerb(command).asException();
     }
 
-    /** {@code version} and {@code help snapshot save}, as etcdctl and kubectl have them. */
+    /** Translates {@code version} and {@code help snapshot save}, which etcdctl and kubectl accept, to flags. */
     private static List<String> askedByOption(List<String> args) {
         return switch (args.isEmpty() ? "" : args.getFirst()) {
             case "version" -> List.of("--version");

@@ -9,7 +9,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ScopeType;
 
-/** {@code rekindle} itself, which needs a verb. */
+/** The {@code rekindle} root command. */
 @Command(
         name = "rekindle",
         mixinStandardHelpOptions = true,
@@ -33,7 +33,7 @@ final class RootCommand {
     @Mixin
     private final OutputOptions output;
 
-    /** Describes the root alone: what stands in the annotation is inherited by all commands below. */
+    /** Sets help text for the root command only. Subcommands would inherit it from the annotation. */
     static void describe(UsageMessageSpec root) {
         root.description(
                 "The result goes to stdout, as text or with -o json as one JSON object; notes, progress and errors go to stderr."

@@ -3,9 +3,9 @@ package dev.rekindle.cli;
 import dev.rekindle.objectstore.text.TypedText;
 import java.util.Map;
 
-/** The variables that Amazon's SDK reads by itself and as they are, also with the line end that a file of variables may have left behind them. */
+/** Cleans up environment variables that the AWS SDK reads verbatim, including any line ending left by an env file. */
 final class SdkVariables {
-    /** What the SDK looks at before each variable. */
+    /** The system property that overrides each variable. */
     private static final Map<String, String> PROPERTIES = Map.of(
             "AWS_PROFILE", "aws.profile",
             "AWS_SHARED_CREDENTIALS_FILE", "aws.sharedCredentialsFile",
@@ -15,7 +15,7 @@ final class SdkVariables {
 
     private SdkVariables() {}
 
-    /** Gives the SDK those that have something around them without it. */
+    /** Overrides variables that need trimming with their trimmed values. */
     static void tidy(Map<String, String> environment) {
         PROPERTIES.forEach((variable, property) -> {
             String typed = environment.getOrDefault(variable, "");

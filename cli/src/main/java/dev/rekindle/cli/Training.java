@@ -5,8 +5,9 @@ import java.io.OutputStream;
 import java.util.List;
 
 /**
- * Runs several commands in one process, so that Java can record what all of them load and link (JEP 483, 514) and every later start is faster for
- * it. What the commands say and how they end does not matter: those that fail load much of the same. The launcher calls it once after a build.
+ * Runs several commands in one process so that the JVM can record an AOT cache (JEP 483, 514) for faster startup.
+ * Output and exit codes are ignored, because failing commands load mostly the same classes. The launcher runs this once
+ * after a build.
  */
 public final class Training {
     private Training() {}

@@ -1,4 +1,4 @@
-/** The command line {@code rekindle}: its entry, the tree of its commands, and how it ends. */
+/** The entry point and command tree of the {@code rekindle} command line. */
 @NullMarked
 package dev.rekindle.cli;
 

@@ -14,27 +14,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * How one run of the command line in this JVM ended.
- *
- * @param out what it wrote on stdout
- * @param err what it wrote on stderr
- */
+/** The result of running the command line in this JVM. */
 public record CommandLineRun(List<String> arguments, int exit, String out, String err) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** Runs it with an empty stdin, without environment and without a person. */
+    /** Runs a command with empty stdin, no environment and no terminal. */
     public static CommandLineRun of(Object... arguments) {
         return with(Map.of(), "", Optional.empty(), arguments);
     }
 
-    /** The same, answering in JSON. */
+    /** Runs a command with JSON output. */
     public static CommandLineRun inJson(Object... arguments) {
         return of(
                 Stream.concat(Stream.of("-o", "json"), Arrays.stream(arguments)).toArray());
     }
 
-    /** Runs it with an environment, a stdin, and what a person types when asked for a password. */
+    /** Runs a command with an environment, stdin and a reply to the password prompt. */
     public static CommandLineRun with(
             Map<String, String> environment, String in, Optional<String> typed, Object... arguments) {
         var out = new ByteArrayOutputStream();
@@ -53,7 +48,7 @@ public record CommandLineRun(List<String> arguments, int exit, String out, Strin
                 words, exit, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }
 
-    /** This run, if it ended well. */
+    /** Asserts that the exit code is 0. */
     public CommandLineRun orFail() {
         if (exit != 0) {
             throw new AssertionError(this);
@@ -61,7 +56,7 @@ public record CommandLineRun(List<String> arguments, int exit, String out, Strin
         return this;
     }
 
-    /** Stdout as JSON. */
+    /** Parses stdout as JSON. */
     public JsonNode json() {
         try {
             return JSON.readTree(out);

@@ -15,7 +15,7 @@ class CompletionTest {
     private Path directory = Path.of("");
 
     @Test
-    void completesVerbsAndFlagsInBash() throws IOException {
+    void completesCommandsAndFlagsInBash() throws IOException {
         Path script = Files.writeString(
                 directory.resolve("completion"),
                 CommandLineRun.of("completion", "bash").orFail().out());
@@ -30,14 +30,14 @@ class CompletionTest {
     }
 
     @Test
-    void knowsNoOtherShell() {
+    void rejectsUnknownShell() {
         CommandLineRun run = CommandLineRun.of("completion", "fish");
 
         assertThat(run.exit()).isEqualTo(40);
         assertThat(run.err()).contains("'fish'").containsIgnoringCase("bash").containsIgnoringCase("zsh");
     }
 
-    /** What bash would offer after this line. */
+    /** Returns bash's completions for a line. */
     private static CommandResult complete(Path script, String line) {
         return Command.of(Path.of("bash"), "-c", """
                         . "$1"

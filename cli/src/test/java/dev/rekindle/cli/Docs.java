@@ -7,13 +7,13 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A page of {@code docs/reference} that is generated here and committed: a test fails when it is stale. */
+/** Checks the generated pages in {@code docs/reference}. */
 final class Docs {
     private static final String WRITE = "rekindle.docs";
 
     private Docs() {}
 
-    /** Compares a page with what it must be; with {@code -Drekindle.docs=write} writes it instead. */
+    /** Asserts that a page has the given content. With {@code -Drekindle.docs=write}, writes it first. */
     static void assertUpToDate(String name, String content) {
         Path page = Path.of("..", "docs", "reference", name).toAbsolutePath().normalize();
         try {

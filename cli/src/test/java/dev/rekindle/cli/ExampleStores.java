@@ -20,9 +20,9 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
- * The stores that examples speak of: a MinIO for {@code s3://}, a fake-gcs-server for {@code gs://}, a directory for {@code file://}. In
- * {@code s3://backups/prod/} and {@code file:///var/backups/} lies one backup, in {@code gs://backups/prod/} a signed one; whatever an example writes
- * goes to a place of its own.
+ * The stores for the help examples: MinIO for {@code s3://}, fake-gcs-server for {@code gs://} and a directory for
+ * {@code file://}. {@code s3://backups/prod/} and {@code file:///var/backups/} contain one backup, and {@code
+ * gs://backups/prod/} a signed one. Each example writes to its own location.
  */
 final class ExampleStores {
     private static final String NAME = "nightly-20261126T020000Z.db";
@@ -37,7 +37,7 @@ final class ExampleStores {
         this.gcs = gcs;
     }
 
-    /** Makes the backups, by the commands themselves, from this etcd. */
+    /** Creates the stores and backs up the given etcd to them. */
     static ExampleStores make(Path directory, String endpoint) throws IOException {
         S3Server minio = Minio.shared();
         minio.createBucket("examples");
@@ -72,7 +72,7 @@ final class ExampleStores {
         return packed.toByteArray();
     }
 
-    /** What stands for a word of an example; empty where it names no store and no key. */
+    /** Returns the real value for an example's argument, or empty if it is not a store or key. */
     Optional<String> meaning(String word, String command, Path workplace) {
         String bare = word.replace("'", "");
         if (command.contains("key generate") && word.matches(".*\\.(key|pub)")) {

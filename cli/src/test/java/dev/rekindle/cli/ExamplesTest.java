@@ -29,8 +29,8 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs every command line that a help text, and so {@code docs/reference/cli.md}, shows. Names of files and addresses in them stand for real ones:
- * the map below is all the difference.
+ * Runs every example in the help texts and {@code docs/reference/cli.md}. Only placeholders such as file names and
+ * addresses are replaced.
  */
 @TestInstance(Lifecycle.PER_CLASS)
 class ExamplesTest {
@@ -114,7 +114,7 @@ class ExamplesTest {
                 .toArray();
 
         if (command.startsWith("rekindle archive")) {
-            // Of a command that names no archive any name will do.
+            // Any ID works if the command does not specify an archive.
             String id = command.contains("/archive-") ? command.replaceFirst(".*/archive-", "") : "some";
             Path _ = OldData.moveAside(Path.of(meanings.getOrDefault("backup.db", "")), workplace.resolve("etcd"), id);
         }
@@ -141,7 +141,10 @@ class ExamplesTest {
         }
     }
 
-    /** A file that is to be made is made where nothing is yet; the manifest example belongs to the snapshot that was saved with one. */
+    /**
+     * Replaces a placeholder. Output files use an empty directory, and the manifest example uses the snapshot that has
+     * a manifest.
+     */
     private String meaning(String word, String command, Path workplace) {
         if (NEW.contains(word) || word.endsWith(".etcd")) {
             return workplace.resolve(word).toString();
@@ -158,7 +161,7 @@ class ExamplesTest {
                 .orElseGet(() -> meanings.getOrDefault(word, word));
     }
 
-    /** The lines of a footer, those that end with a backslash joined with the next. */
+    /** Returns the footer's lines, with backslash continuations joined. */
     private static List<String> examples(String... footer) {
         return String.join("\n", footer)
                 .replaceAll("\\\\\n *", "")

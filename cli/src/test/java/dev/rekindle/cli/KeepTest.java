@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** {@code rekindle keep}, a process that stays, beside a real etcd. */
+/** Runs {@code rekindle keep} as a process against a real etcd. */
 class KeepTest {
     private static final Duration DEADLINE = Duration.ofMinutes(2);
     private static final int TERMINATED = 143;
@@ -43,7 +43,7 @@ class KeepTest {
     }
 
     @Test
-    void backsUpAtOnceThenWaitsAndKnowsAfterwardsThatItIsDone() throws IOException {
+    void backsUpImmediatelyAndDoesNotRepeatAfterRestart() throws IOException {
         TestCertificates certificates = TestCertificates.create(Files.createDirectory(directory.resolve("tls")));
         Path metrics = directory.resolve("keep.prom");
         try (EtcdProcess etcd =
@@ -88,9 +88,9 @@ class KeepTest {
         }
     }
 
-    /** As when a volume is mounted after the container has started. */
+    /** Simulates a volume that is mounted after the container has started. */
     @Test
-    void goesOnAfterAFailure(@EtcdBinary EtcdProcess etcd) throws IOException {
+    void retriesAfterFailure(@EtcdBinary EtcdProcess etcd) throws IOException {
         Files.delete(backups);
         try (RunningCommand keep = keep(etcd).start()) {
             awaitWord(keep, "does not exist; create it or mount its volume first; retrying at ");
@@ -102,7 +102,7 @@ class KeepTest {
     }
 
     @Test
-    void beginsNothingThatWouldFillTheVolume(@EtcdBinary EtcdProcess etcd) throws IOException {
+    void skipsBackupThatWouldFillVolume(@EtcdBinary EtcdProcess etcd) throws IOException {
         try (RunningCommand keep = keep(etcd, "--min-free=900000TB").start()) {
             awaitWord(keep, "would leave less free space than --min-free: expected 900 PB free, found ");
             assertThat(names()).isEmpty();
@@ -115,7 +115,7 @@ class KeepTest {
         "--schedule=@daily, --to=s3://backups/m1/, --min-free requires a file:/// store",
         "--schedule=@daily, --to=/var/backups/, expected a store URL",
     })
-    void endsWhereTheRequestIsWrong(String schedule, String to, String complaint) {
+    void exitsOnInvalidOptions(String schedule, String to, String complaint) {
         CommandLineRun run = CommandLineRun.of("keep", schedule, to, "--min-free=1GiB");
 
         assertThat(run.exit()).as(run.toString()).isEqualTo(40);

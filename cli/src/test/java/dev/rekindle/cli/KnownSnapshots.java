@@ -14,23 +14,23 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * Two snapshots of one small keyspace whose every revision is known.
+ * Two snapshots of a small keyspace with a known history.
  *
- * @param backup up to revision 9
- * @param later the same etcd at revision 11
- * @param server what both were taken of, still running
+ * @param backup at revision 9
+ * @param later at revision 11
+ * @param server the source etcd, still running
  */
 public record KnownSnapshots(Path backup, Path later, EtcdProcess server) implements AutoCloseable {
     /** A key that would turn a terminal red. */
     public static final Bytes CONTROL_KEY = Bytes.of("ctl\u001b[31mred");
-    /** A key that is no text. */
+    /** A key that is not valid UTF-8. */
     public static final Bytes BINARY_KEY = Bytes.of(new byte[] {0, (byte) 0xff, 'k'});
     /** {@code v1 Secret} as a Kubernetes API server stores it. */
     public static final Bytes SECRET = Bytes.of(kubernetesEnvelope("v1", "Secret"));
     /** A custom resource as a Kubernetes API server stores it. */
     public static final String WIDGET = "{\"apiVersion\":\"shop.example/v2\",\"kind\":\"Widget\",\"spec\":{}}";
 
-    /** Makes both in a directory. */
+    /** Creates both snapshots in a directory. */
     public static KnownSnapshots make(EtcdVersion version, Path directory) {
         EtcdProcess etcd = EtcdProcess.of(version).start();
         try {
@@ -56,7 +56,7 @@ public record KnownSnapshots(Path backup, Path later, EtcdProcess server) implem
         }
     }
 
-    /** A new cluster decides on its version only some time after it serves. */
+    /** A new cluster decides its version some time after it starts serving. */
     private static boolean knowsClusterVersion(EtcdProcess etcd) {
         try (var in = URI.create(etcd.clientUrl() + "/version").toURL().openStream()) {
             return !new String(in.readAllBytes(), StandardCharsets.UTF_8).contains("not_decided");
@@ -70,7 +70,7 @@ public record KnownSnapshots(Path backup, Path later, EtcdProcess server) implem
         server.close();
     }
 
-    /** A copy that a test may damage. */
+    /** Creates a copy that a test may damage. */
     public static Path copy(Path snapshot, Path target) {
         try {
             return Files.copy(snapshot, target);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code hack/rekindle}; runs after the jars are packed, which it then uses. */
+/** Tests {@code hack/rekindle} with the packaged jars. */
 class LauncherIT {
     private static final Path SCRIPT =
             Path.of("..", "hack", "rekindle").toAbsolutePath().normalize();
@@ -28,7 +28,7 @@ class LauncherIT {
     }
 
     @Test
-    void startsTheCommandLineAndNothingElse() {
+    void printsOnlyVersion() {
         CommandResult version = run("--version").orFail();
 
         assertThat(version.out()).startsWith("rekindle ").doesNotContain("development");
@@ -36,7 +36,7 @@ class LauncherIT {
     }
 
     @Test
-    void handsOnArgumentsAndExitCode() throws IOException {
+    void forwardsArgumentsAndExitCode() throws IOException {
         Path text = Files.writeString(directory.resolve("with space.db"), "text\n".repeat(5000));
 
         CommandResult result = run("snapshot", "verify", text.toString(), "--no-progress");
@@ -46,7 +46,7 @@ class LauncherIT {
     }
 
     @Test
-    void printsNothingButTheResult() {
+    void printsOnlyResult() {
         Path snapshot = SnapshotShape.ONE_KEY.of(EtcdVersion.V3_6).file();
 
         CommandResult result = run("snapshot", "status", "-o", "json", snapshot.toString(), "--no-progress");
@@ -55,9 +55,9 @@ class LauncherIT {
         assertThat(result.err()).isEmpty();
     }
 
-    /** As from cron and systemd, which set no locale. */
+    /** cron and systemd set no locale. */
     @Test
-    void readsLettersBeyondAsciiWithoutALocale() throws IOException {
+    void readsNonAsciiArgumentsWithoutLocale() throws IOException {
         Path text = Files.writeString(directory.resolve("größe.db"), "text\n".repeat(5000));
 
         CommandResult result = Command.of(SCRIPT, "snapshot", "verify", text.toString(), "--no-progress")
@@ -77,9 +77,9 @@ class LauncherIT {
         assertThat(Command.of(link, "--version").run().orFail().out()).startsWith("rekindle ");
     }
 
-    /** A copy has other stamps, so that the record of a start no longer fits: Java would say so in several lines on stdout. */
+    /** Copying changes the timestamps and invalidates the AOT cache, which the JVM would report on stdout. */
     @Test
-    void saysNothingOfARecordThatDoesNotFit() throws IOException {
+    void ignoresStaleAotCacheSilently() throws IOException {
         Path hack = Files.createDirectories(directory.resolve("copy").resolve("hack"));
         Path target =
                 Files.createDirectories(directory.resolve("copy").resolve("cli").resolve("target"));

@@ -7,7 +7,7 @@ import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.MemberPlan;
 import java.util.List;
 
-/** A learner and the member that it learns from. */
+/** A cluster with one voter and one learner. */
 record Learner(EtcdProcess voter, MemberPlan plan, EtcdProcess learner) implements AutoCloseable {
     static Learner start() {
         EtcdProcess voter = EtcdProcess.of(EtcdVersion.V3_6).start();
@@ -29,7 +29,7 @@ record Learner(EtcdProcess voter, MemberPlan plan, EtcdProcess learner) implemen
         }
     }
 
-    /** Of the learner. */
+    /** Returns the learner's client URL. */
     String clientUrl() {
         return learner.clientUrl();
     }

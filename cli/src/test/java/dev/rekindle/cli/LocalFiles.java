@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** One file behind HTTP on loopback, with ranges and an entity tag, as object stores serve it (RFC 9110 §14). */
+/** Serves one file over HTTP on loopback, with ranges and an ETag like an object store (RFC 9110 §14). */
 public final class LocalFiles implements AutoCloseable {
     private static final Pattern RANGE = Pattern.compile("bytes=([0-9]+)-([0-9]+)");
 
@@ -37,7 +37,6 @@ public final class LocalFiles implements AutoCloseable {
         return new LocalFiles(server, name);
     }
 
-    /** Where the file is. */
     public String url() {
         return "http://127.0.0.1:" + server.getAddress().getPort() + name;
     }

@@ -10,7 +10,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Files, directories and stores that were given to the command for another of them: the right one is named, and nobody is told to remove anything. */
+/**
+ * Passes files, directories and store URLs to the wrong command. The error must suggest the right one, and never a
+ * deletion.
+ */
 class MisplacedArgumentsTest {
     @TempDir
     private Path directory = Path.of("");
@@ -25,7 +28,7 @@ class MisplacedArgumentsTest {
     }
 
     @Test
-    void aDirectoryIsNoFileToSaveTo() {
+    void rejectsDirectoryAsSaveTarget() {
         assertAnswered(
                 CommandLineRun.of("snapshot", "save", backups + "/"),
                 30,
@@ -34,19 +37,19 @@ class MisplacedArgumentsTest {
     }
 
     @Test
-    void aDirectoryIsVerifiedByItsUrl() {
+    void suggestsUrlForVerifyingDirectory() {
         assertAnswered(CommandLineRun.of("snapshot", "verify", backups), 20, "rekindle verify " + backups.toUri());
     }
 
     @Test
-    void aStoreIsNoFile() {
+    void rejectsStoreUrlAsFile() {
         assertAnswered(CommandLineRun.of("snapshot", "save", "s3://b/p/"), 40, "rekindle backup --to URL");
         assertAnswered(CommandLineRun.of("snapshot", "verify", "s3://b/a.db"), 40, "rekindle verify URL");
         assertAnswered(CommandLineRun.of("snapshot", "restore", "s3://b/a.db"), 40, "rekindle restore --from");
     }
 
     @Test
-    void aPathIsNoStore() {
+    void rejectsPathAsStoreUrl() {
         assertAnswered(CommandLineRun.of("list", backups), 40, "use " + backups.toUri());
         assertAnswered(CommandLineRun.of("verify", file), 40, "rekindle snapshot verify");
         assertAnswered(
@@ -54,7 +57,7 @@ class MisplacedArgumentsTest {
     }
 
     @Test
-    void whatStandsWithoutItsOptionIsToldWhichOne() {
+    void suggestsMissingOption() {
         assertAnswered(CommandLineRun.of("restore", "s3://b/p/"), 40, "use --from URL, or --latest URL");
         assertAnswered(CommandLineRun.of("restore", backups), 40, "use --latest " + backups.toUri());
         assertAnswered(CommandLineRun.of("restore", file), 40, "rekindle snapshot restore for a file");
@@ -62,7 +65,7 @@ class MisplacedArgumentsTest {
     }
 
     @Test
-    void aBackupIsNoListOfCandidates() {
+    void rejectsBackupAsCandidatesFile() {
         assertAnswered(
                 CommandLineRun.of("prune", backups.toUri(), "--keep-last", 1, "--candidates", file),
                 10,
@@ -71,7 +74,7 @@ class MisplacedArgumentsTest {
     }
 
     @Test
-    void aManifestIsNoBackup() {
+    void rejectsManifestAsBackup() {
         assertAnswered(
                 CommandLineRun.of("restore", "--from", backups.toUri() + "a.manifest.json"),
                 10,
@@ -79,7 +82,7 @@ class MisplacedArgumentsTest {
     }
 
     @Test
-    void theUrlOfAFileIsItsPath() {
+    void acceptsFileUrlAsPath() {
         assertThat(CommandLineRun.of("snapshot", "status", file.toUri()).err()).startsWith("error: " + file + ": ");
     }
 

@@ -8,11 +8,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/** A data directory in which the second of two restores has moved the data of the first aside, two days ago. */
+/** Creates a data directory with a two-day-old archive. */
 final class OldData {
     private OldData() {}
 
-    /** Makes it; returns where the old data lies. */
+    /** Restores twice and returns the archive's path. */
     static Path moveAside(Path snapshot, Path dataDir, String restoreId) throws IOException {
         for (String id : List.of("first", restoreId)) {
             CommandLineRun.of(

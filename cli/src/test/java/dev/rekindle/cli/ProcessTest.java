@@ -20,9 +20,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the operating system does to a command: pipes that close, signals, full devices. */
+/** Tests closed pipes, signals and full devices with a real process. */
 class ProcessTest {
-    /** How the JVM ends after SIGTERM: 128 and its number. */
+    /** 128 + SIGTERM. */
     private static final int TERMINATED = 143;
 
     private static final Duration DEADLINE = Duration.ofMinutes(4);
@@ -32,7 +32,7 @@ class ProcessTest {
     private Path directory = Path.of("");
 
     @Test
-    void endsQuietlyWhenTheReaderHasSeenEnough() {
+    void exitsQuietlyOnClosedPipe() {
         Path snapshot = SnapshotShape.MANY_KEYS.of(EtcdVersion.V3_6).file();
         String listing = shell(RealProcess.command("snapshot", "ls", snapshot, "--values", "--hex", "--no-progress"));
 
@@ -45,7 +45,7 @@ class ProcessTest {
     }
 
     @Test
-    void saysThatStdoutIsFull() {
+    void reportsFullStdout() {
         Path snapshot = SnapshotShape.ONE_KEY.of(EtcdVersion.V3_6).file();
         String status = shell(RealProcess.command("snapshot", "status", snapshot, "--no-progress"));
 
@@ -57,7 +57,7 @@ class ProcessTest {
     }
 
     @Test
-    void leavesNothingOfASaveThatWasInterrupted() throws IOException {
+    void cleansUpInterruptedSave() throws IOException {
         try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start()) {
             for (int i = 0; i < 8; i++) {
                 etcd.api().put(Bytes.of("k" + i), Bytes.of(new byte[MEBIBYTE]));
@@ -81,7 +81,7 @@ class ProcessTest {
     }
 
     @Test
-    void leavesNothingOfARestoreThatWasInterrupted() throws IOException {
+    void cleansUpInterruptedRestore() throws IOException {
         Path snapshot = SnapshotShape.LARGE_VALUES.of(EtcdVersion.V3_6).file();
         Path dataDir = directory.resolve("data");
         try (LocalFiles server = LocalFiles.serve(snapshot);
@@ -107,11 +107,11 @@ class ProcessTest {
     }
 
     @Test
-    void leavesNothingInTheStoreOfADrillThatWasInterrupted() throws IOException {
+    void cleansUpStoreAfterInterruptedDrill() throws IOException {
         Path store = Files.createDirectory(directory.resolve("store"));
         Path work = Files.createDirectory(directory.resolve("work"));
         Path foreign = Files.writeString(store.resolve("notes.txt"), "somebody else's");
-        // So that it does not come to its end before it is interrupted: when it has lost its data, its etcd hangs.
+        // etcd hangs on its second start, so the drill cannot finish before the interrupt.
         Path etcd = Files.createDirectory(directory.resolve("etcd"));
         StandIn.program(etcd.resolve("etcd"), """
                 mkdir '%s' 2>/dev/null || exec sleep 600
@@ -137,7 +137,7 @@ class ProcessTest {
         try (Stream<Path> tree = Files.walk(store)) {
             return tree.anyMatch(path -> path.toString().endsWith(".manifest.json"));
         } catch (IOException | java.io.UncheckedIOException e) {
-            return false; // something went while it was looked at
+            return false; // a file was deleted during the walk
         }
     }
 
@@ -149,7 +149,7 @@ class ProcessTest {
         return command.await(DEADLINE);
     }
 
-    /** A slow machine may have come to show how far it was. */
+    /** Removes progress lines, which appear on a slow machine. */
     private static String withoutProgress(String err) {
         return err.lines()
                 .filter(line -> !line.matches("(checking|saving|comparing|restoring|syncing) .*"))

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Ten thousand objects below one prefix: a prune reads all of them within a heap of 64 MiB. What it takes is printed. */
+/** Prunes a directory of 10,000 objects with a 64 MiB heap and prints the duration. */
 @Tag("soak")
 class PruneScaleTest {
     private static final int BACKUPS = 5_000;
@@ -75,7 +75,7 @@ class PruneScaleTest {
         return result.json();
     }
 
-    /** The same backup an hour, a day and so on earlier, each with a manifest of its own. */
+    /** Adds copies of the backup at hourly intervals in the past, each with its own manifest. */
     private static void fill(S3Bucket bucket, String key) throws IOException {
         byte[] snapshot = bucket.server().requests().get(bucket.name(), key);
         JsonNode manifest = JSON.readTree(bucket.server().requests().get(bucket.name(), manifest(key)));

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 
-/** The command line as a process of its own, from the classes under test: for what only the operating system can do to it. */
+/** Runs the command line as a separate process, for tests that involve the operating system. */
 final class RealProcess {
     private RealProcess() {}
 
@@ -13,7 +13,7 @@ final class RealProcess {
         return ofJava(Command.java(), arguments);
     }
 
-    /** The same where these hosts alone have addresses. */
+    /** Creates a command that resolves names only through this hosts file. */
     static Command withHosts(Path hosts, Object... arguments) {
         return ofJava(Command.java().with(List.of("-Djdk.net.hosts.file=" + hosts)), arguments);
     }
@@ -29,7 +29,7 @@ final class RealProcess {
                 .with(Arrays.stream(arguments).map(String::valueOf).toList());
     }
 
-    /** The same without root's right to read what it may not: as another user would meet it. */
+    /** Creates a command without root's ability to bypass file permissions. */
     static Command withoutPrivileges(Object... arguments) {
         Command command = command(arguments);
         return System.getProperty("user.name").equals("root")
@@ -37,7 +37,7 @@ final class RealProcess {
                 : command;
     }
 
-    /** The same with nothing but 16 KiB in the place of a directory: a mount that only this process sees. */
+    /** Creates a command that sees a private 16 KiB mount at the directory. */
     static Command onSmallVolume(Path directory, Object... arguments) {
         List<String> namespaces = System.getProperty("user.name").equals("root")
                 ? List.of("unshare", "--mount", "--propagation", "private", "--")
@@ -48,7 +48,7 @@ final class RealProcess {
                 .under(namespaces);
     }
 
-    /** The same on a disk that fails every such call on one path. */
+    /** Creates a command for which the given system calls fail on one path. */
     static Command withFailing(String calls, String error, Path path, Object... arguments) {
         return command(arguments)
                 .under(List.of(

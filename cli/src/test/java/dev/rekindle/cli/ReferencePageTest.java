@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
-/** {@code docs/reference/cli.md} is the commands' own help. */
+/** Checks the help texts and generates {@code docs/reference/cli.md} from them. */
 class ReferencePageTest {
     @Test
     void isUpToDate() {
@@ -17,7 +17,7 @@ class ReferencePageTest {
     }
 
     @Test
-    void everyCommandSaysWhatItDoesAndShowsExamples() {
+    void everyCommandHasDescriptionAndExamples() {
         for (CommandLine command : commands()) {
             var usage = command.getCommandSpec().usageMessage();
 
@@ -28,7 +28,7 @@ class ReferencePageTest {
     }
 
     @Test
-    void noExampleIsBrokenIntoLinesThatCannotBePasted() {
+    void examplesAreNotWrapped() {
         for (CommandLine command : commands()) {
             for (String line : command.getCommandSpec().usageMessage().footer()) {
                 assertThat(line).as(name(command)).hasSizeLessThan(command.getUsageHelpWidth());
@@ -38,7 +38,7 @@ class ReferencePageTest {
     }
 
     @Test
-    void everyOptionOfEveryCommandIsDescribed() {
+    void everyOptionHasDescription() {
         for (CommandLine command : commands()) {
             for (var option : command.getCommandSpec().options()) {
                 assertThat(option.description())
@@ -48,7 +48,7 @@ class ReferencePageTest {
         }
     }
 
-    /** All commands, a parent before its children. */
+    /** Returns all commands, parents first. */
     static List<CommandLine> commands() {
         var all = new ArrayList<CommandLine>();
         collect(CommandTree.build(new OutputOptions(), Writer.nullWriter()), all);
@@ -85,8 +85,7 @@ class ReferencePageTest {
         page.append("""
 
                 With `-o json` stdout contains one JSON object: the result, or `{"error": {"reason", "exitCode", "message", "expected", "found",
-                "next"}}`. The error is told on stderr as text in either case. A reader of stdout that goes away, as `head` does, is no
-                error. Progress goes to stderr, and only for work of more than two seconds: a bar on a terminal, elsewhere a line every five
+                "next"}}`. Errors are always printed to stderr as text. A closed stdout, as with `head`, is not an error. Progress goes to stderr, and only for work of more than two seconds: a bar on a terminal, elsewhere a line every five
                 seconds, or nothing with `--no-progress`.
                 """);
         for (CommandLine command : commands()) {

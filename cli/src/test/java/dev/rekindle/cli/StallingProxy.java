@@ -10,7 +10,7 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A way to a server on loopback that breaks off without a word: after so many bytes of answers nothing more comes, and nothing is closed. */
+/** A loopback proxy that stops forwarding responses after a byte limit but keeps its connections open. */
 final class StallingProxy implements AutoCloseable {
     private final ServerSocket door;
     private final URI target;
@@ -24,7 +24,7 @@ final class StallingProxy implements AutoCloseable {
         this.budget = budget;
     }
 
-    /** In front of this URL, letting through so many bytes of answers in all. */
+    /** Starts a proxy that forwards at most {@code bytes} of responses in total. */
     static StallingProxy before(String url, long bytes) throws IOException {
         var proxy =
                 new StallingProxy(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()), URI.create(url), bytes);
@@ -32,7 +32,6 @@ final class StallingProxy implements AutoCloseable {
         return proxy;
     }
 
-    /** Where to connect. */
     String url() {
         return "http://127.0.0.1:" + door.getLocalPort();
     }
@@ -82,7 +81,7 @@ final class StallingProxy implements AutoCloseable {
                 out.flush();
             }
         } catch (IOException closed) {
-            // One side has gone; the other will notice.
+            // One side has closed the connection.
             return;
         }
     }

@@ -12,13 +12,13 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a command meets on a machine: names that resolve or do not, and the locale. */
+/** Tests name resolution, environment variables and the locale. */
 class SurroundingsTest {
     @TempDir
     private Path directory = Path.of("");
 
     @Test
-    void aNameThatDoesNotResolveIsNoReasonForALibraryToSpeak(@EtcdBinary EtcdProcess etcd) throws IOException {
+    void suppressesLibraryLogsForUnresolvableHost(@EtcdBinary EtcdProcess etcd) throws IOException {
         etcd.api().put("k", "v");
         Path hosts = Files.writeString(directory.resolve("hosts"), "127.0.0.1 localhost etcd_1\n");
         String member = "http://etcd_1:" + URI.create(etcd.clientUrl()).getPort();
@@ -38,7 +38,7 @@ class SurroundingsTest {
     }
 
     @Test
-    void aProfileIsFoundThoughItsVariablesHaveWindowsLineEnds() throws IOException {
+    void findsAwsProfileDespiteWindowsLineEndings() throws IOException {
         Path keys = Files.writeString(
                 directory.resolve("credentials"), "[ops]\naws_access_key_id = k\naws_secret_access_key = s\n");
 
@@ -51,7 +51,7 @@ class SurroundingsTest {
     }
 
     @Test
-    void anArgumentThatTheLocaleHasNoLettersForIsRefused() {
+    void rejectsArgumentThatLocaleCannotDecode() {
         CommandResult refused = RealProcess.command("snapshot", "status", "größe.db")
                 .environment("LC_ALL", "C")
                 .run();

@@ -14,7 +14,9 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** What the status hash costs at the end of a scan: one combination of CRC-32C for each leaf. The score is leaves a second. */
+/**
+ * Measures the status hash at the end of a scan, which combines one CRC-32C per leaf. The score is leaves per second.
+ */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)

@@ -20,7 +20,9 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** The structural half of a proof on one thread, the page cache warm: one operation reads and scans the whole sample snapshot. */
+/**
+ * Measures structural verification on one thread with a warm page cache. One operation scans the whole sample snapshot.
+ */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)
@@ -30,7 +32,7 @@ import org.openjdk.jmh.annotations.Warmup;
 public class PageScan {
     private static final int CHUNK = 1 << 20;
 
-    /** Reads, hashes and scans: what one thread alone would need. */
+    /** Reads, hashes and scans on a single thread. */
     @Benchmark
     public SnapshotReport digestAndPages() throws IOException {
         var scanner = new SnapshotScanner(ScanOptions.snapshot());

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The snapshot that the benchmarks read: the one that {@code hack/bench} names in the system property {@code rekindle.bench.snapshot}. */
+/** The input snapshot, which {@code hack/bench} passes in the system property {@code rekindle.bench.snapshot}. */
 final class SampleSnapshot {
     private SampleSnapshot() {}
 

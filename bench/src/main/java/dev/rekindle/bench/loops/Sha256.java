@@ -28,7 +28,7 @@ public class Sha256 {
 
     private final byte[] bytes = new byte[MEBIBYTES << 20];
 
-    /** Zeros hash as fast as anything, but a person would doubt it. */
+    /** Uses random data, although zeros hash at the same speed. */
     @Setup
     public void fill() {
         new SplittableRandom(1).nextBytes(bytes);

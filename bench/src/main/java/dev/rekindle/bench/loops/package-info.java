@@ -1,4 +1,4 @@
-/** The hot loops with JMH: {@code hack/bench --jmh}. Each reports bytes or operations a second; nothing is asserted. */
+/** JMH benchmarks of the hot loops: {@code hack/bench --jmh}. They report timings and assert nothing. */
 @NullMarked
 package dev.rekindle.bench.loops;
 

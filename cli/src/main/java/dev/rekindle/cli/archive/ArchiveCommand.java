@@ -3,7 +3,7 @@ package dev.rekindle.cli.archive;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** {@code rekindle archive}, which needs a verb. */
+/** The {@code rekindle archive} command group. */
 @Command(
         name = "archive",
         synopsisSubcommandLabel = "COMMAND",
@@ -21,7 +21,7 @@ import picocli.CommandLine.Command;
 public final class ArchiveCommand {
     private ArchiveCommand() {}
 
-    /** Adds it and its verbs to the root command. */
+    /** Adds this group to the root command. */
     public static void addTo(CommandLine root) {
         var archive = new CommandLine(new ArchiveCommand());
         root.addSubcommand(archive);

@@ -1,4 +1,4 @@
-/** The verbs on data that restores have moved aside. */
+/** Commands for data that restores have archived. */
 @NullMarked
 package dev.rekindle.cli.archive;
 

@@ -3,11 +3,11 @@ package dev.rekindle.cli.console;
 import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.IOException;
 
-/** What a verb found out, in both forms that a person can ask for. Written once, when the work is done. */
+/** The result of a command, printable as text or JSON. */
 public interface Answer {
-    /** For people: lines, each ended by {@code \n}. */
+    /** Writes lines that end with {@code \n}. */
     void writeText(TextOutput out) throws IOException;
 
-    /** For machines: exactly one JSON object, its fields always in the same order. */
+    /** Writes exactly one JSON object, with a stable field order. */
     void writeJson(JsonGenerator json) throws IOException;
 }

@@ -2,7 +2,10 @@ package dev.rekindle.cli.console;
 
 import java.util.Locale;
 
-/** Sizes for people, as etcdutl prints them (github.com/dustin/go-humanize, {@code Bytes}): steps of 1000, one decimal below ten. */
+/**
+ * Formats sizes like etcdutl (github.com/dustin/go-humanize, {@code Bytes}): powers of 1000, with one decimal below
+ * ten.
+ */
 public final class ByteSize {
     private static final String[] UNITS = {"B", "kB", "MB", "GB", "TB", "PB", "EB"};
     private static final int STEP = 1000;
@@ -10,7 +13,7 @@ public final class ByteSize {
 
     private ByteSize() {}
 
-    /** Such as {@code 512 B}, {@code 25 kB}, {@code 3.8 GB}. */
+    /** Formats a size, such as {@code 512 B}, {@code 25 kB} or {@code 3.8 GB}. */
     public static String of(long bytes) {
         if (bytes < ONE_DECIMAL_BELOW) {
             return bytes + " B";

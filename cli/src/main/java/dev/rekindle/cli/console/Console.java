@@ -21,7 +21,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Where a run speaks and listens: one answer on stdout, notes and progress on stderr. Belongs to one thread, but for {@link #progress}.
+ * A command's input and output: the result on stdout, notes and progress on stderr. Not thread-safe, except for {@link
+ * #progress}.
  */
 public final class Console {
     private final Streams streams;
@@ -30,7 +31,7 @@ public final class Console {
     private final Writer text;
     private final PrintStream err;
 
-    /** Speaks over these streams, in the form that the options say once they are parsed. */
+    /** Creates a console. The options may be parsed later. */
     public Console(Streams streams, OutputOptions options) {
         this.streams = streams;
         this.options = options;
@@ -39,35 +40,31 @@ public final class Console {
         this.err = new PrintStream(streams.err(), true, StandardCharsets.UTF_8);
     }
 
-    /** Stdin. */
     public InputStream in() {
         return streams.in();
     }
 
-    /** Variables of the environment. */
     public Map<String, String> environment() {
         return streams.environment();
     }
 
-    /** Asks for a password; empty where nobody can be asked. */
+    /** Prompts for a password. Returns empty if there is no terminal. */
     public Optional<String> askPassword(String question) {
         return streams.prompt().ask(question);
     }
 
-    /** The form that was asked for. */
     public Format format() {
         return options.format();
     }
 
-    /** How much was asked for. */
     public Detail detail() {
         return options.detail();
     }
 
     /**
-     * Writes the answer to stdout.
+     * Writes the result to stdout.
      *
-     * @throws OutputClosedException if the reader of stdout has gone
+     * @throws OutputClosedException if the reader has closed stdout
      */
     public void answer(Answer answer) throws IOException {
         switch (options.format()) {
@@ -78,9 +75,9 @@ public final class Console {
     }
 
     /**
-     * Writes one of the answers of a verb that goes on, a line of text or of JSON, at once.
+     * Writes and flushes one event of a long-running command, as a line of text or JSON.
      *
-     * @throws OutputClosedException if the reader of stdout has gone
+     * @throws OutputClosedException if the reader has closed stdout
      */
     public void tell(Answer answer) throws IOException {
         switch (options.format()) {
@@ -90,29 +87,29 @@ public final class Console {
         text.flush();
     }
 
-    /** Writes bytes to stdout as they are. */
+    /** Writes raw bytes to stdout. */
     public void answerBytes(byte[] bytes) throws IOException {
         out.write(bytes);
         out.flush();
     }
 
-    /** A writer to stdout, for what picocli prints: {@link #flush} sends it. */
+    /** Returns a buffered writer to stdout. Call {@link #flush} afterwards. */
     public Writer writer() {
         return text;
     }
 
     /**
-     * Sends what was written.
+     * Flushes stdout.
      *
-     * @throws OutputClosedException if the reader of stdout has gone
+     * @throws OutputClosedException if the reader has closed stdout
      */
     public void flush() throws IOException {
         text.flush();
     }
 
     /**
-     * Tells of a failure: a person on stderr, always; and a script on stdout, if it asked for JSON and nothing was written there yet.
-     * What cannot be written is lost: there is nobody left to tell.
+     * Prints an error to stderr. With JSON output, also prints it to stdout if nothing was written there yet. Write
+     * failures are not thrown.
      */
     public void complain(String forPeople, JsonAnswer forScripts) {
         err.print(Printable.show(forPeople));
@@ -127,16 +124,15 @@ public final class Console {
 
     /** Writes one JSON object. */
     public interface JsonAnswer {
-        /** Writes it. */
         void writeTo(JsonGenerator json) throws IOException;
     }
 
-    /** Tells a person something that is no result: one line on stderr. A bar that is drawn there is drawn again below it. */
+    /** Prints one line to stderr. An active progress bar is redrawn below it. */
     public void note(String text) {
         err.print(Printable.show(text) + "\n");
     }
 
-    /** Shows how far some work is, from its first byte on; the caller closes it. Any thread may feed it. */
+    /** Starts a progress display that any thread may update. The caller closes it. */
     public ProgressBar progress(String what) {
         ProgressStyle style = options.progress() == ProgressMode.HIDDEN
                 ? ProgressStyle.HIDDEN

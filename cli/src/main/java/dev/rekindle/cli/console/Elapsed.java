@@ -3,14 +3,14 @@ package dev.rekindle.cli.console;
 import java.time.Duration;
 import java.util.Locale;
 
-/** Times for people. */
+/** Formats durations. */
 public final class Elapsed {
     private static final int SECONDS_PER_MINUTE = 60;
     private static final int MINUTES_PER_HOUR = 60;
 
     private Elapsed() {}
 
-    /** Such as {@code 12 ms}, {@code 3.4 s}, {@code 2 min 05 s}, {@code 1 h 12 min}. */
+    /** Formats a duration, such as {@code 12 ms}, {@code 3.4 s}, {@code 2 min 05 s} or {@code 1 h 12 min}. */
     public static String of(Duration time) {
         long seconds = time.toSeconds();
         if (seconds < 1) {

@@ -2,14 +2,14 @@ package dev.rekindle.cli.console;
 
 import java.util.Locale;
 
-/** The form of what goes to stdout. */
+/** The output format. */
 public enum Format {
-    /** Lines and tables for people. */
+    /** Lines and tables. */
     TEXT,
     /** One JSON object. */
     JSON;
 
-    /** As it is written on the command line. */
+    /** Returns the spelling used on the command line. */
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT);

@@ -3,7 +3,7 @@ package dev.rekindle.cli.console;
 import java.io.IOException;
 import java.util.Locale;
 
-/** The reader of stdout has gone, as {@code head} does when it has seen enough: no failure, there is just nobody left to tell. */
+/** Signals that the reader has closed stdout, as {@code head} does. This is not a failure. */
 public final class OutputClosedException extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -11,7 +11,10 @@ public final class OutputClosedException extends IOException {
         super(cause);
     }
 
-    /** The failure to throw for one of stdout: this, where the reader has gone; else what to say of a full disk and the like. */
+    /**
+     * Translates a stdout failure to this exception if the reader is gone. Other failures, such as a full disk, get a
+     * prefix.
+     */
     static IOException explain(IOException failure) {
         String text = String.valueOf(failure.getMessage()).toLowerCase(Locale.ROOT);
         boolean gone =

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
-/** The options that every verb has. Filled by picocli while it parses, read afterwards. */
+/** Output options that all commands share. */
 public final class OutputOptions {
     @Option(
             names = {"-o", "--output"},
@@ -31,32 +31,26 @@ public final class OutputOptions {
             description = "Print all details.")
     private boolean verbose;
 
-    /** The form of stdout. */
     public Format format() {
         return format != null ? format : writeOut != null ? writeOut : Format.TEXT;
     }
 
-    /** Whether progress is shown. */
     public ProgressMode progress() {
         return silent ? ProgressMode.HIDDEN : ProgressMode.SHOWN;
     }
 
-    /** How much is printed. */
     public Detail detail() {
         return verbose ? Detail.FULL : Detail.USUAL;
     }
 
-    /** How much is printed of what was found out. */
+    /** The verbosity of the output. */
     public enum Detail {
-        /** What is usually wanted. */
         USUAL,
-        /** Everything. */
         FULL
     }
 
     /** Whether progress is shown on stderr. */
     public enum ProgressMode {
-        /** Not at all. */
         HIDDEN,
         /** A bar on a terminal, a line every few seconds elsewhere. */
         SHOWN

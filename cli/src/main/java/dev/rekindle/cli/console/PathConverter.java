@@ -7,7 +7,10 @@ import java.nio.file.Path;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** A path as people write it. An empty one is refused: it means the working directory to Java, and a variable that is not set to everybody else. */
+/**
+ * Parses a path. Rejects an empty one, which Java treats as the working directory but usually comes from an unset
+ * variable.
+ */
 public final class PathConverter implements ITypeConverter<Path> {
     @Override
     public Path convert(String typed) {
@@ -25,7 +28,7 @@ public final class PathConverter implements ITypeConverter<Path> {
         }
     }
 
-    /** A file's URL names it as well as its path. */
+    /** Converts a file URL to a path. */
     private static Path ofFile(String url) {
         try {
             StoreUrl parsed = StoreUrl.parse(url);

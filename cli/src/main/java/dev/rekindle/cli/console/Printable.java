@@ -8,9 +8,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
 /**
- * Bytes as text that is safe on a terminal and can be typed again. What is readable stands for itself; everything else, above all what would
- * steer a terminal or turn the direction of writing round, is escaped: {@code \n}, {@code \t}, {@code \r}, {@code \\}, and
- * {@code \xNN} for any other byte. {@link #parse} is the exact reverse of {@link #escape}.
+ * Converts bytes to text that is safe to print on a terminal and can be typed back in. Unprintable characters,
+ * including control and bidirectional characters, are escaped as {@code \n}, {@code \t}, {@code \r}, {@code \\} or
+ * {@code \xNN}. {@link #parse} is the inverse of {@link #escape}.
  */
 public final class Printable {
     private static final HexFormat HEX = HexFormat.of();
@@ -18,7 +18,7 @@ public final class Printable {
 
     private Printable() {}
 
-    /** The bytes as escaped text. */
+    /** Returns the bytes as escaped text. */
     public static String escape(byte[] bytes) {
         var text = new StringBuilder(bytes.length);
         int i = 0;
@@ -33,7 +33,7 @@ public final class Printable {
         return text.toString();
     }
 
-    /** A text of our own, in which something from outside may stand, with escapes for all that a terminal would not show, but for line ends. */
+    /** Escapes unprintable characters, except line feeds, in a message that may contain untrusted input. */
     public static String show(String text) {
         var shown = new StringBuilder(text.length());
         text.codePoints().forEach(point -> {
@@ -49,9 +49,9 @@ public final class Printable {
     }
 
     /**
-     * The bytes that an escaped text stands for.
+     * Decodes escaped text.
      *
-     * @throws IllegalArgumentException if a backslash is followed by something else than {@link #escape} writes
+     * @throws IllegalArgumentException if it has an escape that {@link #escape} does not produce
      */
     public static byte[] parse(String text) {
         var bytes = new ByteArrayOutputStream(text.length());
@@ -94,7 +94,7 @@ public final class Printable {
                 + "\" is not a valid escape; use \\\\ for a backslash, \\xNN for a byte");
     }
 
-    /** Appends the character that begins at {@code start} if a terminal can show it, and returns how many bytes it has; else 0. */
+    /** Appends the character at {@code start} and returns its length in bytes, or returns 0 if it is unprintable. */
     private static int readable(byte[] bytes, int start, StringBuilder text) {
         int first = bytes[start];
         if (first >= 0) {
@@ -117,7 +117,7 @@ public final class Printable {
         return 0;
     }
 
-    /** The one code point that these bytes are in UTF-8, or -1. */
+    /** Decodes exactly one UTF-8 code point, or returns -1. */
     private static int decode(ByteBuffer sequence) {
         try {
             String character = StandardCharsets.UTF_8

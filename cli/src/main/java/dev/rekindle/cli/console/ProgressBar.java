@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Tells on stderr how far some work is, from a thread of its own, so that work which stands still is seen to. Silent for the first two seconds,
- * because most work is done by then. Safe for several threads.
+ * Shows progress on stderr. It draws from its own thread so that stalls are visible, and stays silent for the first two
+ * seconds because most work finishes by then. Thread-safe.
  */
 public final class ProgressBar implements AutoCloseable {
     private static final Duration SILENT = Duration.ofSeconds(2);
@@ -33,7 +33,7 @@ public final class ProgressBar implements AutoCloseable {
         this.line = new ProgressLine(what, started);
     }
 
-    /** Starts the thread that draws, unless nothing is to be seen. */
+    /** Starts the drawing thread, unless progress is hidden. */
     ProgressBar start() {
         Duration pause = switch (style) {
             case HIDDEN -> Duration.ZERO;
@@ -46,24 +46,23 @@ public final class ProgressBar implements AutoCloseable {
         return this;
     }
 
-    /** So many bytes are done, of so many where that is known. */
+    /** Sets the bytes done and the total, if known. */
     public synchronized void update(long bytes, OptionalLong total) {
         line.update(nanoClock.getAsLong(), bytes, total);
     }
 
-    /** Another part of the work begins, which counts from zero. */
+    /** Starts a new phase that counts from zero. */
     public synchronized void begin(String what) {
         line = new ProgressLine(what, nanoClock.getAsLong());
     }
 
-    /** Takes the bar off the terminal; lines stay. */
+    /** Erases the bar. Plain lines remain. */
     @Override
     public void close() {
         closed.countDown();
         erase();
     }
 
-    /** Shows how far it is now. */
     synchronized void draw() {
         boolean over = closed.getCount() == 0;
         long now = nanoClock.getAsLong();

@@ -5,7 +5,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.OptionalLong;
 
-/** What to say of some work: share, bytes, rate over the last seconds, time left. Computes only; times are nanoseconds of one clock. */
+/** Formats progress: percentage, bytes, recent rate and remaining time. Times are nanoseconds of one clock. */
 final class ProgressLine {
     private static final long RATE_NANOS = Duration.ofSeconds(8).toNanos();
     private static final long SAMPLE_NANOS = Duration.ofMillis(200).toNanos();
@@ -39,7 +39,7 @@ final class ProgressLine {
 
     String text(long now, ProgressStyle style) {
         if (bytes == 0) {
-            // A step that has just begun has no time worth telling.
+            // Omit the elapsed time during the first second.
             long seconds = (now - started) / (long) NANOS_PER_SECOND;
             return seconds == 0 ? what : what + "  " + Elapsed.of(Duration.ofSeconds(seconds));
         }

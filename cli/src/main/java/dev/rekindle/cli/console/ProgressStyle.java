@@ -1,11 +1,11 @@
 package dev.rekindle.cli.console;
 
-/** How progress looks. */
+/** How progress is displayed. */
 enum ProgressStyle {
     /** Not shown. */
     HIDDEN,
-    /** One line on a terminal, drawn again and again. */
+    /** One terminal line that is redrawn. */
     BAR,
-    /** A line of its own every few seconds. */
+    /** A new line every few seconds. */
     LINES
 }

@@ -6,7 +6,10 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** A size as people and Kubernetes write it: {@code 500MB} or {@code 500M} in steps of 1000, {@code 2GiB} or {@code 2Gi} in steps of 1024, or bytes. */
+/**
+ * Parses a size: {@code 500MB} or {@code 500M} (powers of 1000), {@code 2GiB} or {@code 2Gi} (powers of 1024), or plain
+ * bytes.
+ */
 public final class SizeConverter implements ITypeConverter<Long> {
     private static final Pattern SIZE = Pattern.compile("([0-9]{1,6})([kKMGT])(i?)B?");
     private static final Pattern BYTES = Pattern.compile("[0-9]{1,18}");

@@ -4,7 +4,7 @@ import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 
-/** Stdout: remembers whether anything reached it, and tells a reader that has gone from other failures. */
+/** Wraps stdout to track whether anything was written and to distinguish a closed pipe from other failures. */
 final class StdoutStream extends FilterOutputStream {
     private boolean touched;
 

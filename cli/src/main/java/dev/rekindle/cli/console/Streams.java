@@ -12,11 +12,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What surrounds one run of the command line. Passed in, so that a test is a run like any other.
+ * The streams and environment of one run, which tests can replace.
  *
- * @param errorScreen what stderr leads to
- * @param environment variables, never printed
- * @param prompt asks a person for a password
+ * @param errorScreen what stderr is connected to
+ * @param environment environment variables, never printed
  */
 public record Streams(
         InputStream in,
@@ -30,26 +29,26 @@ public record Streams(
         environment = Map.copyOf(environment);
     }
 
-    /** What a stream leads to. */
+    /** What a stream is connected to. */
     public enum Screen {
-        /** A terminal: a line can be drawn again. */
+        /** A terminal, on which lines can be redrawn. */
         TERMINAL,
         /** A file, a pipe, a log. */
         PLAIN
     }
 
-    /** Asks a person, who sees nothing of what is typed. */
+    /** Prompts for a password without echo. */
     public interface PasswordPrompt {
-        /** The password, or empty where nobody can be asked. */
+        /** Returns the password, or empty if there is no terminal. */
         Optional<String> ask(String question);
     }
 
-    /** Without a person at the other end and without environment: for tests and for callers in this JVM. */
+    /** Creates streams without a terminal or environment, for tests and in-process callers. */
     public static Streams plain(InputStream in, OutputStream out, OutputStream err) {
         return new Streams(in, out, err, Screen.PLAIN, Map.of(), _ -> Optional.empty());
     }
 
-    /** This process's own. Stdout is not {@link System#out}, which hides that a pipe has closed. */
+    /** Returns this process's streams. Avoids {@link System#out}, which hides a closed pipe. */
     public static Streams ofProcess() {
         return new Streams(
                 new FileInputStream(FileDescriptor.in),
@@ -60,7 +59,7 @@ public record Streams(
                 Streams::askOnTerminal);
     }
 
-    /** The JDK tells only whether stdin and stdout are terminals; Linux tells it of stderr, too. */
+    /** Uses /proc, because the JDK only reports whether stdin and stdout are terminals. */
     private static Screen processErrorScreen() {
         try {
             String target = Files.readSymbolicLink(Path.of("/proc/self/fd/2")).toString();
@@ -74,7 +73,7 @@ public record Streams(
         return terminal().map(console -> console.readPassword("%s: ", question)).map(String::new);
     }
 
-    /** Since JDK 25 there is again no console where stdin is no terminal. */
+    /** Returns the terminal, if any. Since JDK 25 the console is null again if stdin is not a terminal. */
     private static Optional<java.io.Console> terminal() {
         return Optional.ofNullable(System.console()).filter(java.io.Console::isTerminal);
     }

@@ -6,8 +6,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A table whose columns line up, printed as it grows: rows are held back until there are enough to know the widths by, later ones widen a
- * column where they must. The last column is never padded, so the longest texts belong there.
+ * A table that is printed in batches. Column widths come from the buffered rows, and later batches can widen them. The
+ * last column is never padded, so long texts belong there.
  */
 public final class Table {
     private static final int HELD_ROWS = 1000;
@@ -18,28 +18,24 @@ public final class Table {
     private final int[] widths;
     private final List<List<String>> held = new ArrayList<>();
 
-    /** A column: its heading, and on which side it is flush. */
+    /** A column's heading and alignment. */
     public record Column(String heading, Side side) {
-        /** Words. */
         public static Column left(String heading) {
             return new Column(heading, Side.LEFT);
         }
 
-        /** Numbers. */
         public static Column right(String heading) {
             return new Column(heading, Side.RIGHT);
         }
     }
 
-    /** Where a column is flush. */
+    /** A column's alignment. */
     public enum Side {
-        /** Words. */
         LEFT,
-        /** Numbers. */
         RIGHT
     }
 
-    /** A table with these columns; headings are the first row. */
+    /** Creates a table whose first row is the headings. */
     public Table(TextOutput out, Column... columns) {
         this.out = out;
         this.columns = List.of(columns);
@@ -58,7 +54,7 @@ public final class Table {
         }
     }
 
-    /** Prints the rows held back. */
+    /** Prints the buffered rows. */
     public void end() throws IOException {
         for (List<String> row : held) {
             for (int i = 0; i < widths.length; i++) {

@@ -3,7 +3,7 @@ package dev.rekindle.cli.console;
 import java.io.IOException;
 import java.io.Writer;
 
-/** Lines of text on the way to stdout. */
+/** Writes text to stdout. */
 public final class TextOutput {
     private final Writer writer;
 
@@ -17,12 +17,11 @@ public final class TextOutput {
         writer.write('\n');
     }
 
-    /** Writes text as it is. */
+    /** Writes text without adding a line feed. */
     public void raw(String text) throws IOException {
         writer.write(text);
     }
 
-    /** Hands over what was written so far, so that a reader at the other end of a pipe sees it. */
     public void flush() throws IOException {
         writer.flush();
     }

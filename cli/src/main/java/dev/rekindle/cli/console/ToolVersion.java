@@ -3,12 +3,12 @@ package dev.rekindle.cli.console;
 import java.util.Optional;
 import picocli.CommandLine.IVersionProvider;
 
-/** The version of this build, as its jar says. */
+/** The build version from the jar's manifest. */
 public final class ToolVersion implements IVersionProvider {
-    /** Made by picocli. */
+    /** Called by picocli. */
     public ToolVersion() {}
 
-    /** Such as {@code 0.1.0}; {@code development} where classes run without their jar. */
+    /** Returns the version, such as {@code 0.1.0}, or {@code development} when not run from a jar. */
     public static String text() {
         return Optional.ofNullable(ToolVersion.class.getPackage().getImplementationVersion())
                 .orElse("development");

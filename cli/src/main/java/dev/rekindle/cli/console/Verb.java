@@ -1,24 +1,24 @@
 package dev.rekindle.cli.console;
 
-/** A command that does something. picocli fills in what was given on the command line, then it runs once. */
+/** A runnable command. picocli injects its options, then it runs once. */
 public interface Verb {
     /**
-     * Does the work and writes its answer. Ends well by returning.
+     * Runs the command and prints its result.
      *
-     * @throws Exception what failed; the command line tells a person what it means
+     * @throws Exception on failure; the caller turns it into an error message and exit code
      */
     void run(Console console) throws Exception;
 
-    /** What Ctrl-C means to this verb. */
+    /** Returns how this command reacts to Ctrl-C. */
     default WhenInterrupted whenInterrupted() {
         return WhenInterrupted.STOP_AT_ONCE;
     }
 
-    /** What Ctrl-C means. */
+    /** The reaction to Ctrl-C. */
     enum WhenInterrupted {
-        /** It only reads: nothing is left behind. */
+        /** Exit immediately. For read-only commands. */
         STOP_AT_ONCE,
-        /** It writes: the working thread is interrupted and given time to remove what it has begun. */
+        /** Interrupt the worker thread and give it time to clean up. */
         TIDY_UP
     }
 }

@@ -3,7 +3,7 @@ package dev.rekindle.cli.console;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads the formats of etcdctl and etcdutl, of which all that are for people are our text. */
+/** Parses the output formats of etcdctl and etcdutl. All human-readable ones map to text. */
 public final class WriteOutConverter implements ITypeConverter<Format> {
     @Override
     public Format convert(String text) {

@@ -1,4 +1,4 @@
-/** How the command line speaks: results on stdout as text or JSON, everything else on stderr. */
+/** Command output: results on stdout as text or JSON, everything else on stderr. */
 @NullMarked
 package dev.rekindle.cli.console;
 

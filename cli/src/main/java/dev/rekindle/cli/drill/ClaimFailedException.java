@@ -1,6 +1,6 @@
 package dev.rekindle.cli.drill;
 
-/** A claim of the drill did not hold; the message says what was expected and found. */
+/** A drill check failed. The message has the expected and actual values. */
 final class ClaimFailedException extends Exception {
     private static final long serialVersionUID = 1L;
 

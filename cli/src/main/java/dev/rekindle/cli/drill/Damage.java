@@ -8,36 +8,36 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * One unsound, wrong or missing snapshot to be offered to the restore engine. What it lies in stays as it is until the next damage is made.
+ * An invalid, wrong or missing snapshot that a restore must refuse. It is valid until the next damage is created.
  *
- * @param name what was done, as a noun: {@code one bit flipped in the middle}
- * @param knows what the restore has to go by, in words
- * @param opening finds it as a restore finds it
- * @param due how it has to be refused
+ * @param name describes the damage: {@code one bit flipped in the middle}
+ * @param knows describes what the restore can check it against
+ * @param opening looks it up as a restore does
+ * @param due the expected failure
  */
 record Damage(String name, String knows, Opening opening, Due due) {
-    /** A damaged snapshot in a file. */
+    /** Describes a damaged snapshot file. */
     static Damage file(String name, String knows, Path snapshot, Expectations expectations) {
         return new Damage(name, knows, () -> Restorable.file(snapshot, expectations), Due.UNSOUND);
     }
 
-    /** Finds it; may be where it is refused already. */
+    /** Looks up the snapshot. The lookup itself may refuse it. */
     @FunctionalInterface
     interface Opening {
         Restorable open() throws Exception;
     }
 
-    /** Makes one kind of damage. */
+    /** Creates one kind of damage. */
     @FunctionalInterface
     interface Maker {
         Damage make() throws IOException;
     }
 
-    /** How a damage has to be refused. Any other failure proves nothing: a store that is down refuses everything. */
+    /** The expected failure. Other failures do not count, because an unreachable store fails every restore. */
     enum Due {
-        /** As bytes that are not a sound snapshot, or not the one that was promised. */
+        /** The snapshot is reported as invalid or unexpected. */
         UNSOUND,
-        /** As above, or as something that is not there any more. */
+        /** The snapshot is reported as invalid, unexpected or missing. */
         UNSOUND_OR_GONE;
 
         boolean isMetBy(Complaint complaint) {

@@ -9,8 +9,8 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * Makes every kind of damage that the drill shows to be refused. Each is something that has reached people's restores: a transfer that broke
- * off, a disk that forgot, a store that answered with an error page, a forger, the wrong object (reliability.md, table E1 to E10).
+ * Creates damaged snapshot files. They model real failures: an interrupted transfer, disk corruption, an error page
+ * from the store, tampering and the wrong object.
  */
 final class DamageKit implements AutoCloseable {
     private static final String ALONE = "the snapshot alone";
@@ -26,11 +26,11 @@ final class DamageKit implements AutoCloseable {
     private final Path foreignSnapshot;
 
     /**
-     * @param dir for the copies; must exist
+     * @param dir an existing directory for the copies
      * @param manifest everything that the manifest records
-     * @param clusterId the cluster's id alone
-     * @param otherSnapshot a sound snapshot that is not the one the manifest speaks of
-     * @param foreignSnapshot a sound snapshot of another cluster
+     * @param clusterId only the cluster ID
+     * @param otherSnapshot a valid snapshot that does not match the manifest
+     * @param foreignSnapshot a valid snapshot of another cluster
      */
     DamageKit(
             Path snapshot,
@@ -49,7 +49,6 @@ final class DamageKit implements AutoCloseable {
         this.foreignSnapshot = foreignSnapshot;
     }
 
-    /** Every kind, in the order in which a person would think of them. */
     List<Damage.Maker> all() {
         return List.of(
                 this::empty,

@@ -11,15 +11,15 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Plays a {@link Story} scene by scene and keeps what each of them showed. After the first claim that does not hold, nothing more is tried but
- * what has to be done whatever happened: the other scenes stand in the report as not reached.
+ * Runs the steps of a {@link Story} and records their results. After the first failure only cleanup steps run, and the
+ * rest are reported as not reached.
  */
 final class Drill {
     private final Story story;
     private final InstantSource clock;
     private final Consumer<Step> audience;
 
-    /** @param audience hears each step as soon as it is over */
+    /** @param audience receives each result as soon as the step finishes */
     Drill(Story story, InstantSource clock, Consumer<Step> audience) {
         this.story = story;
         this.clock = clock;
@@ -53,8 +53,7 @@ final class Drill {
         } catch (ClaimFailedException e) {
             return failed(scene, before, String.valueOf(e.getMessage()), ExitCode.SNAPSHOT);
         } catch (Exception e) {
-            // Whatever went wrong on stage belongs into the report: a drill that dies has proved nothing, and must say
-            // so.
+            // Record every failure, so that a drill that breaks still produces a report.
             Complaint complaint = Diagnosis.of(e);
             if (complaint.isInterruption()) {
                 throw interrupted(e);
@@ -63,7 +62,7 @@ final class Drill {
         }
     }
 
-    /** A person has stopped the drill, of which a store or an etcd speaks in a way of its own. */
+    /** Wraps the exception with which a store or etcd client reported an interrupt. */
     static InterruptedException interrupted(Exception cause) {
         var interrupted = new InterruptedException("the drill was interrupted");
         interrupted.initCause(cause);

@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * What a drill showed: its last lines for people, who heard of the steps as they happened, and the whole of it for machines.
+ * The drill's result: a summary as text, because the steps were already printed, or the whole report as JSON.
  *
- * @param page the HTML report, where one was written
+ * @param page the HTML report, if one was written
  */
 record DrillAnswer(DrillReport report, Optional<Path> page) implements Answer {
     @Override

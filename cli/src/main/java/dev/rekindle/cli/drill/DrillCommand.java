@@ -121,7 +121,7 @@ public final class DrillCommand implements Verb {
 
     private final String version;
 
-    /** @param version of this program, for manifests */
+    /** @param version the tool version to record in manifests */
     public DrillCommand(String version) {
         this.version = version;
     }
@@ -193,7 +193,7 @@ public final class DrillCommand implements Verb {
                 : new OwnFile(title, file, recorded);
     }
 
-    /** A store; so is a directory of this machine, also by its path. Empty for a file. */
+    /** Returns the store for a URL or local directory, or empty for a file. */
     private static Optional<StoreUrl> place(String name) throws CommandFailedException {
         if (name.isBlank() || StoreUrl.isOne(name)) {
             return Optional.of(Place.parse(name));

@@ -8,15 +8,13 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * What one drill showed, step by step.
+ * The results of a drill.
  *
- * @param subject what was drilled: a throw-away keyspace, or the name of somebody's snapshot
- * @param started when it began (UTC)
- * @param took how long it lasted, clean-up not counted
- * @param steps the story in order
- * @param refusals each damaged snapshot that was offered
- * @param headlines the few figures that a person asks for first: recovery time, keys proved, damage refused
- * @param identity sizes, hashes, revisions and versions that tie the report to one snapshot
+ * @param subject what was tested: a temporary etcd or the user's snapshot
+ * @param took the duration, excluding cleanup
+ * @param refusals the result for each damaged snapshot
+ * @param headlines key figures: recovery time, keys verified, damaged snapshots refused
+ * @param identity sizes, hashes, revisions and versions that identify the snapshot
  */
 public record DrillReport(
         String subject,
@@ -37,14 +35,14 @@ public record DrillReport(
         identity = List.copyOf(identity);
     }
 
-    /** True only if there were steps and every one of them, and every refusal, was proved. */
+    /** Returns true if there is at least one step, and all steps and damage checks passed. */
     public boolean proved() {
         return !steps.isEmpty()
                 && steps.stream().allMatch(Step::proved)
                 && refusals.stream().allMatch(refusal -> refusal.verdict() == Verdict.PROVED);
     }
 
-    /** How the program shall end: as the first step that failed says. A drill that proved something but not all never ends with 0. */
+    /** Returns the exit code of the first failed step. It is 0 only if everything passed. */
     public ExitCode exitCode() {
         return steps.stream()
                 .map(Step::exitCode)
@@ -53,7 +51,7 @@ public record DrillReport(
                 .orElse(proved() ? ExitCode.DONE : ExitCode.SNAPSHOT);
     }
 
-    /** How many damaged snapshots were refused as they should be. */
+    /** Counts the damaged snapshots that were correctly refused. */
     public long refused() {
         return refusals.stream()
                 .filter(refusal -> refusal.verdict() == Verdict.PROVED)

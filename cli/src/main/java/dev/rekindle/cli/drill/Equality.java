@@ -13,9 +13,12 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Compares every key that an etcd serves with what should be there: key, value, both revisions, version and lease. */
+/** Compares every key in etcd with the expected key, value, revisions, version and lease. */
 final class Equality {
-    /** A page is bounded in keys, and with etcd's default request limit of 1.5 MiB a value it stays well below the client's message limit. */
+    /**
+     * Keys per page. With values at etcd's default request limit of 1.5 MiB, a page stays well below the client's
+     * message limit.
+     */
     private static final int PAGE = 32;
 
     private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
@@ -30,10 +33,10 @@ final class Equality {
     }
 
     /**
-     * Proves that an etcd serves exactly the expected keys, which come in key order.
+     * Verifies that etcd serves exactly the expected keys, which must be sorted.
      *
-     * @return how many keys were compared
-     * @throws ClaimFailedException that names the first key that differs
+     * @return the number of keys compared
+     * @throws ClaimFailedException with the first key that differs
      */
     static long prove(Iterator<Footprint> expected, EtcdKv kv) throws EtcdException, ClaimFailedException {
         var comparison = new Comparison(expected);
@@ -49,7 +52,7 @@ final class Equality {
             if (!page.more()) {
                 return;
             }
-            // The later pages must speak of the same moment as the first one.
+            // Read later pages at the revision of the first.
             ByteString last = page.entries().getLast().key();
             long at = query.revision() == 0 ? page.revision() : query.revision();
             query = query.at(at).from(last.concat(ZERO));

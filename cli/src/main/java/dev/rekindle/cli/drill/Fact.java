@@ -2,7 +2,7 @@ package dev.rekindle.cli.drill;
 
 import static java.util.Objects.requireNonNull;
 
-/** One figure or identity that a step found, as a person reads it: {@code revision} is {@code 2,431}. */
+/** A named value in the drill report. The name is also its JSON field, so it must not change. */
 public record Fact(String name, String value) {
     public Fact {
         requireNonNull(name);

@@ -3,7 +3,7 @@ package dev.rekindle.cli.drill;
 import dev.rekindle.cli.console.ByteSize;
 import java.util.Locale;
 
-/** Numbers as a report shows them. */
+/** Formats numbers for the report. */
 final class Figures {
     private Figures() {}
 

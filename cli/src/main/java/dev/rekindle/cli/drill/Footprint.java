@@ -6,13 +6,12 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /**
- * Everything that must be equal about a key before and after, small enough to keep for a million keys.
+ * The comparable state of a key, small enough to hold a million in memory.
  *
  * @param value SHA-256 of the value
  */
 record Footprint(ByteString key, ByteString value, long createRevision, long modRevision, long version, long lease) {
 
-    /** The footprint of a key as etcd returned it. */
     static Footprint of(KvEntry entry) {
         return of(
                 entry.key(),
@@ -23,7 +22,6 @@ record Footprint(ByteString key, ByteString value, long createRevision, long mod
                 entry.lease());
     }
 
-    /** The footprint of a key whose value is at hand. */
     static Footprint of(ByteString key, byte[] value, long createRevision, long modRevision, long version, long lease) {
         try {
             byte[] digest = MessageDigest.getInstance("SHA-256").digest(value);

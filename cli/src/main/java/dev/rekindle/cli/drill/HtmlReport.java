@@ -12,7 +12,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 
-/** A drill as one HTML page that stands alone: no script, no font, no address outside itself. */
+/** Renders a drill as a self-contained HTML page without scripts, fonts or external links. */
 public final class HtmlReport {
     private static final DateTimeFormatter WHEN = DateTimeFormatter.ofPattern(
                     "d MMMM uuuu, HH:mm:ss 'UTC'", Locale.ENGLISH)
@@ -20,16 +20,12 @@ public final class HtmlReport {
 
     private HtmlReport() {}
 
-    /**
-     * Writes the page as UTF-8, replacing what stood there.
-     *
-     * @throws IOException if the file cannot be written
-     */
+    /** Writes the page as UTF-8, overwriting an existing file. */
     public static void write(DrillReport report, Path file) throws IOException {
         Files.writeString(file, html(report));
     }
 
-    /** Returns the page. Every text that comes from outside is escaped. */
+    /** Returns the page, with all external text escaped. */
     public static String html(DrillReport report) {
         var page = new StringBuilder();
         page.append("<!doctype html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">")
@@ -69,7 +65,7 @@ public final class HtmlReport {
         page.append("</section>\n");
     }
 
-    /** Each step with a bar where it lies in the whole drill, so that the slow one is seen at once. */
+    /** Renders each step with a bar that shows its position and duration in the drill. */
     private static void timeline(StringBuilder page, DrillReport report) {
         double total = Math.max(
                 1,
@@ -160,7 +156,7 @@ public final class HtmlReport {
         };
     }
 
-    /** Milliseconds below ten seconds, seconds above: what a person compares. */
+    /** Formats as milliseconds below ten seconds, otherwise as seconds. */
     static String duration(Duration duration) {
         return duration.toMillis() < 10_000
                 ? duration.toMillis() + " ms"

@@ -11,15 +11,11 @@ import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
 
-/** A drill as JUnit XML, the form that CI systems show: one test case a step and a damaged snapshot. */
+/** Renders a drill as JUnit XML, with one test case per step and per damaged snapshot. */
 public final class JunitReport {
     private JunitReport() {}
 
-    /**
-     * Writes the report as UTF-8, replacing what stood there.
-     *
-     * @throws IOException if the file cannot be written
-     */
+    /** Writes the report as UTF-8, overwriting an existing file. */
     public static void write(DrillReport report, Path file) throws IOException {
         Files.writeString(file, xml(report));
     }
@@ -87,7 +83,7 @@ public final class JunitReport {
         return String.format(Locale.ROOT, "%.3f", duration.toNanos() / 1e9);
     }
 
-    /** XML 1.0 has no way to write most control characters, and a key or a path may hold them. */
+    /** Replaces control characters, which keys and paths may contain but XML 1.0 cannot represent. */
     private static String printable(String text) {
         return text.codePoints()
                 .map(c -> c == '\t' || c == '\n' || (c >= 0x20 && c != 0xFFFE && c != 0xFFFF) ? c : 0xFFFD)

@@ -14,19 +14,18 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /**
- * Where damage hurts in a snapshot: places that are surely reachable, so that a refusal is not owed to luck.
+ * Offsets of live data in a snapshot, so that damage never lands in a free page.
  *
- * @param pageSize bytes of a page
- * @param rootPageOffset where the page lies that the tree starts from
- * @param valueOffset where the last byte of a live value lies
+ * @param rootPageOffset offset of the tree's root page
+ * @param valueOffset offset of the last byte of a live value
  */
 record Landmarks(int pageSize, long rootPageOffset, long valueOffset) {
     private static final byte[] KEY_BUCKET = "key".getBytes(StandardCharsets.UTF_8);
 
     /**
-     * Finds them in a sound snapshot.
+     * Finds the offsets in a valid snapshot.
      *
-     * @throws IOException when the file cannot be read, or holds no value at all
+     * @throws IOException if the file cannot be read or contains no value
      */
     static Landmarks of(Path snapshot) throws IOException {
         try (BboltFile file = BboltFile.open(snapshot)) {
@@ -53,7 +52,7 @@ record Landmarks(int pageSize, long rootPageOffset, long valueOffset) {
         throw new IOException(file.path() + " has no key with a value that the drill could alter");
     }
 
-    /** The cursor's leaf holds the row exactly once; where the row's bytes stand in it says where they stand in the file. */
+    /** Computes the file offset of the row's last byte from its element in the cursor's leaf page. */
     private static long find(BboltFile file, Cursor cursor, MemorySegment row) throws IOException {
         long start = cursor.page().offset();
         int index = 0;

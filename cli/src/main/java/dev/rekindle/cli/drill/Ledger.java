@@ -24,8 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A store that remembers each version that was put through it, so that exactly those, and nothing else, can be taken away again. Belongs to one
- * thread.
+ * A store that tracks the object versions written through it, so that exactly those can be deleted. Not thread-safe.
  */
 final class Ledger implements ObjectStore {
     private final ObjectStore store;
@@ -35,17 +34,17 @@ final class Ledger implements ObjectStore {
 
     private record Entry(ObjectKey key, ObjectVersion version) {}
 
-    /** Closing it closes that store, and takes nothing away. */
+    /** Wraps a store. Closing the wrapper closes the store and deletes nothing. */
     Ledger(ObjectStore store) {
         this.store = store;
     }
 
-    /** How many objects were put, those among them that are gone again. */
+    /** Returns the number of objects written, including those already deleted. */
     int put() {
         return put;
     }
 
-    /** The keys at which something stands, or may stand, that was put through this. */
+    /** Returns the keys of written objects that exist or may exist. */
     List<ObjectKey> outstanding() {
         Set<ObjectKey> keys = new LinkedHashSet<>(uncertain);
         standing.forEach(entry -> keys.add(entry.key()));
@@ -53,9 +52,10 @@ final class Ledger implements ObjectStore {
     }
 
     /**
-     * Deletes exactly what was put below a prefix and still stands.
+     * Deletes the tracked objects under a prefix.
      *
-     * @throws ObjectStoreException the first failure, after everything else was tried; what could not be deleted stays {@link #outstanding()}
+     * @throws ObjectStoreException the first failure, after trying all objects; undeleted ones remain {@link
+     *     #outstanding()}
      */
     void remove(ObjectPrefix prefix) throws ObjectStoreException {
         Optional<ObjectStoreException> failure = Optional.empty();
@@ -73,8 +73,7 @@ final class Ledger implements ObjectStore {
     private Optional<ObjectStoreException> remove(ObjectKey key) {
         try {
             if (uncertain.contains(key)) {
-                // Only this drill puts anything at its keys, and never over something: whatever came of the upload is
-                // its own.
+                // Only this drill writes to these keys and it never overwrites, so any object here is its own.
                 Optional<StoredObject> there = store.head(key);
                 there.ifPresent(this::standsNow);
                 uncertain.remove(key);
@@ -166,7 +165,7 @@ final class Ledger implements ObjectStore {
         store.close();
     }
 
-    /** An upload that is written down when it is complete, or when nobody knows whether it is. */
+    /** An upload that is tracked once it completes or its outcome is unknown. */
     private final class Noted implements Upload {
         private final Upload upload;
 

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The figures of a drill as they become known. */
+/** Collects a drill's measurements. */
 final class Outcome {
-    /** One for each loss. */
+    /** One name per simulated data loss. */
     private static final List<String> RECOVERY =
             List.of("from loss to the first write", "from the second loss to the first write");
 
@@ -26,7 +26,7 @@ final class Outcome {
         identity.add(new Fact(name, value));
     }
 
-    /** Remembers which snapshot was drilled; returns the facts that its step shows. */
+    /** Records the tested snapshot and returns the facts for its step. */
     List<Fact> identify(SnapshotReport snapshot) {
         report = Optional.of(snapshot);
         identify("size", Figures.count(snapshot.size()) + " bytes");
@@ -45,7 +45,7 @@ final class Outcome {
                 new Fact("sha256", snapshot.sha256().substring(0, 16) + "…"));
     }
 
-    /** Remembers the backup that was taken after the first restore; returns the facts that its step shows. */
+    /** Records the backup taken after the first restore and returns the facts for its step. */
     List<Fact> identifySecond(SnapshotReport snapshot) {
         identify("second sha256", snapshot.sha256());
         identify("second revision", Figures.count(snapshot.revision()));
@@ -55,12 +55,12 @@ final class Outcome {
                 new Fact("sha256", snapshot.sha256().substring(0, 16) + "…"));
     }
 
-    /** The clock of the recovery starts. */
+    /** Starts the recovery timer. */
     void lostNow() {
         lostAt = System.nanoTime();
     }
 
-    /** The first write went through. */
+    /** Stops the recovery timer after the first successful write. */
     void recoveredNow() {
         recoveries.add(Duration.ofNanos(System.nanoTime() - lostAt));
     }

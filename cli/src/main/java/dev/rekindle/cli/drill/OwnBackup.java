@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** A backup in a store, which is read and never written to; a plain copy of it lies in the drill's own directory while the drill runs. */
+/** A user's backup in a store, which is only read. The drill keeps a decoded copy in its working directory. */
 final class OwnBackup implements OwnSnapshot {
     private final StoreUrl place;
     private final Access access;
@@ -24,12 +24,12 @@ final class OwnBackup implements OwnSnapshot {
     private Optional<Backups.Found> found = Optional.empty();
     private Optional<DataKey> key = Optional.empty();
 
-    /** Who may vouch for a backup, and what opens it. */
+    /** The keys for verifying and decrypting the backup. */
     record Access(TrustOptions trust, KeyOptions keys) {}
 
     /**
-     * @param place one backup, or a directory, of which the newest is taken
-     * @param dir the drill's own directory
+     * @param place a backup, or a directory whose newest backup is used
+     * @param dir the drill's working directory
      */
     OwnBackup(StoreUrl place, Access access, Path dir, Console console) {
         this.place = place;

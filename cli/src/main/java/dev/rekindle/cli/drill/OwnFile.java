@@ -16,13 +16,13 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 
 /**
- * A snapshot in a file.
+ * A user's snapshot file.
  *
- * @param name what people call it
- * @param recorded what its manifest says, or nothing
+ * @param name the display name
+ * @param recorded the values from its manifest, if it has one
  */
 record OwnFile(String name, Path file, Expectations recorded) implements OwnSnapshot {
-    /** A plain copy of a snapshot that is packed, or lies in a store without a manifest. */
+    /** Creates a plain local copy of a snapshot that is compressed or stored without a manifest. */
     static OwnFile fetched(String name, SnapshotSource source, Path dir, Expectations recorded)
             throws RestoreException, IOException, InterruptedException {
         Path copy = dir.resolve("copy.db");
@@ -78,6 +78,6 @@ record OwnFile(String name, Path file, Expectations recorded) implements OwnSnap
 
     @Override
     public void close() {
-        // Nothing is held open between two scenes.
+        // Nothing stays open between steps.
     }
 }

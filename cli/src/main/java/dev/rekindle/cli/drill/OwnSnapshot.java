@@ -4,30 +4,30 @@ import dev.rekindle.snapshot.SnapshotReport;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A snapshot of somebody's own, wherever it lies. It is only read. */
+/** A user's snapshot, in a file or a store. It is only read. */
 sealed interface OwnSnapshot extends AutoCloseable permits OwnFile, OwnBackup {
-    /** What it is, as a title. */
+    /** Returns the title for the report. */
     String subject();
 
-    /** What has to be shown before it can be read. */
+    /** Returns the steps that locate the snapshot. */
     List<Scene> finding();
 
-    /** What {@link #scan()} shows, as a claim. */
+    /** Returns the description of the {@link #scan()} step. */
     String proof();
 
-    /** Reads and proves every byte. */
+    /** Reads and verifies every byte. */
     SnapshotReport scan() throws Exception;
 
-    /** The snapshot as a plain file, once it was scanned. */
+    /** Returns the snapshot as a plain file. Available after the scan. */
     Path file();
 
-    /** What restoring from it shows, as a claim. */
+    /** Returns the description of the restore step. */
     String restoring();
 
-    /** What a restore is given; asked for anew for each. */
+    /** Returns the input for one restore. */
     Restorable restorable() throws Exception;
 
-    /** What ties it to a place in a store; empty for a file. */
+    /** Returns its location in the store, or nothing for a file. */
     List<Fact> identity();
 
     @Override

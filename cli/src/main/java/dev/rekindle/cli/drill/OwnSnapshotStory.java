@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Proves somebody's own snapshot: it is restored and booted beside everything, compared with the file key by key, and then damaged in a copy. */
+/**
+ * Tests a user's snapshot: restores it to a temporary etcd, compares every key, and checks that damaged copies are
+ * refused.
+ */
 final class OwnSnapshotStory implements Story {
     private final OwnSnapshot snapshot;
     private final Path dir;
@@ -32,9 +35,9 @@ final class OwnSnapshotStory implements Story {
     private Optional<ThrowAwayEtcd> running = Optional.empty();
 
     /**
-     * @param snapshot is only read; closed with the story
-     * @param dir the drill's own directory, with room for four copies; removed at the end
-     * @param login for a snapshot with authentication on
+     * @param snapshot closed with this scenario
+     * @param dir the working directory, with space for four copies; deleted on close
+     * @param login required if the snapshot has authentication enabled
      */
     OwnSnapshotStory(Path binary, OwnSnapshot snapshot, Path dir, Optional<Login> login, String toolVersion)
             throws IOException {
@@ -109,7 +112,7 @@ final class OwnSnapshotStory implements Story {
         }
     }
 
-    /** Values are read one at a time, when the comparison comes to them. */
+    /** Reads one value at a time, as the comparison needs it. */
     private static Footprint footprint(SnapshotFile file, Row row) {
         try {
             ByteString key = UnsafeByteOperations.unsafeWrap(row.keyBytes());

@@ -7,13 +7,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 
-/** What must hold of an etcd that was booted from a restored directory, each asked of etcd itself. */
+/** Checks against a running etcd that was started from restored data. */
 final class Proofs {
     private static final Duration HASHING = Duration.ofMinutes(10);
 
     private Proofs() {}
 
-    /** Proves that etcd hashes the keyspace to the value that was computed from the snapshot, at the same revision and compaction. */
+    /** Verifies that etcd's HashKV equals the snapshot's, at the same revision and compact revision. */
     static List<Fact> hashKv(EtcdConnection etcd, long revision, long compactRevision, long expected)
             throws EtcdException, ClaimFailedException {
         HashKvAnswer answer = etcd.maintenance().hashKv(revision, HASHING);
@@ -30,8 +30,8 @@ final class Proofs {
     }
 
     /**
-     * Proves that writes go through: a lease is granted and revoked, which is a write that leaves the revision as it was. An etcd on a badly
-     * restored directory answers reads, reports healthy, and drops every write.
+     * Verifies that writes succeed by granting and revoking a lease, which leaves the revision unchanged. A badly
+     * restored etcd can serve reads and report healthy while it drops every write.
      */
     static List<Fact> takesWrites(EtcdConnection etcd) throws EtcdException, ClaimFailedException {
         long before = etcd.maintenance().status().revision();

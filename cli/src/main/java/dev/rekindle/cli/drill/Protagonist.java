@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** The etcd that a story is told of: it is filled, backed up, lost, and comes back. Each method is what one scene shows. */
+/** The etcd that the drill fills, backs up, destroys and restores. Each method implements one step. */
 final class Protagonist implements AutoCloseable {
     private static final int AFTER_THE_BACKUP = 20;
-    /** More than any cluster writes between two backups; what etcd's documentation suggests. */
+    /** The value that etcd's documentation suggests. It exceeds what any cluster writes between two backups. */
     private static final long BUMP = 1_000_000_000;
 
     private final Rehearsal rehearsal;
@@ -26,7 +26,7 @@ final class Protagonist implements AutoCloseable {
     private final Outcome outcome;
 
     private Optional<ThrowAwayEtcd> running = Optional.empty();
-    /** Of the etcd that runs. */
+    /** The current data directory. */
     private Path data;
 
     private int losses;
@@ -35,20 +35,19 @@ final class Protagonist implements AutoCloseable {
     private long lastRevision;
 
     /**
-     * What is written to it.
+     * The workload's parameters.
      *
-     * @param keys how many, at least 100
-     * @param seed of the workload
+     * @param keys the number of keys, at least 100
      */
     record Life(int keys, long seed) {}
 
-    /** Takes a backup, under a name of two that a story uses. */
+    /** Takes a backup with the given name. */
     @FunctionalInterface
     interface Saving {
         BackupResult save(String endpoint, String name) throws Exception;
     }
 
-    /** @param dir the drill's own directory; everything of this etcd lies below it */
+    /** @param dir the drill's working directory */
     Protagonist(Rehearsal rehearsal, Path dir, Life life, Outcome outcome) {
         this.rehearsal = rehearsal;
         this.dir = dir;
@@ -64,15 +63,15 @@ final class Protagonist implements AutoCloseable {
         return List.of(new Fact("etcd", version), new Fact("endpoint", etcd.endpoint()));
     }
 
-    /** After a restore, the same keys get other values. */
+    /** Writes the workload. After a restore, the same keys get different values. */
     List<Fact> write() throws EtcdException {
         long revision = new Workload(connection(), life.seed() + losses).write(life.keys());
         return List.of(new Fact("keys", Figures.count(life.keys())), new Fact("revision", Figures.count(revision)));
     }
 
-    /** Saves twice; the second one, which is returned, is the backup that the story goes on with. */
+    /** Takes two backups and returns the second, which later steps restore. */
     BackupResult backUp(Saving saving) throws Exception {
-        // An earlier snapshot of the same cluster: the wrong object that a person takes in the small hours.
+        // The earlier snapshot later serves as a valid but wrong object.
         saving.save(etcd().endpoint(), "earlier");
         connection().kv().put(ByteString.copyFromUtf8("/drill/written-between-two-backups"), ByteString.EMPTY);
         return backUp(saving, "backup");
@@ -92,7 +91,7 @@ final class Protagonist implements AutoCloseable {
         return saved;
     }
 
-    /** A manifest that counts a key that etcd does not serve makes a sound restore look broken. */
+    /** Checks the manifest's key count. A wrong count would make a correct restore look broken. */
     private void requireCount(BackupResult saved) throws ClaimFailedException {
         OptionalLong counted = saved.manifest().snapshot().liveKeys();
         if (counted.isPresent() && counted.getAsLong() != expected.size()) {
@@ -137,7 +136,6 @@ final class Protagonist implements AutoCloseable {
         return List.of(new Fact("keys compared", Figures.count(equal)));
     }
 
-    /** @param snapshot the snapshot in a file */
     List<Fact> hashKv(Path snapshot) throws Exception {
         try (SnapshotFile file = SnapshotFile.open(snapshot)) {
             HashKv hash = file.hashKv(SnapshotFile.CURRENT);
@@ -152,7 +150,7 @@ final class Protagonist implements AutoCloseable {
         return facts;
     }
 
-    /** The etcd runs on afterwards: most restored ones have a raised revision. */
+    /** Restores with a revision bump and leaves etcd running, because most restored clusters have a bumped revision. */
     List<Fact> bump(Restorable backup) throws Exception {
         Path raised = dir.resolve("bumped");
         rehearsal.restore("drill-bump", backup, raised, OptionalLong.of(BUMP));

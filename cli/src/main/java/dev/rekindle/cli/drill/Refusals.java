@@ -3,11 +3,11 @@ package dev.rekindle.cli.drill;
 import java.io.IOException;
 import java.util.List;
 
-/** Offers every kind of damage and keeps what became of each. */
+/** Tries to restore each damaged snapshot and records the results. */
 final class Refusals {
     private Refusals() {}
 
-    /** @throws ClaimFailedException when one was accepted, or was refused but left something behind */
+    /** @throws ClaimFailedException if one was accepted or left data behind */
     static List<Fact> offerAll(List<Damage.Maker> kinds, Rehearsal rehearsal, List<Refusal> refusals)
             throws IOException, InterruptedException, ClaimFailedException {
         for (Damage.Maker maker : kinds) {

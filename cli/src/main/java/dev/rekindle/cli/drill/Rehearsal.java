@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** The work that every story does: restore into a directory of the drill's own, and boot a real etcd from it. */
+/** Restores into the drill's working directory and starts etcd from the result. */
 final class Rehearsal {
     private final Path binary;
     private final Path dir;
@@ -35,7 +35,7 @@ final class Rehearsal {
 
     /**
      * @param binary the etcd executable
-     * @param dir the drill's own directory; everything that is restored lies below it
+     * @param dir the drill's working directory
      */
     Rehearsal(Path binary, Path dir, ConnectionOptions options) throws IOException {
         this.binary = binary;
@@ -49,16 +49,16 @@ final class Rehearsal {
         return ThrowAwayEtcd.start(binary, data, peerUrl, dir.resolve(data.getFileName() + ".log"), options);
     }
 
-    /** Starts a second etcd, of a cluster of its own. */
+    /** Starts a second etcd as a separate cluster. */
     ThrowAwayEtcd bootAnother(Path data) throws IOException, InterruptedException {
         Path log = dir.resolve(data.getFileName() + ".log");
         return ThrowAwayEtcd.start(binary, data, ThrowAwayEtcd.freePeerUrl(), log, options);
     }
 
     /**
-     * Restores into {@code data} as a cluster of one.
+     * Restores into {@code data} as a single-member cluster.
      *
-     * @param token names this restore; a second one with the same token finds the receipt of the first
+     * @param token identifies the restore; a second run with the same token finds the receipt of the first
      */
     RestoreResult restore(String token, Restorable from, Path data, OptionalLong bump) throws Exception {
         var plan = new MemberPlan(ThrowAwayEtcd.NAME, ThrowAwayEtcd.NAME + "=" + peerUrl, peerUrl, token);
@@ -69,7 +69,7 @@ final class Rehearsal {
         return Restore.run(new RestoreRequest(token, target, content), new PosixDisk(), Progress.SILENT);
     }
 
-    /** Proves that a restore that is done is left alone by a second run, and that another restore may not replace what it restored. */
+    /** Verifies that repeating a restore changes nothing and that a different restore is refused. */
     List<Fact> restoreAgain(String token, Restorable from, Path data) throws Exception {
         RestoreResult again = restore(token, from, data, OptionalLong.empty());
         if (!(again instanceof RestoreResult.AlreadyDone)) {
@@ -88,7 +88,7 @@ final class Rehearsal {
         throw new ClaimFailedException("another restore replaced the data of an existing member");
     }
 
-    /** Offers a damaged snapshot to a fresh target and tells whether it was refused without leaving anything there. */
+    /** Restores a damaged snapshot to an empty target and reports whether it was refused without creating a member. */
     Refusal offer(Damage damage) throws InterruptedException {
         Path data = dir.resolve("refused");
         long before = System.nanoTime();
@@ -110,7 +110,7 @@ final class Rehearsal {
         }
     }
 
-    /** The kind of damage where the reader names one: closer to the matter than that the snapshot is corrupt. */
+    /** Returns the reason code, with the kind of corruption if it is known. */
     private static String reason(Complaint complaint, Exception e) {
         return e instanceof SnapshotCorruptException corrupt
                 ? complaint.reason() + ": " + corrupt.kind()

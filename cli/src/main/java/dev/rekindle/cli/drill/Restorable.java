@@ -5,14 +5,8 @@ import dev.rekindle.localize.source.FileSource;
 import dev.rekindle.localize.source.SnapshotSource;
 import java.nio.file.Path;
 
-/**
- * What a restore is given.
- *
- * @param source where the snapshot's bytes come from
- * @param expectations what the restore has to go by
- */
+/** The input of a restore: the snapshot and the values it must match. */
 record Restorable(SnapshotSource source, Expectations expectations) {
-    /** A snapshot in a file. */
     static Restorable file(Path snapshot, Expectations expectations) {
         return new Restorable(new FileSource(snapshot), expectations);
     }

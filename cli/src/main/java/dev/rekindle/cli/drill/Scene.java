@@ -3,26 +3,25 @@ package dev.rekindle.cli.drill;
 import java.util.List;
 
 /**
- * One step of a story, before it is played.
+ * The definition of a drill step.
  *
- * @param claim what it shows when it succeeds, as a sentence without its full stop
- * @param when whether it is played after a scene that failed
+ * @param claim what a successful step shows, as a sentence without a full stop
+ * @param when whether it also runs after a failure
  */
 record Scene(String claim, Action action, When when) {
-    /** A scene that builds on all those before it. */
+    /** Creates a step that depends on all earlier steps. */
     Scene(String claim, Action action) {
         this(claim, action, When.AFTER_SUCCESS);
     }
 
-    /** When a scene is played. */
     enum When {
-        /** If everything before it was proved. */
+        /** Runs only if all earlier steps passed. */
         AFTER_SUCCESS,
-        /** Whatever became of the scenes before it. */
+        /** Runs even after a failure. */
         ALWAYS
     }
 
-    /** Does the step and returns what it found; throws when the claim does not hold. */
+    /** Runs the step and returns its facts. Throws if the check fails. */
     @FunctionalInterface
     interface Action {
         List<Fact> play() throws Exception;

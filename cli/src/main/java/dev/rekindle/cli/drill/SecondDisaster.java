@@ -4,17 +4,17 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 
-/** An etcd that was restored is backed up, lost and restored again, which must work as well as the first time. */
+/** Steps that back up, destroy and restore an already restored etcd. */
 final class SecondDisaster {
     private SecondDisaster() {}
 
     /**
-     * The scenes.
+     * Returns the steps.
      *
-     * @param etcd runs, and was restored with a raised revision
+     * @param etcd a running etcd that was restored with a revision bump
      * @param backUp takes the second backup
-     * @param backup that one, as a restore finds it
-     * @param snapshot the same in a file
+     * @param backup looks up the second backup for a restore
+     * @param snapshot the second backup as a file
      */
     static List<Scene> scenes(Protagonist etcd, Scene.Action backUp, Callable<Restorable> backup, Path snapshot) {
         return List.of(

@@ -34,8 +34,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 
 /**
- * The drill's own directory in somebody's store. Everything that the drill puts lies below it, under a name that no other drill has and that no
- * restore takes for a backup, and goes again when the shelf is cleared; whatever else lies in the store is not touched.
+ * The drill's directory in the user's store. Its name is unique, and restores never treat its contents as backups. The
+ * drill writes and deletes only inside it.
  */
 final class Shelf implements AutoCloseable {
     private static final int BUFFER_BYTES = 1 << 20;
@@ -52,28 +52,26 @@ final class Shelf implements AutoCloseable {
         this.store = store;
     }
 
-    /** Opens the store; nothing is put yet. */
+    /** Opens the store without writing to it. */
     static Shelf open(StoreUrl place, Instant now, Console console) throws CommandFailedException, IOException {
         String id = HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextInt());
         return new Shelf(place, console, BackupKeys.drill(now, id), new Ledger(Place.directory(place, console)));
     }
 
-    /** The store that the shelf is in; what is put through it is taken away again. */
+    /** Returns the store. Objects written through it are deleted on cleanup. */
     Ledger store() {
         return store;
     }
 
-    /** Below which all of it lies. */
     ObjectPrefix own() {
         return own;
     }
 
-    /** For people. */
     String location() {
         return store.location() + own;
     }
 
-    /** Tries whether the store can do what a backup needs, and delete, so that nothing has to be left behind. */
+    /** Checks that the store supports backups and allows the deletions needed for cleanup. */
     StoreProbe probe() throws CommandFailedException, IOException {
         if (place.locks()) {
             throw Complaint.usage(
@@ -81,7 +79,7 @@ final class Shelf implements AutoCloseable {
                             "remove the lock parameter from the URL")
                     .asException();
         }
-        // A store that does not answer, or does not know us, is not one that is unfit: it says so here.
+        // List first, so that connection and credential errors are not reported as an unsuitable store.
         store.list(own);
         StoreProbe probe = store.probe(own);
         for (StoreProbe.Finding finding : probe.findings()) {
@@ -100,17 +98,17 @@ final class Shelf implements AutoCloseable {
         return probe;
     }
 
-    /** The newest backup on the shelf, as a restore of the latest finds it; the caller closes it. */
+    /** Finds the newest backup, as {@code restore --latest} does. The caller closes it. */
     Backups.Found newest() throws CommandFailedException, IOException {
         return Backups.find(place.below(own.value()), Optional.empty(), console);
     }
 
-    /** One backup on the shelf, by its key in the store, as a restore that names it finds it. */
+    /** Finds a backup by key, as {@code restore --from} does. */
     Restorable named(ObjectKey key) throws CommandFailedException, IOException {
         return restorable(Backups.find(place.below(key.value()), Optional.empty(), console));
     }
 
-    /** What a restore is given of a backup; closes what was found. */
+    /** Creates the restore input for a backup and closes {@code found}. */
     Restorable restorable(Backups.Found found) throws CommandFailedException, IOException {
         try (found) {
             return new Restorable(
@@ -119,7 +117,7 @@ final class Shelf implements AutoCloseable {
         }
     }
 
-    /** Puts bytes under a key that is free. */
+    /** Uploads bytes to an unused key. */
     StoredObject put(ObjectKey key, byte[] bytes) throws IOException {
         try (Upload upload = store.create(key, Metadata.NONE, bytes.length)) {
             upload.write(ByteBuffer.wrap(bytes));
@@ -127,7 +125,7 @@ final class Shelf implements AutoCloseable {
         }
     }
 
-    /** Puts a file under a key that is free. */
+    /** Uploads a file to an unused key. */
     StoredObject put(ObjectKey key, Path file) throws IOException {
         ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
         try (ReadableByteChannel bytes = Channels.newChannel(Files.newInputStream(file));
@@ -141,10 +139,10 @@ final class Shelf implements AutoCloseable {
     }
 
     /**
-     * Takes away everything that was put, and looks whether anything is left. A store that never took anything is not asked.
+     * Deletes the drill's objects and checks that the directory is empty. Sends no request if nothing was written.
      *
-     * @throws CommandFailedException when the store does not let it go, or something else lies there; it is named
-     * @throws IOException when the store cannot be looked at
+     * @throws CommandFailedException if a deletion fails or the directory contains other objects
+     * @throws IOException if the store cannot be listed
      */
     List<Fact> clear() throws CommandFailedException, IOException {
         if (store.put() > 0 || !store.outstanding().isEmpty()) {
@@ -195,7 +193,7 @@ final class Shelf implements AutoCloseable {
                 + String.join(", ", keys.stream().map(ObjectKey::value).toList());
     }
 
-    /** A directory of a mounted volume outlives what lay in it; only an empty one can be removed this way. */
+    /** Deletes the empty directories that a file store leaves behind. */
     private void removeDirectories() throws IOException {
         if (place.scheme() != StoreUrl.Scheme.FILE) {
             return;
@@ -212,13 +210,12 @@ final class Shelf implements AutoCloseable {
                 Files.delete(directory);
             }
         } catch (DirectoryNotEmptyException _) {
-            // Somebody else's file lies there, or one of an upload that was cut off, which the next drill or backup
-            // sweeps.
+            // It contains someone else's file, or a partial upload that the next drill or backup deletes.
             return;
         }
     }
 
-    /** Clears it if that was not done before, even when interrupted, says so, and lets go of the store. */
+    /** Deletes and reports any remaining objects, even if the thread is interrupted, and closes the store. */
     @Override
     public void close() {
         boolean interrupted = Thread.interrupted();

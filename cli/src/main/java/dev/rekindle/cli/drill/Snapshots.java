@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Takes snapshots the way the program itself takes them, and tells what a restore may expect of one. */
+/** Takes snapshots as {@code snapshot save} does and derives restore expectations from them. */
 final class Snapshots {
     private final Path dir;
     private final String toolVersion;
@@ -38,7 +38,7 @@ final class Snapshots {
                 .backup();
     }
 
-    /** A sound snapshot of another etcd, which has another cluster id. */
+    /** Creates a valid snapshot with a different cluster ID. */
     Path ofAnotherCluster(Rehearsal rehearsal) throws Exception {
         Path data = dir.resolve("foreign");
         try (ThrowAwayEtcd other = rehearsal.bootAnother(data)) {
@@ -49,7 +49,7 @@ final class Snapshots {
         return dir.resolve("foreign.db");
     }
 
-    /** What the manifest of a snapshot would record, for one that came without. */
+    /** Returns the values that a manifest would record, for a snapshot that has none. */
     static Expectations expectations(SnapshotReport report) {
         return new Expectations(
                 OptionalLong.of(report.size()),
@@ -60,7 +60,7 @@ final class Snapshots {
                 id(report.clusterId()));
     }
 
-    /** The cluster's id alone: what is known when only the cluster, and not the snapshot, was named. */
+    /** Returns expectations that contain only the cluster ID. */
     static Expectations clusterOnly(SnapshotReport report) {
         return new Expectations(
                 OptionalLong.empty(),

@@ -7,11 +7,11 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * One step of a drill.
+ * The result of a drill step.
  *
- * @param claim what the step shows, as a sentence without its full stop
- * @param message why it failed and what to do, or empty
- * @param exitCode how the program shall end because of it
+ * @param claim what the step shows, as a sentence without a full stop
+ * @param message the cause of a failure and the next step, or empty
+ * @param exitCode the exit code that this result causes
  */
 public record Step(String claim, Verdict verdict, Duration took, List<Fact> facts, String message, ExitCode exitCode) {
     public Step {
@@ -25,7 +25,7 @@ public record Step(String claim, Verdict verdict, Duration took, List<Fact> fact
         }
     }
 
-    /** A step that was never tried, because an earlier one failed. */
+    /** Creates the result of a step that was skipped after an earlier failure. */
     static Step notReached(String claim) {
         return new Step(claim, Verdict.NOT_REACHED, Duration.ZERO, List.of(), "not reached", ExitCode.DONE);
     }

@@ -14,8 +14,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Makes every kind of damage that can befall a backup in a store, each in a directory of its own on the drill's shelf, by putting there what a
- * broken upload, a careless copy, a forger or a failing store would have left. The backup itself stays as it is.
+ * Creates damaged backups in subdirectories of the drill's store directory. They model broken uploads, bad copies,
+ * tampering and store failures. The original backup is unchanged.
  */
 final class StoreDamageKit implements AutoCloseable {
     private static final String MANIFEST = "the manifest";
@@ -27,12 +27,11 @@ final class StoreDamageKit implements AutoCloseable {
     private int made;
 
     /**
-     * What damage is made of.
+     * The valid backups from which damaged ones are derived.
      *
-     * @param backup the sound backup
-     * @param snapshot its bytes in a file
-     * @param earlier a sound backup of the same cluster, which is another one
-     * @param earlierSnapshot its bytes in a file
+     * @param snapshot {@code backup} as a file
+     * @param earlier an earlier backup of the same cluster
+     * @param earlierSnapshot {@code earlier} as a file
      */
     record Stock(BackupResult backup, Path snapshot, BackupResult earlier, Path earlierSnapshot) {}
 
@@ -44,7 +43,6 @@ final class StoreDamageKit implements AutoCloseable {
         this.copy = WorkingCopy.of(stock.snapshot(), dir.resolve("damaged.db"));
     }
 
-    /** Every kind, in the order in which a person would think of them. */
     List<Damage.Maker> all() {
         return List.of(
                 this::withoutManifest,
@@ -118,7 +116,7 @@ final class StoreDamageKit implements AutoCloseable {
         return underTheHonestManifest("one bit of a value changed, digest recomputed", copy.path());
     }
 
-    /** The ticket is already in the restore's hands when other bytes take the object's key. */
+    /** Replaces the object after the restore has received its ticket. */
     private Damage exchanged() throws IOException {
         Damaged at = next();
         StoredObject sound = shelf.put(at.object(), stock.snapshot());
@@ -136,10 +134,10 @@ final class StoreDamageKit implements AutoCloseable {
                 Damage.Due.UNSOUND_OR_GONE);
     }
 
-    /** Where one damaged backup lies. */
+    /** The keys of one damaged backup. */
     private record Damaged(ObjectKey object, ObjectKey manifest) {}
 
-    /** Only one lies on the shelf at a time: an interrupted drill then has little to take away. */
+    /** Deletes the previous damaged backup first, so that an interrupted drill has little to clean up. */
     private Damaged next() throws IOException {
         clear();
         made++;
@@ -184,7 +182,7 @@ final class StoreDamageKit implements AutoCloseable {
         shelf.store().remove(directory());
     }
 
-    /** Takes the last damage off the shelf. */
+    /** Deletes the last damaged backup. */
     @Override
     public void close() throws IOException {
         try (copy) {

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 
-/** The whole story over a store: as {@link ThrowAwayStory}, with the backup in somebody's store and the restore straight from there. */
+/** Like {@link ThrowAwayStory}, but backs up to the user's store and restores directly from it. */
 final class StoreStory implements Story {
     private final StoreUrl place;
     private final Path dir;
@@ -40,10 +40,10 @@ final class StoreStory implements Story {
     private Optional<BackupResult> backup = Optional.empty();
 
     /**
-     * @param place the store, or a directory in it; the drill makes a directory of its own there
+     * @param place the store location in which the drill creates its directory
      * @param binary the etcd executable
-     * @param dir the drill's own directory on this machine; removed at the end
-     * @param toolVersion for manifests
+     * @param dir the local working directory; deleted on close
+     * @param toolVersion recorded in manifests
      */
     StoreStory(StoreUrl place, Path binary, Path dir, Protagonist.Life life, String toolVersion, Console console)
             throws IOException {
@@ -116,7 +116,7 @@ final class StoreStory implements Story {
         return outcome.identify(saved.report());
     }
 
-    /** From now on it is the newest. */
+    /** Takes the second backup, which becomes the newest. */
     private List<Fact> backUpAgain() throws Exception {
         BackupResult saved = etcd.backUpAgain(this::save);
         requireNewest(saved);
@@ -154,7 +154,7 @@ final class StoreStory implements Story {
         }
     }
 
-    /** Both backups: the earlier one is what damage is made of. */
+    /** Verifies and copies both backups. The damage checks need the earlier one. */
     private List<Fact> verify() throws Exception {
         StoredCopy.make(shelf().store(), earlier.orElseThrow(), copyOf("earlier"));
         long before = System.nanoTime();
@@ -216,7 +216,10 @@ final class StoreStory implements Story {
         return dir.resolve(name + ".db");
     }
 
-    /** Here and in the store at once: there is little time after an interruption, and a store that does not answer uses it up. */
+    /**
+     * Cleans up locally and in the store in parallel, so that an unresponsive store cannot use up the grace period
+     * after an interrupt.
+     */
     @Override
     public void close() {
         try (var here = Executors.newVirtualThreadPerTaskExecutor()) {

@@ -18,18 +18,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Every byte of a stored backup, proved, and compared with its manifest, while a plain copy is made of it to compare keys with. */
+/** Verifies a stored backup against its manifest while writing a decoded copy for the key comparison. */
 final class StoredCopy {
     private StoredCopy() {}
 
     /**
-     * Proves and copies it.
+     * Verifies and copies a backup.
      *
-     * @param key what decrypts it; empty where it is not encrypted
-     * @param copy where the snapshot is written, decoded; nothing is there yet
-     * @throws ClaimFailedException when it is not what its manifest says
-     * @throws CommandFailedException when it is no sound snapshot
-     * @throws IOException when the store or the disk fails
+     * @param key the decryption key, or empty if it is not encrypted
+     * @param copy the file to create
+     * @throws ClaimFailedException if it does not match its manifest
+     * @throws CommandFailedException if it is not a valid snapshot
+     * @throws IOException if the store or the disk fails
      */
     static SnapshotReport make(
             ObjectStore store, StoredObject object, Manifest manifest, Optional<DataKey> key, Path copy)
@@ -53,7 +53,7 @@ final class StoredCopy {
         return report;
     }
 
-    /** Of a backup that the drill itself has just made. */
+    /** Verifies and copies a backup that the drill has just taken. */
     static SnapshotReport make(ObjectStore store, BackupResult backup, Path copy)
             throws IOException, ClaimFailedException, CommandFailedException {
         return make(store, backup.object(), backup.manifest(), Optional.empty(), copy);

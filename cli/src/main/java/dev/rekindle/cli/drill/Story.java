@@ -2,21 +2,21 @@ package dev.rekindle.cli.drill;
 
 import java.util.List;
 
-/** A drill to be played: what it is about, its scenes, and, once they were played, what they showed. Closing it removes everything it made. */
+/** A drill's steps and the measurements they collect. Closing it deletes everything it created. */
 interface Story extends AutoCloseable {
-    /** What is drilled, as a title. */
+    /** Returns the title for the report. */
     String subject();
 
-    /** The scenes in order; each builds on the ones before it. */
+    /** Returns the steps in order. Each depends on the earlier ones. */
     List<Scene> scenes();
 
-    /** Every damaged snapshot that has been offered so far. */
+    /** Returns the results of the damage checks so far. */
     List<Refusal> refusals();
 
-    /** The few figures that a person asks for first. */
+    /** Returns the key figures. */
     List<Fact> headlines();
 
-    /** What ties the report to one snapshot. */
+    /** Returns the values that identify the tested snapshot. */
     List<Fact> identity();
 
     @Override

@@ -6,7 +6,7 @@ import java.io.Writer;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** Tells a drill to a person while it happens: a line a step, with its time, and below it what was found. */
+/** Prints each step with its duration and facts while the drill runs. */
 final class Teller {
     private final Writer out;
     private int number;

@@ -15,14 +15,14 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A real etcd of one member on loopback that the drill may lose. Its data lies below the drill's own directory, its ports are free ones, and it
- * is gone when closed.
+ * A temporary single-member etcd on free loopback ports, with its data in the drill's working directory. Closing it
+ * stops the process.
  */
 final class ThrowAwayEtcd implements AutoCloseable {
-    /** The name that the drill restores for. Nothing connects to the peer port of a cluster of one, so it listens to any. */
+    /** The member name. Nothing connects to the peer port of a single member, so it listens on any free port. */
     static final String NAME = "drill";
 
-    /** For an etcd that nobody else can ask instead, on a machine and a disk that may be busy with other things. */
+    /** Long timeouts, because there is no other member to try and the machine may be busy. */
     static final ConnectionOptions PATIENT =
             ConnectionOptions.DEFAULTS.withTimeouts(Duration.ofSeconds(30), Duration.ofMinutes(1));
 
@@ -30,7 +30,7 @@ final class ThrowAwayEtcd implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(100);
     private static final int LAST_LINES = 5;
     private static final int PORTS = 5;
-    /** Of the time that an interrupted run has to clean up. */
+    /** Must fit within the cleanup time of an interrupted run. */
     private static final Duration GRACE = Duration.ofSeconds(5);
 
     private final Process process;
@@ -44,11 +44,10 @@ final class ThrowAwayEtcd implements AutoCloseable {
     }
 
     /**
-     * Starts etcd on {@code data}, which may be empty or hold a restored member, and waits until it answers.
+     * Starts etcd on an empty or restored data directory and waits until it is ready.
      *
-     * @param binary the etcd executable
-     * @param peerUrl what the member advertises; must be the one that the data was restored for
-     * @throws IOException when it cannot be started, dies, or does not answer in time; the message ends with its last words
+     * @param peerUrl the advertised peer URL; must match the restored data
+     * @throws IOException if etcd cannot start, exits or times out; the message includes its last log lines
      */
     static ThrowAwayEtcd start(Path binary, Path data, String peerUrl, Path log, ConnectionOptions options)
             throws IOException, InterruptedException {
@@ -62,7 +61,7 @@ final class ThrowAwayEtcd implements AutoCloseable {
                 throw e;
             } catch (IOException e) {
                 etcd.close();
-                // Somebody may take the client port before etcd does, which then ends without a look at its data.
+                // Another process may take the client port first. etcd then exits without touching its data.
                 if (attempt == PORTS || !etcd.lastWords().contains("address already in use")) {
                     throw e;
                 }
@@ -92,7 +91,7 @@ final class ThrowAwayEtcd implements AutoCloseable {
                 "--quota-backend-bytes",
                 Long.toString(64L << 30));
         var builder = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
-        // Variables such as ETCD_DATA_DIR of the person's shell must not reach a throw-away etcd.
+        // Do not inherit variables such as ETCD_DATA_DIR from the user's shell.
         builder.environment().keySet().removeIf(name -> name.startsWith("ETCD_"));
         builder.environment().put("ETCD_VERIFY", "all");
         Process process = builder.start();
@@ -100,7 +99,7 @@ final class ThrowAwayEtcd implements AutoCloseable {
         return new ThrowAwayEtcd(process, log, connection);
     }
 
-    /** A peer URL on loopback to advertise; its port may be taken by anybody. */
+    /** Returns a loopback peer URL to advertise. Its port is not reserved. */
     static String freePeerUrl() throws IOException {
         return "http://127.0.0.1:" + freePort();
     }
@@ -109,17 +108,16 @@ final class ThrowAwayEtcd implements AutoCloseable {
         return connection;
     }
 
-    /** The client URL. */
+    /** Returns the client URL. */
     String endpoint() {
         return connection.endpoint().toString();
     }
 
-    /** Kills the process as a power failure would: nothing is flushed, nothing is closed. */
+    /** Kills the process without letting it flush or close anything. */
     void kill() throws InterruptedException {
         process.destroyForcibly().waitFor();
     }
 
-    /** The last lines of its log, for messages. */
     String lastWords() throws IOException {
         List<String> lines = new String(Files.readAllBytes(log), StandardCharsets.UTF_8)
                 .lines()
@@ -127,7 +125,7 @@ final class ThrowAwayEtcd implements AutoCloseable {
         return String.join("\n", lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()));
     }
 
-    /** Healthy means that it has a leader: a member that waits for its peers answers too, but serves nothing. */
+    /** Waits for a leader. A member that is waiting for peers also responds, but serves nothing. */
     private void awaitAnswer() throws IOException, InterruptedException {
         long deadline = System.nanoTime() + BOOT.toNanos();
         while (System.nanoTime() < deadline) {
@@ -140,7 +138,7 @@ final class ThrowAwayEtcd implements AutoCloseable {
                     return;
                 }
             } catch (EtcdException notYet) {
-                // It listens only after it has read its data; the deadline bounds the wait.
+                // etcd listens only after loading its data. Retry until the deadline.
             }
         }
         throw new IOException("etcd did not answer within " + BOOT.toSeconds() + " s; last log lines:\n" + lastWords());
@@ -163,7 +161,7 @@ final class ThrowAwayEtcd implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        // Until its end it may write where its data is about to be removed.
+        // Wait for the exit, so that etcd does not write while its data directory is deleted.
         process.destroyForcibly().onExit().join();
     }
 }

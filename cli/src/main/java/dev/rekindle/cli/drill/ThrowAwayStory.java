@@ -10,7 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The whole story on an etcd of the drill's own: write, back up, lose everything, restore, boot, prove; then offer damage and see it refused. */
+/**
+ * The default drill: fills a temporary etcd, backs it up, destroys and restores it, and checks that damaged snapshots
+ * are refused.
+ */
 final class ThrowAwayStory implements Story {
     private final Path dir;
     private final Protagonist.Life life;
@@ -25,8 +28,8 @@ final class ThrowAwayStory implements Story {
 
     /**
      * @param binary the etcd executable
-     * @param dir the drill's own directory; removed at the end
-     * @param toolVersion for the manifest
+     * @param dir the working directory; deleted on close
+     * @param toolVersion recorded in manifests
      */
     ThrowAwayStory(Path binary, Path dir, Protagonist.Life life, String toolVersion) throws IOException {
         this.dir = dir;

@@ -7,11 +7,11 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
-/** Directory trees that the drill made itself. */
+/** Deletes the drill's local directories. */
 final class Trees {
     private Trees() {}
 
-    /** Deletes a tree; one that does not exist is as good. */
+    /** Deletes a directory tree if it exists. */
     static void delete(Path root) {
         if (Files.notExists(root)) {
             return;

@@ -1,11 +1,11 @@
 package dev.rekindle.cli.drill;
 
-/** What became of a claim. Only {@link #PROVED} counts as success: a step that never ran has proved nothing. */
+/** The result of a check. Only {@link #PROVED} counts as success. */
 public enum Verdict {
-    /** It was tried on the real thing and held. */
+    /** The check ran and passed. */
     PROVED,
-    /** It was tried and did not hold. */
+    /** The check ran and failed. */
     FAILED,
-    /** An earlier failure kept it from being tried. */
+    /** The check was skipped after an earlier failure. */
     NOT_REACHED
 }

@@ -12,8 +12,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * A copy of a snapshot that is damaged and mended again, so that a dozen kinds of damage to a snapshot of gigabytes need one copy of it and
- * not a dozen. The original is never opened for writing.
+ * A snapshot copy whose damage can be undone, so that one copy of a large snapshot serves all damage checks. The
+ * original is never opened for writing.
  */
 final class WorkingCopy implements AutoCloseable {
     /** The SHA-256 that etcd appends to a snapshot (etcd server/etcdserver/api/v3rpc/maintenance.go). */
@@ -54,13 +54,13 @@ final class WorkingCopy implements AutoCloseable {
         patch(offset, one);
     }
 
-    /** Overwrites bytes at {@code offset}; what stood there is remembered. */
+    /** Overwrites bytes at {@code offset} and saves the old ones. */
     void patch(long offset, byte[] bytes) throws IOException {
         patches.push(new Patch(offset, ByteBuffer.wrap(read(offset, bytes.length))));
         write(offset, ByteBuffer.wrap(bytes));
     }
 
-    /** Cuts the last {@code bytes} off; they are remembered, so keep it to a few pages. */
+    /** Truncates the file by {@code bytes}. They are kept in memory, so use at most a few pages. */
     void cut(int bytes) throws IOException {
         long length = channel.size() - bytes;
         patches.push(new Patch(length, ByteBuffer.wrap(read(length, bytes))));
@@ -74,7 +74,7 @@ final class WorkingCopy implements AutoCloseable {
         write(length, ByteBuffer.wrap(bytes));
     }
 
-    /** Makes the trailer fit the damaged data, as a forger would or as corrupt memory in the server does. */
+    /** Recomputes the trailer for the damaged data, to model tampering or memory corruption in the server. */
     void rehash() throws IOException {
         MessageDigest sha256 = sha256();
         long end = channel.size() - TRAILER;
@@ -91,7 +91,7 @@ final class WorkingCopy implements AutoCloseable {
         patch(end, sha256.digest());
     }
 
-    /** Takes back everything, newest first. */
+    /** Undoes all changes, newest first. */
     void mend() throws IOException {
         if (appendedAt >= 0) {
             channel.truncate(appendedAt);

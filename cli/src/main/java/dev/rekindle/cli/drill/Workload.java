@@ -13,11 +13,11 @@ import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 
 /**
- * Fills a throw-away etcd with what a real one holds: keys that were overwritten, deleted and created again, transactions, leases, and a
- * compaction in the middle. The same seed writes the same keyspace.
+ * Fills etcd with realistic data: overwritten, deleted and recreated keys, transactions, leases and a compaction. The
+ * same seed produces the same keyspace.
  */
 final class Workload {
-    /** etcd refuses transactions of more operations ({@code --max-txn-ops}). */
+    /** Stays within etcd's limit on operations per transaction ({@code --max-txn-ops}). */
     private static final int BATCH = 100;
 
     private static final Duration LEASE = Duration.ofHours(1);
@@ -45,7 +45,7 @@ final class Workload {
         return putOneByOne(0, keys / 20);
     }
 
-    /** Writes keys that no backup has seen, as a busy cluster does until the moment it is lost. */
+    /** Writes keys that are not in any backup and will be lost. */
     long writeAfterTheBackup(int keys) throws EtcdException {
         long revision = 0;
         for (int i = 0; i < keys; i++) {
@@ -66,7 +66,7 @@ final class Workload {
         return revision;
     }
 
-    /** Each of these gets a revision of its own, so that there is history to hash. */
+    /** Writes each key in its own revision, so that there is history to hash. */
     private long putOneByOne(int from, int to) throws EtcdException {
         long revision = 0;
         for (int i = from; i < to; i++) {

@@ -1,9 +1,8 @@
 /**
- * Disaster drills: a real etcd loses its data and gets it back, and every claim of a restore is proved on the way.
+ * Disaster recovery drills against a real etcd.
  *
- * <p>{@link dev.rekindle.cli.drill.Drill} tells the story, {@link dev.rekindle.cli.drill.DrillReport} is what it proved, and the report types
- * turn that into HTML for people and JUnit XML for CI systems. Nothing here touches an etcd that it did not start itself, nor an object in
- * a store that it did not put there.
+ * <p>{@link dev.rekindle.cli.drill.Drill} runs the steps and produces a {@link dev.rekindle.cli.drill.DrillReport},
+ * which can be rendered as HTML or JUnit XML. A drill only changes etcd processes and objects that it created.
  */
 @NullMarked
 package dev.rekindle.cli.drill;

@@ -1,6 +1,6 @@
 package dev.rekindle.cli.failure;
 
-/** Ends a command with a complaint. */
+/** Fails a command with an error report. */
 public final class CommandFailedException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -11,7 +11,6 @@ public final class CommandFailedException extends Exception {
         this.complaint = complaint;
     }
 
-    /** What to tell. */
     public Complaint complaint() {
         return complaint;
     }

@@ -6,24 +6,23 @@ import dev.rekindle.localize.failure.Reason;
 import java.io.IOException;
 
 /**
- * What a person is told when a command fails, and what a script can tell it by.
+ * The error that a failed command reports.
  *
- * @param exitCode how the process ends
- * @param reason stable name in CamelCase
- * @param what what failed and where; never a secret
- * @param expected what should have been there; empty where there is nothing to compare
- * @param found what was there instead; empty where there is nothing to compare
- * @param next what to do now; empty where there is nothing to say
+ * @param reason a stable code in CamelCase
+ * @param what what failed and where; never contains a secret
+ * @param expected the expected value, or empty
+ * @param found the actual value, or empty
+ * @param next the suggested next step, or empty
  */
 public record Complaint(ExitCode exitCode, String reason, String what, String expected, String found, String next) {
     private static final String CLAUSE = "; ";
 
-    /** A complaint whose text says all of it: what comes after the first semicolon is what to do. */
+    /** Creates a report from a message. The text after the first semicolon becomes the next step. */
     public static Complaint of(ExitCode exitCode, String reason, String text) {
         return of(exitCode, reason, text, "", "");
     }
 
-    /** The same, with a comparison behind it. */
+    /** Creates a report from a message, with expected and actual values. */
     public static Complaint of(ExitCode exitCode, String reason, String text, String expected, String found) {
         int end = text.indexOf(CLAUSE);
         return end < 0
@@ -37,38 +36,37 @@ public record Complaint(ExitCode exitCode, String reason, String what, String ex
                         text.substring(end + CLAUSE.length()));
     }
 
-    /** The request itself is wrong. */
+    /** Creates a report for invalid arguments. */
     public static Complaint usage(String what, String next) {
         return new Complaint(ExitCode.USAGE, Reason.BAD_REQUEST.toString(), what, "", "", next);
     }
 
-    /** Whether a person stopped the command, who knows that without being told. */
+    /** Returns whether the user interrupted the command. */
     public boolean isInterruption() {
         return reason.equals(Reason.INTERRUPTED.toString());
     }
 
-    /** The same, saying first what was being done. */
+    /** Returns a copy with the failed action as a prefix. */
     public Complaint during(String action) {
         return new Complaint(exitCode, reason, action + ": " + what, expected, found, next);
     }
 
-    /** The same without what follows the first sentence. */
+    /** Returns a copy with only the first sentence of the message. */
     public Complaint firstSentence() {
         int end = what.indexOf(". ");
         return end < 0 ? this : new Complaint(exitCode, reason, what.substring(0, end), expected, found, next);
     }
 
-    /** The same with other advice. */
+    /** Returns a copy with a different next step. */
     public Complaint withNext(String advice) {
         return new Complaint(exitCode, reason, what, expected, found, advice);
     }
 
-    /** To throw it. */
     public CommandFailedException asException() {
         return new CommandFailedException(this);
     }
 
-    /** For people: a line {@code error: …}, and a line each for what else is known. */
+    /** Formats an {@code error: …} line, followed by one line per non-empty detail. */
     public String toText() {
         var text = new StringBuilder("error: ").append(what).append('\n');
         append(text, "expected: ", expected);
@@ -77,7 +75,7 @@ public record Complaint(ExitCode exitCode, String reason, String what, String ex
         return text.toString();
     }
 
-    /** For scripts: {@code {"error": {…}}}, all fields always there. */
+    /** Writes {@code {"error": {…}}}, always with all fields. */
     public void writeJson(JsonGenerator json) throws IOException {
         json.writeStartObject();
         json.writeObjectFieldStart("error");

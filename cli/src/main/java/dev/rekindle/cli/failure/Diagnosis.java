@@ -21,14 +21,14 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** Tells what an exception means to a person. */
+/** Translates exceptions to error reports. */
 public final class Diagnosis {
     private static final Complaint INTERRUPTED =
             new Complaint(ExitCode.ENVIRONMENT, Reason.INTERRUPTED.toString(), "interrupted", "", "", "");
 
     private Diagnosis() {}
 
-    /** What to say of anything that a command threw. */
+    /** Translates any exception from a command. */
     public static Complaint of(Throwable thrown) {
         return switch (thrown) {
             case CommandFailedException e -> e.complaint();
@@ -69,7 +69,7 @@ public final class Diagnosis {
         };
     }
 
-    /** What to say of bytes that are no sound snapshot, which came from {@code subject}. */
+    /** Reports an invalid snapshot that was read from {@code subject}. */
     public static Complaint ofSnapshot(String subject, SnapshotCorruptException e) {
         return new Complaint(
                 ExitCode.SNAPSHOT,
@@ -80,7 +80,7 @@ public final class Diagnosis {
                 e.kind().advice());
     }
 
-    /** What to say of a file that could not be read. */
+    /** Reports a file that could not be read. */
     public static Complaint ofFile(String subject, IOException e) {
         return switch (e) {
             case SnapshotCorruptException corrupt -> ofSnapshot(subject, corrupt);
@@ -115,7 +115,7 @@ public final class Diagnosis {
             case NO_MEMBER, STALE, STORE_DIFFERS, CANCELLED -> ExitCode.ENVIRONMENT;
             case SOURCE_INCONSISTENT, MEMBERS_DIFFER, CORRUPT_ALARM -> ExitCode.SNAPSHOT;
         };
-        // Several clauses may follow each other here, one for each member.
+        // Do not split at semicolons: the message may have one clause per member.
         return new Complaint(code, "Backup" + camelCase(e.reason()), text(e), "", "", "");
     }
 
@@ -138,7 +138,7 @@ public final class Diagnosis {
         return Complaint.of(code, "Store" + camelCase(e.kind()), text(e));
     }
 
-    /** A key that is missing or wrong is a matter of the request; whatever else is wrong lies in the backup. */
+    /** Treats a missing or wrong key as a usage error, and other failures as an invalid backup. */
     private static Complaint ofEncoding(EncodingException e) {
         ExitCode code = switch (e.reason()) {
             case KEY_MISSING, NOT_A_RECIPIENT, BAD_KEY_FILE -> ExitCode.USAGE;
@@ -152,7 +152,7 @@ public final class Diagnosis {
         };
     }
 
-    /** {@code NO_LEADER} as {@code NoLeader}. */
+    /** Converts {@code NO_LEADER} to {@code NoLeader}. */
     private static String camelCase(Enum<?> kind) {
         return Arrays.stream(kind.name().split("_"))
                 .map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))

@@ -3,7 +3,7 @@ package dev.rekindle.cli.failure;
 import java.util.Map;
 import java.util.Optional;
 
-/** What to do instead of an option that etcdctl and etcdutl know, and that is not taken here. */
+/** Hints for etcdctl and etcdutl options that rekindle does not support. */
 final class ForeignOptions {
     private static final String NAME_MEMBERS = "list the members with --endpoints";
     private static final String LEAVE_OUT = "omit it; rekindle does not need it";

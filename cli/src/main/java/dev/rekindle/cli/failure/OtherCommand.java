@@ -7,11 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Names the command that takes what was given to another one: files, directories and stores have commands of their own. */
+/** Suggests the right command when a file, directory or store URL is passed to the wrong one. */
 public final class OtherCommand {
     private OtherCommand() {}
 
-    /** For a store's URL where a file belongs. */
+    /** Returns a hint for a store URL passed instead of a file. */
     static String forUrl(String command) {
         return switch (command) {
             case "rekindle snapshot save" -> "use rekindle backup --to URL to save to a store";
@@ -21,7 +21,7 @@ public final class OtherCommand {
         };
     }
 
-    /** For a file, a directory or a store's URL that stands without its option; empty if the argument is none of them, or the command takes none. */
+    /** Returns a hint for a file, directory or store URL passed without its option, if there is one. */
     static Optional<String> forArgument(String command, String argument) {
         if (StoreUrl.isOne(argument)) {
             return switch (command) {
@@ -46,7 +46,7 @@ public final class OtherCommand {
         };
     }
 
-    /** For a text that is no store's URL where one belongs. */
+    /** Reports a path passed instead of a store URL. */
     public static Complaint forPath(Path path) {
         if (Files.isRegularFile(path)) {
             return Complaint.usage(
@@ -56,7 +56,7 @@ public final class OtherCommand {
         return Complaint.usage("expected a store URL, not a path: " + path, "use " + url(path));
     }
 
-    /** For a directory where a snapshot is to be written. */
+    /** Rejects a directory as the file to save to. */
     public static void requireNoDirectory(Path file) throws CommandFailedException {
         if (Files.isDirectory(file)) {
             throw new Complaint(
@@ -71,7 +71,7 @@ public final class OtherCommand {
         }
     }
 
-    /** Of a directory of this machine. */
+    /** Returns the store URL of a local directory. */
     public static StoreUrl url(Path directory) {
         return StoreUrl.of(directory.toAbsolutePath().normalize());
     }

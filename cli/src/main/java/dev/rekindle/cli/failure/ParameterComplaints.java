@@ -9,11 +9,13 @@ import picocli.CommandLine.OverwrittenOptionException;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Turns what picocli refuses on a command line into a complaint that names the mistake and the likely remedy. */
+/** Translates picocli's parse errors to error reports with a suggested fix. */
 public final class ParameterComplaints {
     private ParameterComplaints() {}
 
-    /** What to say; an argument is quoted without what may be a signature or a password in it. */
+    /**
+     * Translates a parse error. Unmatched arguments are quoted without parts that may contain a signature or password.
+     */
     public static Complaint of(ParameterException e) {
         String help = "see " + e.getCommandLine().getCommandSpec().qualifiedName() + " --help";
         return switch (e) {
@@ -45,7 +47,7 @@ public final class ParameterComplaints {
         if (advice.isPresent()) {
             return Complaint.usage(what, advice.get());
         }
-        // Of one letter nothing can be guessed.
+        // A single letter gives no useful suggestions.
         List<String> suggestions = e.isUnknownOption() && !first.startsWith("--") ? List.of() : e.getSuggestions();
         return Complaint.usage(
                 what,
@@ -64,7 +66,7 @@ public final class ParameterComplaints {
         return message.isEmpty() ? message : Character.toLowerCase(message.charAt(0)) + message.substring(1);
     }
 
-    /** No verb was given where one must be. */
+    /** Reports a missing subcommand. */
     public static Complaint missingVerb(CommandLine command) {
         String name = command.getCommandSpec().qualifiedName();
         return Complaint.usage(

@@ -1,4 +1,4 @@
-/** How the command line fails: one shape for every failure, on stderr for people and in JSON for machines. */
+/** Error reporting: one format for all failures, as text on stderr and as JSON. */
 @NullMarked
 package dev.rekindle.cli.failure;
 

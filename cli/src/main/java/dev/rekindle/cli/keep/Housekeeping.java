@@ -18,12 +18,15 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 
-/** Removes what no rule keeps, once two passes have found it removable that lie far enough apart for a person to notice a wrong rule or clock. */
+/**
+ * Deletes backups that two retention passes have selected. The passes are far enough apart for a user to notice a wrong
+ * rule or clock.
+ */
 final class Housekeeping {
-    /** What follows at once, as a second try does, is no second opinion. */
+    /** The minimum time between passes, so that a quick retry does not count as confirmation. */
     static final Duration BETWEEN = Duration.ofMinutes(10);
 
-    /** An upload that began longer ago has died. */
+    /** Uploads older than this are considered abandoned. */
     private static final Duration UNFINISHED = Duration.ofDays(1);
 
     private final RetentionPolicy policy;
@@ -36,16 +39,16 @@ final class Housekeeping {
     }
 
     /**
-     * What came of a pass.
+     * The result of a pass.
      *
-     * @param notes why nothing, or not all, may go, in sentences for people
+     * @param notes explain why deletions were withheld
      */
     record Pass(PruneReport report, List<String> notes) {}
 
-    /** One pass. */
+    /** Runs one retention pass. */
     Pass run(ObjectStore store) throws IOException {
         Instant now = clock.instant();
-        // One of the future was planned by a clock that was wrong.
+        // A previous pass in the future means that the clock was wrong.
         boolean second = previous.plannedAt().isAfter(now)
                 || !previous.plannedAt().plus(BETWEEN).isAfter(now);
         Catalogue catalogue = new CatalogueReader(store, Optional.empty()).read(ObjectPrefix.ROOT);
@@ -60,7 +63,7 @@ final class Housekeeping {
         return new Pass(report, plan.notes());
     }
 
-    /** Removes what dead uploads have left. */
+    /** Deletes abandoned uploads. */
     void sweep(ObjectStore store) throws IOException {
         int _ = store.sweep(ObjectPrefix.ROOT, UNFINISHED);
     }

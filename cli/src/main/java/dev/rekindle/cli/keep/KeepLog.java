@@ -19,7 +19,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 
-/** What happened, one line each on stdout, so that a log tells the whole story. */
+/** Logs the events of {@code rekindle keep} to stdout, one per line. */
 final class KeepLog {
     private final Console console;
     private final InstantSource clock;
@@ -29,7 +29,6 @@ final class KeepLog {
         this.clock = clock;
     }
 
-    /** Nothing is to do before then. */
     void waiting(Instant until) throws IOException {
         say(
                 "Waiting",
@@ -37,7 +36,6 @@ final class KeepLog {
                 json -> json.writeStringField("until", until.toString()));
     }
 
-    /** A backup is complete. */
     void backedUp(String place, BackupResult result) throws IOException {
         Manifest manifest = result.manifest();
         Duration took = Duration.ofMillis(manifest.time().durationMillis());
@@ -54,7 +52,7 @@ final class KeepLog {
                 });
     }
 
-    /** A pass of retention is over; silent where nothing was to go, and nothing is to be said. */
+    /** Logs the notes and deletions of a retention pass, if any. */
     void tidied(Housekeeping.Pass pass) throws IOException {
         for (String note : pass.notes()) {
             say("RetentionNote", "retention: " + note, json -> json.writeStringField("note", note));
@@ -81,7 +79,7 @@ final class KeepLog {
         });
     }
 
-    /** No backup was taken. */
+    /** Logs a failed backup. */
     void failed(Complaint complaint, Instant again) throws IOException {
         say("Failed", sentence(complaint) + "; retrying at " + seconds(again), json -> {
             details(complaint, json);
@@ -89,7 +87,6 @@ final class KeepLog {
         });
     }
 
-    /** Old backups could not be looked through, or not all of them. */
     void retentionFailed(Complaint complaint) throws IOException {
         say(
                 "RetentionFailed",
@@ -97,7 +94,7 @@ final class KeepLog {
                 json -> details(complaint, json));
     }
 
-    /** The figures are those of before. */
+    /** Logs that the metrics file still has its old values. */
     void metricsFailed(Complaint complaint) throws IOException {
         say("MetricsFailed", "cannot write metrics: " + sentence(complaint), json -> details(complaint, json));
     }

@@ -24,21 +24,17 @@ import java.time.InstantSource;
 import java.util.Optional;
 
 /**
- * Takes backups at their times until its thread is interrupted. It remembers nothing that is not in the store: what is due is told by the newest backup there, so
- * that it goes on after its own death as if nothing had happened. Whatever fails is told and tried again.
+ * Takes scheduled backups until its thread is interrupted. The due time is derived from the newest backup in the store,
+ * so a restart needs no local state. Failures are logged and retried.
  */
 final class Keeper {
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(5);
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(10);
 
-    /** Clocks are set and machines sleep, so that a time may come sooner than it seemed. */
+    /** Limits each sleep, because the clock may be adjusted or the machine suspended. */
     private static final Duration LONGEST_NAP = Duration.ofSeconds(30);
 
-    /**
-     * What is to be kept, where, and by which rules.
-     *
-     * @param metrics where figures go, if anywhere
-     */
+    /** The loop's configuration. */
     record Task(
             Source source,
             StoreUrl place,
@@ -63,9 +59,9 @@ final class Keeper {
     }
 
     /**
-     * Ends by an exception only.
+     * Runs until an exception is thrown.
      *
-     * @throws Exception when the thread was interrupted, the request itself is wrong, or nobody reads stdout any more
+     * @throws Exception if the thread is interrupted, the options are invalid or stdout is closed
      */
     void run() throws Exception {
         int failures = 0;
@@ -94,7 +90,7 @@ final class Keeper {
         return doubled.compareTo(LONGEST_PAUSE) < 0 ? doubled : LONGEST_PAUSE;
     }
 
-    /** Waits until a backup is to begin; a second try does not queue again. */
+    /** Waits until the next backup should start. Retries are not staggered again. */
     private void awaitTurn(boolean first) throws Exception {
         Instant start;
         do {
@@ -109,13 +105,13 @@ final class Keeper {
         Optional<CatalogueEntry> newest = newest();
         var rota = new Rota(task.timetable(), task.source().look().turn());
         Instant now = clock.instant();
-        // Where there is none it has been missing since there is somebody to take it, and each failure leaves it so.
+        // Without any backup, one has been due since startup. Failures do not move that time.
         Instant due = newest.map(entry -> rota.due(entry.time())).orElse(begun.isAfter(now) ? now : begun);
         tellFigures(due, newest);
         return first ? rota.start(due, now) : due;
     }
 
-    /** One of the future, by a clock that was wrong, says nothing of when the next is due. */
+    /** Returns the newest verified backup, ignoring those that a wrong clock dated in the future. */
     private Optional<CatalogueEntry> newest() throws CommandFailedException, IOException {
         try (ObjectStore store = Place.directory(task.place(), console)) {
             Instant now = clock.instant();
@@ -161,7 +157,7 @@ final class Keeper {
         }
     }
 
-    /** A backup is a backup, whatever becomes of the old ones. */
+    /** Runs retention. A failure here does not fail the backup. */
     private void tidyUp(ObjectStore store) throws IOException {
         try {
             log.tidied(task.housekeeping().run(store));
@@ -177,7 +173,10 @@ final class Keeper {
         }
     }
 
-    /** Whether the time has come; not, where the clock was put back meanwhile: it may have been the time of a clock that was ahead. */
+    /**
+     * Sleeps until the given time. Returns false if the clock moved backwards, because the time must then be
+     * recomputed.
+     */
     private boolean sleepUntil(Instant time) throws InterruptedException {
         Instant now = clock.instant();
         while (now.isBefore(time)) {

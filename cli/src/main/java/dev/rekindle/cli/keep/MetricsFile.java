@@ -10,13 +10,13 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Figures for the textfile collector of Prometheus' node exporter, replaced as a whole. A file still says when a backup was due after the process that wrote
- * it is dead, which no port does.
+ * Metrics for the textfile collector of the Prometheus node exporter. Unlike an HTTP endpoint, a file still shows an
+ * overdue backup after the process has died.
  */
 record MetricsFile(Path file, String store) {
     private static final String PREFIX = "rekindle_keep_";
 
-    /** Writes them anew. */
+    /** Replaces the file atomically. */
     void write(Instant due, Optional<Manifest> newest) throws IOException {
         var text = new StringBuilder();
         add(

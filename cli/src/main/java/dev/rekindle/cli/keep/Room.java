@@ -8,31 +8,30 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * What backups must leave free of the volume that they lie on: others live there too, most often etcd itself, which stops taking writes when it is full.
+ * Reserves free space on the backup volume. etcd often shares it, and stops accepting writes when it is full.
  *
- * @param minimum in bytes; 0 demands nothing
+ * @param minimum the bytes to keep free
  */
 record Room(Volume volume, long minimum) {
-    /** Demands nothing. */
+    /** Always passes. */
     static final Room ANY = new Room(() -> Long.MAX_VALUE, 0);
 
-    /** Where backups lie. */
     interface Volume {
-        /** Bytes that may still be written. */
+        /** Returns the usable space in bytes. */
         long free() throws IOException;
     }
 
-    /** What the volume of this directory must have left. */
+    /** Creates a check for the volume of a directory. */
     static Room of(Path directory, long minimum) {
         return new Room(() -> Files.getFileStore(directory).getUsableSpace(), minimum);
     }
 
-    /** Whether a backup of so many bytes leaves enough. */
+    /** Returns whether a backup of this size leaves enough space. */
     boolean isFor(long bytes) throws IOException {
         return volume.free() - bytes >= minimum;
     }
 
-    /** Why there is none. */
+    /** Creates the error for insufficient space. */
     Complaint shortage(long bytes) throws IOException {
         return new Complaint(
                 ExitCode.ENVIRONMENT,

@@ -5,18 +5,18 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * When one member's backups are due: at the times of a timetable, each later by the member's share of the time until the next one, of an hour at most. Of
- * three members with {@code 17 * * * *} one begins at :17, one at :37, one at :57.
+ * Staggers the members' backups evenly across the schedule's interval, up to one hour. With {@code 17 * * * *}, three
+ * members start at :17, :37 and :57.
  */
 record Rota(Timetable timetable, Turn turn) {
     private static final Duration LONGEST_ROUND = Duration.ofHours(1);
 
-    /** After a power cut all members have missed theirs, and are busy enough. */
+    /** Spreads out missed backups. After a power failure all members have missed one and are busy starting. */
     private static final Duration MAKING_UP = Duration.ofMinutes(5);
 
-    /** When the backup after the newest one is due: the first of this member's moments after that began; in the past where it was missed. */
+    /** Returns this member's first slot after the newest backup started. It is in the past if a backup was missed. */
     Instant due(Instant newest) {
-        // The turn of an earlier time of the timetable may still be to come.
+        // The slot for an earlier scheduled time may still be ahead.
         Instant time = next(newest.minus(LONGEST_ROUND));
         while (!own(time).isAfter(newest)) {
             time = next(time);
@@ -24,7 +24,7 @@ record Rota(Timetable timetable, Turn turn) {
         return own(time);
     }
 
-    /** When to take what is due: at its time, and what was missed soon, one member after another. */
+    /** Returns the due time, or a staggered catch-up time if it has passed. */
     Instant start(Instant due, Instant now) {
         return due.isAfter(now) ? due : now.plus(turn.within(MAKING_UP));
     }

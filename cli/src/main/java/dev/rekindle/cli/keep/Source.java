@@ -9,9 +9,9 @@ import dev.rekindle.backup.etcd.MemberStatus;
 import java.util.List;
 
 /**
- * The etcd that is backed up.
+ * The etcd to back up.
  *
- * @param endpoints of the member on this machine, or of several
+ * @param endpoints the local member, or several members
  */
 record Source(List<Endpoint> endpoints, ConnectionOptions connection) {
     Source {
@@ -19,14 +19,14 @@ record Source(List<Endpoint> endpoints, ConnectionOptions connection) {
     }
 
     /**
-     * What is known of it before a backup.
+     * The state of etcd before a backup.
      *
-     * @param turn of the one member that was named; who names several takes backups for all of them, and waits for nobody
-     * @param databaseSize in bytes: no snapshot is larger
+     * @param turn the member's slot; with several endpoints, backups are not staggered
+     * @param databaseSize in bytes, an upper bound for the snapshot size
      */
     record Outlook(Turn turn, long databaseSize) {}
 
-    /** Asks the first member that answers. Fails with what the last one said where none does. */
+    /** Queries the first member that responds. If none does, throws the last error. */
     Outlook look() throws EtcdException {
         for (Endpoint endpoint : endpoints.subList(0, endpoints.size() - 1)) {
             try {

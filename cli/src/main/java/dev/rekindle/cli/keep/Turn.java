@@ -4,14 +4,13 @@ import java.time.Duration;
 import java.util.Collection;
 
 /**
- * A member's place among those of its cluster. Each member knows it without asking the others, and no two have the same, so that what each does at its own
- * turn is never done by all at once.
+ * A member's unique position in its cluster, used to stagger backups without coordination.
  *
- * @param place from 0
- * @param members how many there are
+ * @param place zero-based
+ * @param members the cluster size
  */
 record Turn(int place, int members) {
-    /** Of whoever has nobody to wait for. */
+    /** The slot without a delay. */
     static final Turn ALONE = new Turn(0, 1);
 
     Turn {
@@ -20,7 +19,7 @@ record Turn(int place, int members) {
         }
     }
 
-    /** That of one member, by the order of their ids. */
+    /** Returns a member's slot, ordered by member ID. */
     static Turn of(long member, Collection<Long> all) {
         int before = Math.toIntExact(all.stream()
                 .filter(other -> Long.compareUnsigned(other, member) < 0)
@@ -28,7 +27,7 @@ record Turn(int place, int members) {
         return new Turn(before, Math.max(all.size(), before + 1));
     }
 
-    /** How much of a time passes before this turn, if all members share it evenly. */
+    /** Returns this slot's offset in a window that all members share evenly. */
     Duration within(Duration window) {
         return window.multipliedBy(place).dividedBy(members);
     }

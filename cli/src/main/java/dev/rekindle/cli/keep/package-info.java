@@ -1,4 +1,4 @@
-/** {@code rekindle keep}: takes backups at their times, keeps room for them, and says what it does, until it is ended. */
+/** {@code rekindle keep}: scheduled backups and retention as a long-running process. */
 @NullMarked
 package dev.rekindle.cli.keep;
 

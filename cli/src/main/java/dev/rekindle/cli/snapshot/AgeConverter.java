@@ -3,7 +3,7 @@ package dev.rekindle.cli.snapshot;
 import java.time.Duration;
 import picocli.CommandLine.ITypeConverter;
 
-/** Reads an age as {@link TimeConverter} reads a time; none at all is one, too: {@code 0} or {@code 0s}. */
+/** Parses a duration like {@link TimeConverter}, but also accepts {@code 0} and {@code 0s}. */
 public final class AgeConverter implements ITypeConverter<Duration> {
     @Override
     public Duration convert(String text) {

@@ -16,7 +16,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** How to reach a live etcd, in etcdctl's words. Where a flag is not given, etcdctl's variable for it counts. */
+/** etcdctl's connection flags. Each defaults to the matching {@code ETCDCTL_} variable. */
 public final class EtcdOptions {
     private static final String DEFAULT_ENDPOINT = "127.0.0.1:2379";
 
@@ -93,7 +93,6 @@ public final class EtcdOptions {
             description = "Timeout for etcd requests other than the snapshot stream (default: 30s).")
     private @Nullable Duration callTimeout;
 
-    /** The members to ask. */
     public List<Endpoint> endpoints(Console console) throws CommandFailedException {
         var variables = new EtcdctlVariables(console.environment());
         Endpoint.Scheme assumed = speaksTls(variables) ? Endpoint.Scheme.HTTPS : Endpoint.Scheme.HTTP;
@@ -110,7 +109,7 @@ public final class EtcdOptions {
         }
     }
 
-    /** TLS and login; may ask for a password. */
+    /** Returns the TLS and login settings. May prompt for a password. */
     public ConnectionOptions connection(Console console) throws Exception {
         var variables = new EtcdctlVariables(console.environment());
         List<String> passedOver = variables.passedOver();
@@ -184,7 +183,7 @@ public final class EtcdOptions {
         if (user != null) {
             return Optional.of(new Login(name, source.find(console)));
         }
-        // The variable may be there for other programs, and the etcd that is asked may want no login.
+        // The variable may be set for other programs, and this etcd may not require a login.
         Optional<Login> login = source.seek(console).map(found -> new Login(name, found));
         if (login.isEmpty()) {
             console.note("note: ignoring ETCDCTL_USER because there is no password for " + name);
@@ -210,7 +209,7 @@ public final class EtcdOptions {
         return new PathConverter().convert(text);
     }
 
-    /** As Go reads it. */
+    /** Parses a boolean as Go does. */
     private static boolean flag(String text) {
         return switch (text) {
             case "1", "t", "T", "true", "TRUE", "True" -> true;

@@ -10,11 +10,10 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The variables in which etcdctl looks for each flag that is not given. */
+/** The environment variables that etcdctl uses as flag defaults. */
 record EtcdctlVariables(Map<String, String> environment) {
     private static final String PREFIX = "ETCDCTL_";
 
-    /** What is followed here. */
     private static final Set<String> FOLLOWED = Set.of(
             "ENDPOINTS",
             "CACERT",
@@ -27,11 +26,11 @@ record EtcdctlVariables(Map<String, String> environment) {
             "DIAL_TIMEOUT",
             "COMMAND_TIMEOUT");
 
-    /** What changes neither which etcd is asked nor what it answers. */
+    /** Variables that affect neither the connection target nor the result. */
     private static final Set<String> WITHOUT_EFFECT =
             Set.of("API", "DEBUG", "HEX", "INSECURE_DISCOVERY", "KEEPALIVE_TIME", "KEEPALIVE_TIMEOUT");
 
-    /** The user that the flag or else the variable names, perhaps with a password, whose spaces count. */
+    /** Returns the user from the flag or variable. Spaces are kept, because the value may include a password. */
     Optional<String> user(@Nullable String flag) {
         return Optional.ofNullable(flag)
                 .or(() -> Optional.ofNullable(environment.get(PREFIX + "USER"))
@@ -39,7 +38,7 @@ record EtcdctlVariables(Map<String, String> environment) {
                         .filter(text -> !text.isBlank()));
     }
 
-    /** What the flag says, else the variable of this name. A bad value is refused under the name of its variable. */
+    /** Returns the flag's value, or else the variable's. An error for an invalid value includes the variable's name. */
     <T> Optional<T> either(@Nullable T flag, String name, Function<String, T> reader) throws CommandFailedException {
         String value = flag == null ? TypedText.value(environment.getOrDefault(PREFIX + name, "")) : "";
         if (value.isEmpty()) {
@@ -55,7 +54,7 @@ record EtcdctlVariables(Map<String, String> environment) {
         }
     }
 
-    /** Those that are set, would matter to etcdctl, and are not followed here. */
+    /** Returns the variables that are set and affect etcdctl but are ignored here. */
     List<String> passedOver() {
         return environment.entrySet().stream()
                 .filter(entry ->
@@ -68,13 +67,13 @@ record EtcdctlVariables(Map<String, String> environment) {
                 .toList();
     }
 
-    /** What is printed for people is a text here, too, whichever form of it etcdctl would take. */
+    /** Returns whether the variable selects a human-readable format, which is already the default. */
     private static boolean isTextForPeople(Map.Entry<String, String> entry) {
         return entry.getKey().equals(PREFIX + "WRITE_OUT")
                 && Set.of("simple", "table", "fields").contains(TypedText.value(entry.getValue()));
     }
 
-    /** Names alone: a value may be a password. */
+    /** Omits the values, which may be passwords. */
     @Override
     public String toString() {
         return environment.keySet().toString();

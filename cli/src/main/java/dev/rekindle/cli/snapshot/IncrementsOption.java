@@ -8,7 +8,7 @@ import java.util.Collection;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** Whether a full snapshot of etcd-druid is good enough where events were stored after it. */
+/** The option to use an etcd-druid full snapshot without its later delta snapshots. */
 public final class IncrementsOption {
     @Option(
             names = "--ignore-increments",
@@ -17,10 +17,10 @@ public final class IncrementsOption {
     private boolean ignored;
 
     /**
-     * Refuses to lose what lies beside the snapshot, unless a person has agreed to it.
+     * Fails if there are later delta snapshots, unless the user chose to ignore them.
      *
-     * @param name of the snapshot, without its directory
-     * @param beside names of what lies there, too
+     * @param name the snapshot's name, without its directory
+     * @param beside the names in the same directory
      */
     public void requireNone(String name, Collection<String> beside) throws CommandFailedException {
         Optional<Increments> increments = ignored ? Optional.empty() : Increments.after(name, beside);

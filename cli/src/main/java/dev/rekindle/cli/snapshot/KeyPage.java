@@ -6,21 +6,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A part of a list of keys.
+ * One page of a key listing.
  *
- * @param rows in byte order of their keys
- * @param matching how many keys the whole list has
- * @param remaining how many keys come after these
+ * @param rows sorted by key bytes
+ * @param matching the total number of keys
+ * @param remaining the number of keys after this page
  */
 record KeyPage(List<Row> rows, long matching, long remaining) {
-    /** The rows behind a key, at most so many; 0 for all. */
+    /** Returns up to {@code limit} rows after a key. A limit of 0 means all. */
     static KeyPage of(List<Row> all, byte @Nullable [] after, long limit) {
         int from = after == null ? 0 : firstBehind(all, after);
         int to = limit == 0 ? all.size() : (int) Math.min(all.size(), from + limit);
         return new KeyPage(all.subList(from, to), all.size(), all.size() - to);
     }
 
-    /** Whether keys are left for another page. */
     boolean more() {
         return remaining > 0 && !rows.isEmpty();
     }

@@ -6,16 +6,13 @@ import dev.rekindle.cli.failure.Complaint;
 import java.util.Base64;
 import java.util.HexFormat;
 
-/** How keys and values are written, in both directions. */
+/** The encoding of keys and values in arguments and output. */
 enum KeyText {
-    /** As text, with escapes for what a terminal cannot show. */
+    /** Text with unprintable bytes escaped. */
     TEXT,
-    /** In hexadecimal. */
     HEX,
-    /** In base64. */
     BASE64;
 
-    /** The bytes as they are printed. */
     String show(byte[] bytes) {
         return switch (this) {
             case TEXT -> Printable.escape(bytes);
@@ -24,7 +21,7 @@ enum KeyText {
         };
     }
 
-    /** The bytes that somebody typed as {@code what}. */
+    /** Decodes an argument. {@code what} is its name in error messages. */
     byte[] parse(String what, String text) throws CommandFailedException {
         try {
             return switch (this) {

@@ -4,12 +4,12 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Option;
 
-/** How keys and values are typed and printed. */
+/** Options for the encoding of keys and values. */
 final class KeyTextOptions {
     @ArgGroup
     private @Nullable Choice choice;
 
-    /** At most one of them. */
+    /** Mutually exclusive options. */
     static final class Choice {
         @Option(names = "--hex", description = "Read and print keys and values in hexadecimal.")
         private boolean hex;
@@ -18,7 +18,7 @@ final class KeyTextOptions {
         private boolean base64;
     }
 
-    /** What was chosen; text by default. */
+    /** Returns the selected encoding; text by default. */
     KeyText get() {
         if (choice == null) {
             return KeyText.TEXT;

@@ -62,7 +62,7 @@ final class ListVerb implements Verb {
     @Mixin
     private final KeyTextOptions keyText = new KeyTextOptions();
 
-    /** At most one of them. */
+    /** Mutually exclusive options. */
     static final class Shown {
         @Option(names = "--keys-only", description = "Print only the keys, one per line.")
         private boolean keys;

@@ -18,20 +18,20 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** A snapshot in a file that a person named: whatever is wrong with it is told with the file's name in front. */
+/** Opens a snapshot file and prefixes errors with its name. */
 final class LocalSnapshot {
     private static final String HOW_TO_TAKE_A_COPY =
             "if this is the db file of a stopped member, which has no trailing SHA-256, pass --allow-missing-hash";
 
     private LocalSnapshot() {}
 
-    /** Something to do with an open snapshot. */
+    /** An action on an open snapshot. */
     interface Task<T> {
-        /** Does it; may write to stdout. */
+        /** Runs the action, which may write to stdout. */
         T run(SnapshotFile file) throws Exception;
     }
 
-    /** Opens the file, does the task, closes the file. */
+    /** Opens the file, runs the task and closes the file. */
     static <T> T read(Path path, Task<T> task) throws Exception {
         requireFile(path);
         requireUnpacked(path);
@@ -45,7 +45,7 @@ final class LocalSnapshot {
         }
     }
 
-    /** These commands read pages here and there, which a packed file does not have. */
+    /** Rejects compressed files, because these commands need random access to pages. */
     private static void requireUnpacked(Path path) throws CommandFailedException {
         Optional<FileKind> kind;
         try (InputStream file = Files.newInputStream(path)) {
@@ -96,7 +96,7 @@ final class LocalSnapshot {
         }
     }
 
-    /** Fails for a directory, and names the command that takes one. */
+    /** Rejects a directory and suggests the command that accepts one. */
     static void requireNoDirectory(Path path, String command) throws CommandFailedException {
         if (Files.isDirectory(path)) {
             throw new Complaint(

@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The manifest that a snapshot is compared with: the one that was named, else the one that lies beside the file. */
+/** The manifest to check a snapshot against: the one specified, or else the one next to the file. */
 record ManifestChoice(Path path, Manifest manifest) {
-    /** What a backup's name has and its manifest's has not. */
+    /** Suffixes that are removed from a backup's name to get its manifest's name. */
     private static final List<String> SUFFIXES = List.of(".gz", ".db");
 
     private static final String MANIFEST = ".manifest.json";
 
-    /** Reads it, if there is one. A manifest beside the file is called as {@code snapshot save} and as a backup call it. */
+    /** Reads the manifest, if any. Tries the names that {@code snapshot save} and {@code backup} use. */
     static Optional<ManifestChoice> of(Path snapshot, @Nullable Path named) throws IOException {
         if (named != null) {
             return Optional.of(read(named));
@@ -30,7 +30,7 @@ record ManifestChoice(Path path, Manifest manifest) {
         return Optional.empty();
     }
 
-    /** Reads the one that was named, if one was. */
+    /** Reads the specified manifest, if any. */
     static Optional<ManifestChoice> named(@Nullable Path named) throws IOException {
         return named == null ? Optional.empty() : Optional.of(read(named));
     }

@@ -10,11 +10,11 @@ import dev.rekindle.cli.console.TextOutput;
 import java.io.IOException;
 import java.time.Duration;
 
-/** What a manifest tells about a backup that was just made. */
+/** Prints the manifest of a new backup. */
 public final class ManifestFacts {
     private ManifestFacts() {}
 
-    /** For people, indented. */
+    /** Prints an indented summary. */
     public static void print(Manifest manifest, TextOutput out) throws IOException {
         Manifest.Source source = manifest.source();
         var facts = new Facts()
@@ -37,7 +37,7 @@ public final class ManifestFacts {
         }
     }
 
-    /** For machines: fields of the object that is being written. */
+    /** Writes fields into the current JSON object. */
     public static void write(Manifest manifest, JsonGenerator json) throws IOException {
         Manifest.Source source = manifest.source();
         json.writeNumberField("size", manifest.object().size());

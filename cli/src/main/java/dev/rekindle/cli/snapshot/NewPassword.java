@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.security.crypto.bcrypt.BCrypt;
 import picocli.CommandLine.Option;
 
-/** A new password for a user of etcd, for when nobody knows the one from the time of the backup. */
+/** Options for resetting an etcd user's password during a restore. */
 final class NewPassword {
-    /** etcd refuses longer ones, as bcrypt would ignore the rest. */
+    /** etcd rejects longer passwords, because bcrypt would ignore the rest. */
     private static final int LONGEST = 72;
 
     /** bcrypt with the cost that etcd uses itself. */
@@ -42,7 +42,7 @@ final class NewPassword {
             description = "Read the new password from the first line of FILE; - means stdin.")
     private @Nullable String file;
 
-    /** What was asked for; may ask a person for the password. */
+    /** Returns the requested reset, if any. May prompt for the password. */
     Optional<PasswordReset> reset(MemberPlan member, Console console) throws Exception {
         if (user == null) {
             if (file != null) {
@@ -67,8 +67,9 @@ final class NewPassword {
     }
 
     /**
-     * Every member is restored by a command of its own, and all must have the same data: so the salt follows from the new cluster's id and the user.
-     * Hexadecimal digits are among the characters of bcrypt's salts; of the last one only two bits count, and a dot has none.
+     * Derives the salt from the new cluster ID and the user, because members are restored separately and must get
+     * identical data. Hex digits are valid in a bcrypt salt. Only two bits of its last character count, and a dot
+     * encodes zero.
      */
     private static String salt(MemberPlan member, String user) throws UsageException, NoSuchAlgorithmException {
         long cluster = InitialCluster.parse(member.initialCluster())

@@ -11,7 +11,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Where the password of a user of etcd comes from: a file or stdin, else the environment, else a person. Never echoed, never printed. */
+/**
+ * Reads an etcd password from a file or stdin, the environment, or a prompt, in that order. The password is never
+ * printed.
+ */
 record Password(@Nullable String file, String user) {
     private static final String VARIABLE = "ETCDCTL_PASSWORD";
     private static final String STDIN = "-";
@@ -25,12 +28,12 @@ record Password(@Nullable String file, String user) {
                         .asException());
     }
 
-    /** The same, or empty where there is none and nobody can be asked. */
+    /** Returns the password, or empty if none is set and there is no terminal. */
     Optional<String> seek(Console console) throws Exception {
         if (file != null) {
             return Optional.of(fromFile(file, console));
         }
-        // A file of variables may have left a line end behind it.
+        // An env file may leave a trailing line ending.
         Optional<String> variable =
                 Optional.ofNullable(console.environment().get(VARIABLE)).map(TypedText::withoutLineEnd);
         return variable.isPresent() ? variable : console.askPassword("Password for etcd user " + user);

@@ -1,9 +1,9 @@
 package dev.rekindle.cli.snapshot;
 
 /**
- * One thing that was proved of a snapshot.
+ * A check that a snapshot passed.
  *
- * @param name stable, for scripts
- * @param proved what is now certain, for people
+ * @param name a stable name for scripts
+ * @param proved a human-readable description
  */
 record ProofStep(String name, String proved) {}

@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Writes what is known of a snapshot as fields of a JSON object, always all of them and in the same order; what is absent is {@code null}. Ids are
- * hex strings, as etcd prints them, because JSON numbers lose digits beyond 2⁵³; so are unsigned 64-bit numbers decimal strings.
+ * Writes a snapshot report as JSON fields in a fixed order, with {@code null} for absent values. JSON numbers lose
+ * precision beyond 2⁵³, so IDs are hex strings, as in etcd, and unsigned 64-bit numbers are decimal strings.
  */
 record ReportJson(JsonGenerator json) {
     void writeFields(SnapshotReport report) throws IOException {
@@ -51,7 +51,7 @@ record ReportJson(JsonGenerator json) {
         hashKv(report.hashKv());
     }
 
-    /** Field {@code hashKv}. */
+    /** Writes the field {@code hashKv}. */
     void hashKv(Optional<HashKv> hash) throws IOException {
         if (hash.isEmpty()) {
             json.writeNullField("hashKv");
@@ -62,7 +62,7 @@ record ReportJson(JsonGenerator json) {
         json.writeEndObject();
     }
 
-    /** The fields that {@code etcdutl hashkv} prints. */
+    /** Writes the fields that {@code etcdutl hashkv} prints. */
     void writeFields(HashKv hash) throws IOException {
         json.writeNumberField("hash", hash.hash());
         json.writeNumberField("hashRevision", hash.revision());

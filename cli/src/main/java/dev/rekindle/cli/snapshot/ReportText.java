@@ -15,7 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** All that a snapshot says, for people: a fact a line. */
+/** Prints a snapshot report as text, one value per line. */
 record ReportText(SnapshotReport report, KeyCounts keys) {
     void print(TextOutput out) throws IOException {
         var facts = new Facts()

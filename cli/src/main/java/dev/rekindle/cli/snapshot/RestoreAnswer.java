@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** How a restore ended well. */
+/** The result of a successful restore. */
 record RestoreAnswer(RestoreResult result, Path dataDir, String name, OptionalLong bump) implements Answer {
     @Override
     public void writeText(TextOutput out) throws IOException {

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Where a snapshot is restored to and as which member, in etcdutl's words, whatever the snapshot comes from. */
+/** The target and member flags that both restore commands share, named as in etcdutl. */
 public final class RestoreFlags {
     private static final String HOW_TO_TAKE_A_COPY =
             "if this is the db file of a stopped member, which has no trailing SHA-256, pass --skip-hash-check; the member's last writes may exist only in its WAL";
@@ -111,10 +111,10 @@ public final class RestoreFlags {
     private @Nullable String restoreId;
 
     /**
-     * Restores and prints the answer.
+     * Runs the restore and prints the result.
      *
-     * @param expectations what is known of the snapshot
-     * @param trailer whether it must have its SHA-256
+     * @param expectations the values that the snapshot must match
+     * @param trailer whether the trailing SHA-256 is required
      */
     public void restore(Console console, SnapshotSource from, Expectations expectations, TrailerPolicy trailer)
             throws Exception {
@@ -171,7 +171,7 @@ public final class RestoreFlags {
         return bumpRevision == 0 ? OptionalLong.empty() : OptionalLong.of(bumpRevision);
     }
 
-    /** The engine gives advice in the words of its ticket; here they are flags. */
+    /** Replaces the engine's hints, which refer to ticket fields, with hints about flags. */
     private static Complaint withFlags(RestoreException e) {
         Complaint complaint = Diagnosis.of(e);
         if (e.reason() == Reason.TARGET_NOT_EMPTY) {

@@ -18,17 +18,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Where a restore reads from, and what it must find there. */
+/** Creates the source and expectations of a restore. */
 public final class RestoreSource {
     private RestoreSource() {}
 
-    /** Whether this names an object behind HTTP and not a file. */
+    /** Returns whether the source is an HTTP or HTTPS URL. */
     static boolean isUrl(String source) {
         String lower = source.toLowerCase(Locale.ROOT);
         return lower.startsWith("http://") || lower.startsWith("https://");
     }
 
-    /** A file or a URL; no message repeats a URL, which may be signed. */
+    /** Creates a source for a file or URL. Errors omit the URL, which may be signed. */
     static SnapshotSource of(String source) throws UsageException {
         if (!isUrl(source)) {
             if (source.isEmpty()) {
@@ -45,9 +45,9 @@ public final class RestoreSource {
     }
 
     /**
-     * What a manifest says that a restore can compare.
+     * Extracts the values that a restore checks from a manifest.
      *
-     * @throws CommandFailedException when it contradicts itself: the hash of the keys is taken at the snapshot's own revision
+     * @throws CommandFailedException if the manifest's HashKV revision differs from its snapshot revision
      */
     public static Expectations expectations(Manifest manifest) throws CommandFailedException {
         Manifest.Content content = manifest.snapshot();

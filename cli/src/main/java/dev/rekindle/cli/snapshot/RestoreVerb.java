@@ -19,8 +19,9 @@ import picocli.CommandLine.Parameters;
 /**
  * {@code rekindle snapshot restore}.
  *
- * <p>Every run bears a token of its own, so that a second run of the same command finds the data of the first one in its way, as with etcdutl,
- * instead of taking it for its own work, after which etcd may have written for weeks. Who wants that, names the restore (--restore-id).
+ * <p>Each run gets a new token, so repeating the command fails on the existing data, as with etcdutl. Reporting success
+ * would be misleading, because etcd may have written to it for weeks. {@code --restore-id} makes the command
+ * idempotent.
  */
 @Command(
         name = "restore",

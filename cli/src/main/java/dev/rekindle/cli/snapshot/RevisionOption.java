@@ -5,7 +5,7 @@ import dev.rekindle.cli.failure.Complaint;
 import dev.rekindle.snapshot.SnapshotFile;
 import picocli.CommandLine.Option;
 
-/** As of which revision a question is asked. */
+/** The {@code --rev} option. */
 final class RevisionOption {
     @Option(
             names = "--rev",
@@ -13,7 +13,7 @@ final class RevisionOption {
             description = "Read at this revision, which must not be compacted (default: 0, the latest).")
     private long revision = SnapshotFile.CURRENT;
 
-    /** The revision that was asked for, as {@code file} counts. */
+    /** Returns the requested revision, resolving 0 to the file's latest. */
     long of(SnapshotFile file) throws CommandFailedException {
         if (revision < 0) {
             throw Complaint.usage("--rev " + revision + " is negative", "use a positive revision, or 0 for the latest")

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.util.Base64;
 import java.util.Locale;
 
-/** How rows of a snapshot are written. */
+/** Formats snapshot rows. */
 record RowOutput(SnapshotFile file, KeyText form, RowDetail detail) {
     /** How much of each key is written. */
     enum RowDetail {
@@ -31,7 +31,7 @@ record RowOutput(SnapshotFile file, KeyText form, RowDetail detail) {
         return lease == 0 ? "" : Long.toHexString(lease);
     }
 
-    /** A row as an object of an array. */
+    /** Writes a row as a JSON object. */
     void write(JsonGenerator json, Row row) throws IOException {
         json.writeStartObject();
         writeKey(json, row);

@@ -7,7 +7,7 @@ import dev.rekindle.cli.console.Answer;
 import dev.rekindle.cli.console.TextOutput;
 import java.io.IOException;
 
-/** A snapshot that was saved. */
+/** The result of {@code snapshot save}. */
 record SaveAnswer(SavedSnapshot saved) implements Answer {
     @Override
     public void writeText(TextOutput out) throws IOException {

@@ -14,7 +14,7 @@ public final class SaveProgress implements BackupListener, AutoCloseable {
     private final ProgressBar bar;
     private boolean spoolTold;
 
-    /** For the object of this name. */
+    /** Starts showing progress for the named object. */
     public SaveProgress(Console console, String name) {
         this.console = console;
         this.name = name;

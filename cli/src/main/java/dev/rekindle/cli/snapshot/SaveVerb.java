@@ -42,7 +42,7 @@ import picocli.CommandLine.Parameters;
             "      --password-file password.txt new.db"
         })
 final class SaveVerb implements Verb {
-    /** Begins names that the file store keeps for itself. */
+    /** The name prefix that the file store reserves. */
     private static final String RESERVED = ".rekindle-";
 
     @Parameters(paramLabel = "FILE", description = "The file to write; must not exist.")

@@ -11,12 +11,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.OptionalLong;
 
-/** A whole snapshot, proved, with what may need a second look at the file. */
+/** A verified snapshot's report and key counts, which may need a second pass over the file. */
 record Scan(SnapshotReport report, KeyCounts keys) {
-    /** Memory for rows, 48 bytes each; past it the file is read a second time. */
+    /** Memory for rows, at 48 bytes each. Files that exceed it are read twice. */
     private static final long ROW_BUDGET_BYTES = 32L << 20;
 
-    /** Proves the file. */
+    /** Verifies the file. */
     static Scan of(SnapshotFile file, Path path, TrailerPolicy trailer, Console console) throws IOException {
         try (var progress = console.progress("verifying " + path.getFileName())) {
             SnapshotReport report = file.scan(
@@ -34,7 +34,9 @@ record Scan(SnapshotReport report, KeyCounts keys) {
         }
     }
 
-    /** HashKV as a server booted from the snapshot reports it, from the one pass where its rows fitted into memory. */
+    /**
+     * Returns the HashKV of a server started from the snapshot. Reuses the scan's result if the rows fit into memory.
+     */
     HashKv hashKv(SnapshotFile file, Console console) throws IOException {
         if (report.hashKv().isPresent()) {
             return report.hashKv().get();

@@ -2,13 +2,13 @@ package dev.rekindle.cli.snapshot;
 
 import java.util.regex.Pattern;
 
-/** A text as one word of a POSIX shell. */
+/** Quotes arguments for a POSIX shell. */
 final class ShellWord {
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_@%+=:,./-]+");
 
     private ShellWord() {}
 
-    /** Quoted where it must be. */
+    /** Quotes the text if necessary. */
     static String quote(String text) {
         return PLAIN.matcher(text).matches() ? text : "'" + text.replace("'", "'\\''") + "'";
     }

@@ -4,7 +4,7 @@ import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** {@code rekindle snapshot}, which needs a verb. */
+/** The {@code rekindle snapshot} command group. */
 @Command(
         name = "snapshot",
         synopsisSubcommandLabel = "COMMAND",
@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
 public final class SnapshotCommand {
     private SnapshotCommand() {}
 
-    /** Adds it and all its verbs to the root command. */
+    /** Adds this group to the root command. */
     public static void addTo(CommandLine root) {
         var snapshot = new CommandLine(new SnapshotCommand());
         root.addSubcommand(snapshot);

@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What is certain of a snapshot once it was scanned, and what follows from a digest or a manifest at hand. */
+/** Compares a scanned snapshot with a digest or manifest, and lists the checks that passed. */
 final class SnapshotProof {
     private final Path file;
     private final SnapshotReport report;
@@ -37,7 +37,7 @@ final class SnapshotProof {
         step("history", "revisions ascend to " + report.revision() + "; members, leases, alarms and users can be read");
     }
 
-    /** Compares the digest of the whole file with the one that was given. */
+    /** Compares the file's digest with the expected one. */
     void compareDigest(String expected) throws CommandFailedException {
         if (!expected.equalsIgnoreCase(report.sha256())) {
             throw differs(Reason.DIGEST_MISMATCH, "SHA-256 of the file", expected, report.sha256());
@@ -45,7 +45,7 @@ final class SnapshotProof {
         step("digest", "the file's SHA-256 matches --sha256");
     }
 
-    /** Compares all that the manifest says, HashKV included. */
+    /** Compares the snapshot with the manifest, including HashKV. */
     void compareManifest(ManifestChoice choice, SnapshotFile open) throws IOException, CommandFailedException {
         List<Difference> differences = choice.manifest().verify(report);
         if (!differences.isEmpty()) {
@@ -62,7 +62,7 @@ final class SnapshotProof {
         }
     }
 
-    /** The steps so far, in their order. */
+    /** Returns the checks passed so far, in order. */
     List<ProofStep> steps() {
         return List.copyOf(steps);
     }

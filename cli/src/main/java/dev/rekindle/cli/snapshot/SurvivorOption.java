@@ -7,7 +7,7 @@ import dev.rekindle.cli.failure.Complaint;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/** For the night when most members are gone: saves what the last one has. */
+/** The option to save a surviving member after quorum loss. */
 public final class SurvivorOption {
     @Option(
             names = "--without-quorum",
@@ -17,9 +17,9 @@ public final class SurvivorOption {
     private boolean withoutQuorum;
 
     /**
-     * The options for what is asked for.
+     * Applies the option.
      *
-     * @throws CommandFailedException where several members are named
+     * @throws CommandFailedException if it is set and there are several endpoints
      */
     public BackupOptions applied(BackupOptions options, List<Endpoint> endpoints) throws CommandFailedException {
         if (!withoutQuorum) {

@@ -5,7 +5,7 @@ import java.time.Duration;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads how long something may take: {@code 500ms}, {@code 90s}, {@code 1h30m}, {@code 2d}. */
+/** Parses a positive duration: {@code 500ms}, {@code 90s}, {@code 1h30m}, {@code 2d}. */
 public final class TimeConverter implements ITypeConverter<Duration> {
     @Override
     public Duration convert(String text) {
@@ -17,7 +17,7 @@ public final class TimeConverter implements ITypeConverter<Duration> {
         return time;
     }
 
-    /** The same where no time at all makes sense, too. */
+    /** Parses a duration that may be zero. */
     static Duration any(String text) {
         try {
             return TimeText.parse(text);

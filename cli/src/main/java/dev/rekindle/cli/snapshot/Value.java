@@ -8,7 +8,7 @@ import java.lang.foreign.ValueLayout;
 import java.util.Base64;
 import java.util.Optional;
 
-/** A value with the label that Kubernetes gave it, if it did. */
+/** A stored value and its Kubernetes type, if it has one. */
 record Value(MemorySegment bytes, Optional<KubernetesValue> label) {
     private static final byte PROTOBUF = 'k';
 
@@ -16,12 +16,12 @@ record Value(MemorySegment bytes, Optional<KubernetesValue> label) {
         return new Value(bytes, KubernetesValue.recognise(bytes));
     }
 
-    /** Such as {@code apps/v1 Deployment}; empty for what is not Kubernetes'. */
+    /** Returns the type, such as {@code apps/v1 Deployment}, or an empty string for other values. */
     String kind() {
         return label.map(name -> name.apiVersion() + " " + name.kind()).orElse("");
     }
 
-    /** The value on one line. Protobuf is named, not decoded, unless hex or base64 was asked for. */
+    /** Formats the value on one line. In text mode, protobuf is shown as its type and size. */
     String show(KeyText form) {
         boolean protobuf = label.isPresent() && bytes.get(ValueLayout.JAVA_BYTE, 0) == PROTOBUF;
         return protobuf && form == KeyText.TEXT
@@ -29,7 +29,7 @@ record Value(MemorySegment bytes, Optional<KubernetesValue> label) {
                 : form.show(bytes.toArray(ValueLayout.JAVA_BYTE));
     }
 
-    /** Field {@code kubernetes}: group, version and kind, or null. */
+    /** Writes the field {@code kubernetes}: group, version and kind, or null. */
     void writeLabel(JsonGenerator json) throws IOException {
         if (label.isEmpty()) {
             json.writeNullField("kubernetes");
@@ -44,7 +44,7 @@ record Value(MemorySegment bytes, Optional<KubernetesValue> label) {
         json.writeEndObject();
     }
 
-    /** Fields {@code value} and {@code valueBase64}. */
+    /** Writes the fields {@code value} and {@code valueBase64}. */
     void write(JsonGenerator json, KeyText form) throws IOException {
         byte[] copy = bytes.toArray(ValueLayout.JAVA_BYTE);
         json.writeStringField("value", form.show(copy));

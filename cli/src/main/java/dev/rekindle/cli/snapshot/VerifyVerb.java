@@ -78,7 +78,7 @@ final class VerifyVerb implements Verb {
         console.answer(verdict);
     }
 
-    /** Whether anything from outside the file says which snapshot it must be. */
+    /** Whether the snapshot was compared with a digest or manifest. */
     private enum Binding {
         PROMISED,
         NONE

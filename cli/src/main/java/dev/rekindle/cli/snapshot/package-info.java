@@ -1,4 +1,4 @@
-/** {@code rekindle snapshot}: one class for each verb, and what they share. */
+/** The subcommands of {@code rekindle snapshot} and their shared options. */
 @NullMarked
 package dev.rekindle.cli.snapshot;
 

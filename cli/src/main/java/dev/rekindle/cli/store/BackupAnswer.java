@@ -9,7 +9,7 @@ import dev.rekindle.cli.snapshot.ManifestFacts;
 import dev.rekindle.objectstore.url.StoreUrl;
 import java.io.IOException;
 
-/** A backup that is complete. */
+/** The result of {@code rekindle backup}. */
 record BackupAnswer(StoreUrl directory, BackupResult result) implements Answer {
     @Override
     public void writeText(TextOutput out) throws IOException {

@@ -22,13 +22,13 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds one backup, complete and with a manifest, or says what is wrong with it. */
+/** Finds a restorable backup in a store. */
 public final class Backups {
     private Backups() {}
 
-    /** A backup and the open store that it is in; closing it closes the store. */
+    /** A backup and its open store. Closing it closes the store. */
     public record Found(ObjectStore store, CatalogueEntry entry, Manifest manifest) implements AutoCloseable {
-        /** The object's key, relative to the store. */
+        /** Returns the object's key, relative to the store. */
         public ObjectKey key() {
             return entry.key();
         }
@@ -40,18 +40,18 @@ public final class Backups {
     }
 
     /**
-     * The one that the URL names; of a directory the newest that a restore would trust.
+     * Finds the backup at a URL, or the newest verified one if the URL is a directory.
      *
-     * @param verifier of signatures; without one they are not looked at
-     * @throws CommandFailedException when there is none, or it cannot be trusted
-     * @throws IOException when the store fails
+     * @param verifier checks signatures; if empty, they are ignored
+     * @throws CommandFailedException if there is no backup or it cannot be trusted
+     * @throws IOException if the store fails
      */
     public static Found find(StoreUrl url, Optional<ManifestVerifier> verifier, Console console)
             throws CommandFailedException, IOException {
         return url.isDirectory() ? newest(url, verifier, console) : named(url, verifier, console);
     }
 
-    /** The newest verified one in a directory. */
+    /** Finds the newest verified backup in a directory. */
     static Found newest(StoreUrl url, Optional<ManifestVerifier> verifier, Console console)
             throws CommandFailedException, IOException {
         ObjectStore store = Place.directory(url, console);

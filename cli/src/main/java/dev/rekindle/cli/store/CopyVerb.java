@@ -108,7 +108,7 @@ final class CopyVerb implements Verb {
         }
     }
 
-    /** A copy under a name that no backup has, or that says something else of its encoding, would be one that nobody finds. */
+    /** Rejects a name without the right suffixes, because the copy would not be recognized as a backup. */
     private static void requireBackupName(ObjectKey source, StoreUrl.Opened target) throws CommandFailedException {
         String suffix = SNAPSHOT + BackupKeys.encoding(source);
         if (!BackupKeys.isSnapshot(target.key())

@@ -14,26 +14,29 @@ import java.nio.ByteBuffer;
 import java.nio.channels.ReadableByteChannel;
 import java.util.Optional;
 
-/** Reads every byte of a backup from its store and proves it as a restore proves it. Whether it is what the manifest says, the manifest tells. */
+/**
+ * Reads and verifies every byte of a stored backup, as a restore does. The caller compares the result with the
+ * manifest.
+ */
 public final class DeepScan {
     private static final int BUFFER_BYTES = 1 << 20;
     private static final long ROW_BUDGET_BYTES = 32L << 20;
 
     private DeepScan() {}
 
-    /** Gets the snapshot's bytes, decoded, in order; all of the buffer is for it. */
+    /** Receives the decoded snapshot bytes in order. */
     @FunctionalInterface
     public interface Sink {
-        /** Takes some bytes; the buffer is used again afterwards. */
+        /** Consumes the bytes. The buffer is reused afterwards. */
         void take(ByteBuffer bytes) throws IOException;
     }
 
     /**
-     * Reads it from its first byte to its last.
+     * Scans the whole backup.
      *
-     * @param key what decrypts it; empty where it is not encrypted
-     * @throws dev.rekindle.bbolt.SnapshotCorruptException when the bytes are no sound snapshot
-     * @throws IOException when the store fails, or the object cannot be decoded
+     * @param key the decryption key, or empty if it is not encrypted
+     * @throws dev.rekindle.bbolt.SnapshotCorruptException if the snapshot is invalid
+     * @throws IOException if the store fails or the object cannot be decoded
      */
     public static SnapshotReport of(
             ObjectStore store, StoredObject object, Manifest manifest, Optional<DataKey> key, Sink sink)

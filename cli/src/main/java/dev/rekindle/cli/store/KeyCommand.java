@@ -3,7 +3,7 @@ package dev.rekindle.cli.store;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** {@code rekindle key}, which needs a verb. */
+/** The {@code rekindle key} command group. */
 @Command(
         name = "key",
         synopsisSubcommandLabel = "COMMAND",

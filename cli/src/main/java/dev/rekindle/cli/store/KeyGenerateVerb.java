@@ -95,7 +95,7 @@ final class KeyGenerateVerb implements Verb {
         }
     }
 
-    /** What a pair is for, and what to do with its halves. */
+    /** The purpose of a key pair, with a usage hint for each key. */
     private enum Purpose {
         ENCRYPTION(
                 "keep it safe and secret: it decrypts every backup encrypted for it (--decrypt-key)",

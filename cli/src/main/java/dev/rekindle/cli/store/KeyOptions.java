@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** The private keys that encrypted backups can be read with. */
+/** The {@code --decrypt-key} option. */
 public final class KeyOptions {
     @Option(
             names = "--decrypt-key",
@@ -19,12 +19,15 @@ public final class KeyOptions {
             description = "Decrypt with this private key, which belongs to a --recipient. Can be repeated.")
     private List<Path> files = List.of();
 
-    /** Whether any is named. */
+    /** Returns whether any key was specified. */
     public boolean given() {
         return !files.isEmpty();
     }
 
-    /** What decrypts this backup, proved before anything is touched; empty where it is not encrypted. */
+    /**
+     * Unwraps and checks the backup's data key before anything is written. Returns empty if the backup is not
+     * encrypted.
+     */
     public Optional<DataKey> dataKey(Manifest manifest) throws IOException {
         List<PrivateKeys> keys = new ArrayList<>();
         for (Path file : files) {

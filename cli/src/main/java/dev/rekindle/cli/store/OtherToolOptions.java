@@ -19,7 +19,7 @@ import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Consent to a snapshot in a store that another tool has taken, of which no manifest says what it must be. */
+/** Options for using another tool's stored snapshot, which has no manifest. */
 public final class OtherToolOptions {
     @Option(
             names = "--without-manifest",
@@ -32,10 +32,9 @@ public final class OtherToolOptions {
     private final IncrementsOption increments = new IncrementsOption();
 
     /**
-     * The snapshot at a place, if this is the way to take it: a person has agreed, and there is no manifest that would prove more.
+     * Returns the snapshot if {@code --without-manifest} is set and the object really has no manifest.
      *
-     * @param trust keys that manifests must be signed with
-     * @throws CommandFailedException where it cannot be taken like this
+     * @throws CommandFailedException if the URL is a directory, a signature is required or later delta snapshots exist
      */
     public Optional<SnapshotSource> find(StoreUrl place, TrustOptions trust, Console console)
             throws CommandFailedException, IOException {
@@ -68,7 +67,9 @@ public final class OtherToolOptions {
         }
     }
 
-    /** Only a full snapshot of etcd-druid has something beside it that matters; a directory may hold millions of objects. */
+    /**
+     * Lists sibling objects only for an etcd-druid full snapshot, because a directory may contain millions of objects.
+     */
     private static List<String> beside(ObjectStore store, ObjectKey key) throws IOException {
         return key.name().startsWith("Full-") ? Increments.in(store, ObjectPrefix.ROOT) : List.of();
     }

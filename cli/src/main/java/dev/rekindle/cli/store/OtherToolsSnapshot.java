@@ -19,13 +19,16 @@ import dev.rekindle.snapshot.SnapshotScanner;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** A snapshot in a store that another tool has taken, so that it has no manifest. */
+/** Recognizes and verifies stored snapshots from other tools, which have no manifest. */
 final class OtherToolsSnapshot {
     private static final int BUFFER_BYTES = 1 << 20;
 
     private OtherToolsSnapshot() {}
 
-    /** Whether an entry is one: its name has not the time that every name of ours has. */
+    /**
+     * Returns whether the entry is another tool's snapshot, judging by its name. Rekindle's names always have a
+     * timestamp.
+     */
     static boolean isOne(CatalogueEntry entry) {
         if (entry.object().isEmpty() || entry.manifest().isPresent()) {
             return false;
@@ -36,7 +39,7 @@ final class OtherToolsSnapshot {
                         && BackupKeys.stamp(entry.key()).isEmpty();
     }
 
-    /** Proves what can be proved without a manifest. */
+    /** Verifies the snapshot's integrity. */
     static Verdict prove(ObjectStore store, CatalogueEntry entry, StoreUrl place, Console console)
             throws IOException, InterruptedException {
         String key = entry.key().value();

@@ -9,13 +9,13 @@ import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.url.StoreUrl;
 import java.io.IOException;
 
-/** A store's URL on the command line. */
+/** Parses and opens store URLs from the command line. */
 public final class Place {
     private static final String FORMS = "use s3://bucket/path/, gs://bucket/path/ or file:///path/";
 
     private Place() {}
 
-    /** Parses it; a text that names no store is a matter of the request. */
+    /** Parses a store URL. An invalid one is a usage error. */
     public static StoreUrl parse(String text) throws CommandFailedException {
         if (!text.isBlank() && !text.contains(":")) {
             throw OtherCommand.forPath(new PathConverter().convert(text)).asException();
@@ -27,7 +27,7 @@ public final class Place {
         }
     }
 
-    /** Opens it as a directory; the caller closes it. */
+    /** Opens the URL as a directory. The caller closes the store. */
     public static ObjectStore directory(StoreUrl url, Console console) throws CommandFailedException, IOException {
         try {
             return url.openDirectory(console.environment());
@@ -36,7 +36,7 @@ public final class Place {
         }
     }
 
-    /** Opens the directory that one object lies in; the caller closes the store. */
+    /** Opens the directory that contains an object. The caller closes the store. */
     static StoreUrl.Opened object(StoreUrl url, Console console) throws CommandFailedException, IOException {
         try {
             return url.openObject(console.environment());

@@ -18,9 +18,9 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /**
- * A plan, and what came of it unless it was only looked at.
+ * A retention plan and, unless this is a dry run, its outcome.
  *
- * @param swept how many uploads that died were swept away beside it
+ * @param swept the number of abandoned uploads deleted
  */
 record PruneAnswer(String location, RetentionPlan plan, Optional<PruneReport> report, int swept) implements Answer {
     @Override
@@ -137,7 +137,7 @@ record PruneAnswer(String location, RetentionPlan plan, Optional<PruneReport> re
         };
     }
 
-    /** Why something that was to go did not; empty where it went. */
+    /** Returns why a deletion did not happen, or empty if it succeeded. */
     static Optional<String> reason(PruneOutcome outcome) {
         return switch (outcome) {
             case PruneOutcome.Deleted _ -> Optional.empty();

@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
         name = "prune",
         header = "Deletes backups that are past retention, and explains each decision.",
         description = {
-            "A backup is kept if any --keep rule selects it, or if it is within all the limits that you set. Prune never deletes the newest verified backup, backups"
+            "A backup is kept if any --keep rule selects it, or if limits are set and it is within all of them. Prune never deletes the newest verified backup, backups"
                     + " younger than --min-age, or objects that are not verified backups. It deletes nothing while the newest backup is not verified or"
                     + " the clocks disagree. See docs/explanation/retention.md.",
             "",
@@ -51,7 +51,7 @@ import picocli.CommandLine.Parameters;
             "  rekindle prune gs://backups/ --max-age 720h --candidates prune.json -o json"
         })
 final class PruneVerb implements Verb {
-    /** An upload that began longer ago has died. */
+    /** Uploads older than this are considered abandoned. */
     private static final Duration UNFINISHED = Duration.ofDays(1);
 
     @Parameters(paramLabel = "URL", description = "The backup directory: s3://…, gs://… or file:///….")
@@ -108,7 +108,7 @@ final class PruneVerb implements Verb {
         }
     }
 
-    /** A file that is no list of candidates may well be a backup: nobody is told to remove it. */
+    /** Reads the candidates file. An unparsable file may be a backup, so the error must not suggest deleting it. */
     private static Candidates remembered(CandidatesFile file) throws CommandFailedException {
         try {
             return file.read();
@@ -122,7 +122,7 @@ final class PruneVerb implements Verb {
         }
     }
 
-    /** Parts and temporary files of uploads that died; whoever may not look for them can prune all the same. */
+    /** Deletes abandoned uploads. A failure, such as a missing permission, does not fail the prune. */
     private static int sweep(ObjectStore store, Console console) {
         try {
             return store.sweep(ObjectPrefix.ROOT, UNFINISHED);

@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** A rate as people write it: {@code 500kB/s}, {@code 20MB/s}, {@code 1GB/s}, in steps of 1000. */
+/** Parses a rate in powers of 1000: {@code 500kB/s}, {@code 20MB/s}, {@code 1GB/s}. */
 final class RateConverter implements ITypeConverter<Long> {
     private static final Pattern RATE = Pattern.compile("([0-9]{1,6})(kB|MB|GB)/s");
 

@@ -17,7 +17,7 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Which backups stay. */
+/** The retention options of {@code prune} and {@code keep}. */
 public final class RetentionOptions {
     @Option(names = "--keep-last", paramLabel = "N", description = "Keep the newest N backups.")
     private int last;
@@ -70,12 +70,10 @@ public final class RetentionOptions {
     @Option(names = "--max-deletes", paramLabel = "N", description = "Delete at most N backups per run (default: 25).")
     private int maxDeletes = Guards.DEFAULTS.maxDeletesPerRun();
 
-    /** The time zone of the rules. */
     public ZoneId zone() {
         return zone;
     }
 
-    /** The rules. */
     public RetentionPolicy policy() throws CommandFailedException {
         try {
             return new RetentionPolicy(

@@ -3,11 +3,11 @@ package dev.rekindle.cli.store;
 import java.util.List;
 import picocli.CommandLine;
 
-/** The verbs on backups in stores. */
+/** The commands that work on stores. */
 public final class StoreCommands {
     private StoreCommands() {}
 
-    /** Adds all of them to the root command. */
+    /** Adds the commands to the root command. */
     public static void addTo(CommandLine root) {
         List.of(
                         new BackupVerb(),

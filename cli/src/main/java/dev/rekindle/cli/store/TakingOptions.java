@@ -29,7 +29,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** How a backup is taken and where it is stored: for verbs that take one, and for those that take many. */
+/** The options that {@code backup} and {@code keep} share. */
 public final class TakingOptions {
     @Option(
             names = "--to",
@@ -73,17 +73,17 @@ public final class TakingOptions {
             description = "Sign the manifest with this private key (rekindle key generate --signing).")
     private @Nullable Path signKey;
 
-    /** Where the backups go. */
+    /** Returns the backup directory. */
     public StoreUrl place() throws CommandFailedException {
         return Place.parse(to);
     }
 
-    /** Who signs the manifests, if anybody does; reads the key. */
+    /** Reads the signing key, if one was specified. */
     public Optional<ManifestSigner> signer() throws IOException {
         return signKey == null ? Optional.empty() : Optional.of(ManifestSigner.of(signKey));
     }
 
-    /** A backup that begins now; reads the keys that it is encrypted for. */
+    /** Creates a request for a backup that starts now. Reads the recipients' keys. */
     public BackupRequest request(List<Endpoint> endpoints, ConnectionOptions connection, Instant now)
             throws CommandFailedException, IOException {
         ObjectEncoding encoding = encoding();

@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** The snapshot in a backup as a restore reads it: by parallel ranges, with a ticket for that one version of that one object and nothing else. */
+/** Reads a stored backup for a restore, using parallel range requests and a ticket for one object version. */
 public final class TicketSource {
     private static final Duration LIFE = Duration.ofHours(1);
     private static final Duration RENEWAL = Duration.ofSeconds(10);
@@ -33,11 +33,11 @@ public final class TicketSource {
     private TicketSource() {}
 
     /**
-     * Asks the store for a ticket, and for the next one when that expires; the store may be closed while the source is still read.
+     * Creates a source that renews its ticket on expiry. The store may be closed while the source is in use.
      *
-     * @param place the URL that the backup was found by, which may name the authority of the store's certificate
-     * @param key what decrypts it; empty where it is not encrypted
-     * @throws IOException when the store gives no ticket, or the key does not fit
+     * @param place the backup's URL, which may specify the store's CA
+     * @param key the decryption key, or empty if the backup is not encrypted
+     * @throws IOException if the store issues no ticket or the key is wrong
      */
     public static SnapshotSource of(Backups.Found found, StoreUrl place, Optional<DataKey> key, Console console)
             throws IOException {
@@ -45,7 +45,7 @@ public final class TicketSource {
         return decoded(stored(found.store(), object, place, console), found.manifest(), key);
     }
 
-    /** The bytes as they are stored. */
+    /** Creates a source for the stored bytes, without decoding. */
     static SnapshotSource stored(ObjectStore store, StoredObject object, StoreUrl place, Console console)
             throws IOException {
         ReadTicket ticket = store.ticket(object.key(), object.version(), LIFE);
@@ -60,7 +60,7 @@ public final class TicketSource {
         return authority.isPresent() ? source.trusting(TypedText.decode(Files.readAllBytes(authority.get()))) : source;
     }
 
-    /** The store is opened again, which also fetches new credentials. */
+    /** Reopens the store for a new ticket, which also refreshes the credentials. */
     private static Optional<HttpSource> renewed(StoreUrl directory, StoredObject object, Console console) {
         try (ObjectStore store = directory.openDirectory(console.environment())) {
             ReadTicket ticket = store.ticket(object.key(), object.version(), LIFE);

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** Whose signatures on manifests are trusted. */
+/** The {@code --verify-key} option. */
 public final class TrustOptions {
     @Option(
             names = "--verify-key",
@@ -18,12 +18,12 @@ public final class TrustOptions {
                             + " repeated.")
     private List<Path> publicKeys = List.of();
 
-    /** Whether any key is named. */
+    /** Returns whether any key was specified. */
     public boolean given() {
         return !publicKeys.isEmpty();
     }
 
-    /** Empty where no key is given: signatures are then not looked at. */
+    /** Returns the verifier, or empty if no key was specified and signatures are ignored. */
     public Optional<ManifestVerifier> verifier() throws IOException {
         return publicKeys.isEmpty() ? Optional.empty() : Optional.of(ManifestVerifier.of(publicKeys, Demand.REQUIRED));
     }

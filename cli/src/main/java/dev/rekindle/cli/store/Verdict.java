@@ -1,20 +1,20 @@
 package dev.rekindle.cli.store;
 
-/** What {@code verify} has found of one backup. */
+/** The result of {@code verify} for one backup. */
 record Verdict(String key, Soundness soundness, String detail) {
     boolean sound() {
         return soundness == Soundness.SOUND;
     }
 
-    /** Whether it can be restored from, as far as was looked. */
+    /** Whether the backup is restorable, as far as it was checked. */
     enum Soundness {
         SOUND("sound"),
         NOT_SOUND("NOT SOUND"),
-        /** Signed by nobody that is trusted; the bytes were not looked at. */
+        /** Not signed by a trusted key. The content was not read. */
         NOT_TRUSTED("NOT TRUSTED"),
-        /** Encrypted, and no key that is given opens it. */
+        /** Encrypted, and none of the given keys decrypts it. */
         NOT_PROVED("NOT PROVED"),
-        /** Another tool's, of which only its bytes can tell whether it is sound. */
+        /** Another tool's snapshot, which only {@code --deep} can verify. */
         NOT_READ("no manifest");
 
         private final String text;

@@ -126,7 +126,6 @@ final class VerifyVerb implements Verb {
                 .count();
     }
 
-    /** How closely backups were looked at. */
     private enum Depth {
         NAMES_AND_SIZES,
         EVERY_BYTE

@@ -1,4 +1,7 @@
-/** Verbs on backups in stores: {@code rekindle backup}, {@code list}, {@code verify}, {@code restore}, {@code copy}, {@code prune}, {@code probe}. */
+/**
+ * Commands that work on stores: {@code rekindle backup}, {@code list}, {@code verify}, {@code restore}, {@code copy},
+ * {@code prune}, {@code probe}.
+ */
 @NullMarked
 package dev.rekindle.cli.store;
 

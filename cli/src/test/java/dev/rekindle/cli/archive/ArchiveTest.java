@@ -15,13 +15,13 @@ import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Old data that two restores have left on a volume. */
+/** Tests {@code rekindle archive} on archives from real restores. */
 class ArchiveTest {
     @TempDir
     private Path volume;
 
     @Test
-    void listsLooksIntoAndDeletesOldData() throws IOException {
+    void listsInspectsAndDeletesArchives() throws IOException {
         Path dataDir = volume.resolve("data/default.etcd");
         restore(SnapshotShape.MANY_KEYS, dataDir);
         restore(SnapshotShape.ONE_KEY, dataDir);
@@ -55,7 +55,7 @@ class ArchiveTest {
     }
 
     @Test
-    void deletesNothingElse() throws IOException {
+    void deletesOnlyArchives() throws IOException {
         Path dataDir = volume.resolve("etcd");
         restore(SnapshotShape.ONE_KEY, dataDir);
 

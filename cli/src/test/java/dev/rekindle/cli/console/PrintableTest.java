@@ -19,12 +19,12 @@ class PrintableTest {
         "😀, 😀",
         "back\\slash, back\\\\slash",
     })
-    void leavesWhatATerminalCanShow(String text, String shown) {
+    void keepsPrintableCharacters(String text, String shown) {
         assertThat(Printable.escape(text.getBytes(StandardCharsets.UTF_8))).isEqualTo(shown);
     }
 
     @Test
-    void escapesWhatWouldSteerATerminal() {
+    void escapesControlCharacters() {
         assertThat(escape("\u001b[31m")).isEqualTo("\\x1b[31m");
         assertThat(escape("a\nb\tc\rd")).isEqualTo("a\\nb\\tc\\rd");
         assertThat(escape("\u0000\u007f")).isEqualTo("\\x00\\x7f");
@@ -34,13 +34,13 @@ class PrintableTest {
     }
 
     @Test
-    void showsOurOwnTextWithoutWhatWouldSteerATerminal() {
+    void escapesControlCharactersInMessages() {
         assertThat(Printable.show("error: C:\\x is no\n  next: \u001b[31mred\u202e\u007f, é"))
                 .isEqualTo("error: C:\\x is no\n  next: \\x1b[31mred\\xe2\\x80\\xae\\x7f, é");
     }
 
     @Test
-    void escapesBytesThatAreNoText() {
+    void escapesInvalidUtf8() {
         assertThat(Printable.escape(new byte[] {(byte) 0xff, 'a', (byte) 0xc3})).isEqualTo("\\xffa\\xc3");
         assertThat(Printable.escape(new byte[] {(byte) 0xc0, (byte) 0x80}))
                 .as("overlong")
@@ -51,7 +51,7 @@ class PrintableTest {
     }
 
     @Test
-    void readsBackWhatItPrints() {
+    void roundTripsRandomBytes() {
         var random = new Random(7);
         for (int i = 0; i < 5000; i++) {
             byte[] bytes = new byte[random.nextInt(40)];
@@ -63,7 +63,7 @@ class PrintableTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"\\", "a\\q", "\\x", "\\x1", "\\xzz", "\\x 1"})
-    void refusesEscapesThatItNeverPrints(String text) {
+    void rejectsInvalidEscapes(String text) {
         assertThatThrownBy(() -> Printable.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("is not a valid escape");

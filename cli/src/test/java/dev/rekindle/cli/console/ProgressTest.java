@@ -17,7 +17,7 @@ class ProgressTest {
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
     @Test
-    void saysNothingOfWorkThatIsDoneWithinTwoSeconds() {
+    void isSilentForFirstTwoSeconds() {
         try (ProgressBar bar = bar(ProgressStyle.BAR)) {
             pass(Duration.ofMillis(1900));
             bar.update(10 * MB, OptionalLong.of(20 * MB));
@@ -28,7 +28,7 @@ class ProgressTest {
     }
 
     @Test
-    void drawsShareBytesRateAndTimeLeft() {
+    void drawsPercentageBytesRateAndTimeLeft() {
         try (ProgressBar bar = bar(ProgressStyle.BAR)) {
             pass(Duration.ofSeconds(5));
             bar.update(50 * MB, OptionalLong.of(200 * MB));
@@ -42,7 +42,7 @@ class ProgressTest {
     }
 
     @Test
-    void writesPlainLinesWhereNothingCanBeDrawnAgain() {
+    void writesPlainLinesWithoutTerminal() {
         try (ProgressBar bar = bar(ProgressStyle.LINES)) {
             pass(Duration.ofSeconds(5));
             bar.update(50 * MB, OptionalLong.of(200 * MB));
@@ -54,7 +54,7 @@ class ProgressTest {
     }
 
     @Test
-    void showsTheTimeOfWorkThatHasNoBytes() {
+    void showsElapsedTimeWithoutBytes() {
         try (ProgressBar bar = bar(ProgressStyle.LINES)) {
             bar.begin("waiting for the disk");
             pass(Duration.ofSeconds(125));
@@ -65,7 +65,7 @@ class ProgressTest {
     }
 
     @Test
-    void measuresTheRateOverTheLastSecondsOnly() {
+    void measuresRecentRateOnly() {
         try (ProgressBar bar = bar(ProgressStyle.LINES)) {
             for (int second = 1; second <= 100; second++) {
                 pass(Duration.ofSeconds(1));
@@ -78,7 +78,7 @@ class ProgressTest {
     }
 
     @Test
-    void hidesItselfWhenAskedTo() {
+    void printsNothingWhenHidden() {
         try (ProgressBar bar = bar(ProgressStyle.HIDDEN).start()) {
             bar.update(MB, OptionalLong.empty());
             pass(Duration.ofSeconds(60));

@@ -18,13 +18,13 @@ class SizeConverterTest {
         "20kB, 20000",
         "4096, 4096"
     })
-    void readsASizeAsPeopleAndResourcesWriteIt(String text, long bytes) {
+    void parsesSizes(String text, long bytes) {
         assertThat(new SizeConverter().convert(text)).isEqualTo(bytes);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "2X", "1.5GB", "-1", "MB"})
-    void refusesAnythingElse(String text) {
+    void rejectsInvalidSizes(String text) {
         assertThatThrownBy(() -> new SizeConverter().convert(text)).isInstanceOf(TypeConversionException.class);
     }
 }

@@ -16,7 +16,7 @@ class TextTest {
     private final TextOutput out = new TextOutput(written);
 
     @Test
-    void linesUpWordsAndNumbers() throws IOException {
+    void alignsColumns() throws IOException {
         var table = new Table(out, Column.right("N"), Column.left("WORD"), Column.left("LAST"));
         table.row("1", "a", "x");
         table.row("100", "longer", "y");
@@ -30,7 +30,7 @@ class TextTest {
     }
 
     @Test
-    void widensAColumnWhenALaterPartOfALongTableNeedsIt() throws IOException {
+    void widensColumnForLaterRows() throws IOException {
         var table = new Table(out, Column.left("A"), Column.left("B"));
         for (int i = 0; i < 1500; i++) {
             table.row("a", "b");
@@ -43,13 +43,13 @@ class TextTest {
     }
 
     @Test
-    void linesUpFacts() throws IOException {
+    void alignsValues() throws IOException {
         new Facts().add("a", 1).add("longer", "two").add("", "three").print(out);
 
         assertThat(written.toString()).isEqualTo("a       1\nlonger  two\n        three\n");
     }
 
-    /** The values of go-humanize's own tests (bytes_test.go), and those where rounding is delicate. */
+    /** Cases from go-humanize's bytes_test.go, plus rounding edge cases. */
     @ParameterizedTest
     @CsvSource({
         "0, 0 B",
@@ -67,13 +67,13 @@ class TextTest {
         "3843756032, 3.8 GB",
         "5500000000000000, 5.5 PB",
     })
-    void writesSizesAsEtcdutlDoes(long bytes, String text) {
+    void formatsSizesLikeEtcdutl(long bytes, String text) {
         assertThat(ByteSize.of(bytes)).isEqualTo(text);
     }
 
     @ParameterizedTest
     @CsvSource({"12, 12 ms", "1000, 1 s", "3400, 3.4 s", "125000, 2 min 05 s", "4320000, 1 h 12 min"})
-    void writesTimes(long millis, String text) {
+    void formatsDurations(long millis, String text) {
         assertThat(Elapsed.of(Duration.ofMillis(millis))).isEqualTo(text);
     }
 }

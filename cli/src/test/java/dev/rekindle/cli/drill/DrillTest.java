@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Each drill runs on a real etcd; what it says is compared with what was done to it. */
+/** Runs drills against a real etcd. */
 class DrillTest {
     private static final Protagonist.Life LIFE = new Protagonist.Life(300, 7);
 
@@ -25,7 +25,7 @@ class DrillTest {
 
     @ParameterizedTest
     @EnumSource
-    void provesThatAnEtcdComesBack(EtcdVersion version) throws Exception {
+    void passesWithTemporaryEtcd(EtcdVersion version) throws Exception {
         DrillReport report = throwAway(version, temp.resolve("work"));
 
         assertThat(report.steps())
@@ -57,7 +57,7 @@ class DrillTest {
     }
 
     @Test
-    void provesSomebodysOwnSnapshot() throws Exception {
+    void passesWithUserSnapshot() throws Exception {
         Path snapshot = ownSnapshot();
 
         DrillReport report = own(snapshot);
@@ -70,14 +70,14 @@ class DrillTest {
     }
 
     @Test
-    void provesASnapshotOfARestoredEtcd() throws Exception {
+    void passesWithSnapshotOfRestoredEtcd() throws Exception {
         DrillReport report = own(SnapshotShape.RESTORED.of(EtcdVersion.V3_6).file());
 
         assertThat(report.exitCode()).as("%s", report.steps()).isEqualTo(ExitCode.DONE);
     }
 
     @Test
-    void saysThatADamagedSnapshotIsNotProved() throws Exception {
+    void failsWithDamagedSnapshot() throws Exception {
         Path snapshot = ownSnapshot();
         byte[] bytes = Files.readAllBytes(snapshot);
         bytes[bytes.length / 2] ^= 4;
@@ -93,7 +93,7 @@ class DrillTest {
     }
 
     @Test
-    void saysThatAnEtcdWhichDoesNotStartProvesNothing() throws Exception {
+    void failsWhenEtcdDoesNotStart() throws Exception {
         Path work = Files.createDirectories(temp.resolve("work"));
         Path notEtcd = Path.of("/bin/false");
         DrillReport report;

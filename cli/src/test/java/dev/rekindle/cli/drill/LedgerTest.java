@@ -29,7 +29,7 @@ class LedgerTest {
     private Path directory = Path.of("");
 
     @Test
-    void removesWhatWasPutThroughItAndNothingElse() throws IOException {
+    void deletesOnlyTrackedObjects() throws IOException {
         try (Ledger ledger = new Ledger(FileStore.open(directory))) {
             put(ledger, KEY);
             put(ledger, OWN.key("deeper/b.db"));
@@ -46,7 +46,7 @@ class LedgerTest {
     }
 
     @Test
-    void leavesAnotherVersionThatTookTheKeyAndGoesOnWithTheRest() throws IOException {
+    void keepsReplacedObjectAndDeletesTheRest() throws IOException {
         try (Ledger ledger = new Ledger(FileStore.open(directory))) {
             put(ledger, KEY);
             put(ledger, OWN.key("b.db"));
@@ -65,7 +65,7 @@ class LedgerTest {
     }
 
     @Test
-    void isContentWithWhatSomebodyElseHasRemoved() throws IOException {
+    void toleratesAlreadyDeletedObject() throws IOException {
         try (Ledger ledger = new Ledger(FileStore.open(directory))) {
             put(ledger, KEY);
             Files.delete(directory.resolve("own/a.db"));
@@ -77,7 +77,7 @@ class LedgerTest {
     }
 
     @Test
-    void removesAnObjectThatStandsAlthoughTheStoreDidNotSaySo() throws IOException {
+    void deletesUploadWithUnknownOutcome() throws IOException {
         try (Ledger ledger = new Ledger(unsure(FileStore.open(directory)))) {
             assertThatThrownBy(() -> put(ledger, KEY)).isInstanceOf(ObjectStoreException.class);
             assertThat(directory.resolve("own/a.db")).exists();
@@ -95,7 +95,7 @@ class LedgerTest {
         }
     }
 
-    /** A store whose answer to every completed upload gets lost. */
+    /** Wraps a store so that the response to every completed upload is lost. */
     private static ObjectStore unsure(ObjectStore store) {
         return forwarding(
                 ObjectStore.class,

@@ -17,7 +17,7 @@ class ReportsTest {
     private static final Duration SECOND = Duration.ofSeconds(1);
 
     @Test
-    void aReportWithoutStepsHasProvedNothing() {
+    void reportWithoutStepsFails() {
         var empty = new DrillReport("nothing", Instant.EPOCH, SECOND, List.of(), List.of(), List.of(), List.of());
 
         assertThat(empty.proved()).isFalse();
@@ -25,7 +25,7 @@ class ReportsTest {
     }
 
     @Test
-    void oneAcceptedForgerySpoilsADrillWhoseStepsAllHeld() {
+    void acceptedForgeryFailsDrill() {
         var accepted = new Refusal("a forgery", "the manifest", Verdict.FAILED, "", "it was accepted", SECOND);
         var report = new DrillReport(
                 "x", Instant.EPOCH, SECOND, List.of(proved("etcd runs")), List.of(accepted), List.of(), List.of());
@@ -36,7 +36,7 @@ class ReportsTest {
     }
 
     @Test
-    void thePageStandsAloneAndEscapesWhatItShows() {
+    void htmlIsSelfContainedAndEscaped() {
         var step = new Step(
                 "a <script>alert(1)</script> & \"more\"",
                 Verdict.PROVED,
@@ -56,7 +56,7 @@ class ReportsTest {
     }
 
     @Test
-    void junitCountsWhatFailedAndWhatWasNeverTried() throws Exception {
+    void junitCountsFailedAndUnreachedSteps() throws Exception {
         var failed = new Step(
                 "HashKV is equal", Verdict.FAILED, SECOND, List.of(), "expected 1\u0000, found 2", ExitCode.SNAPSHOT);
         var report = new DrillReport(

@@ -27,7 +27,7 @@ class ShelfTest {
     private Path directory = Path.of("");
 
     @Test
-    void isGoneOnceItIsCleared() throws Exception {
+    void clearDeletesDirectory() throws Exception {
         try (Shelf shelf = open()) {
             shelf.put(shelf.own().key("a.db"), CONTENT);
             shelf.put(shelf.own().key("damaged-1/a.db"), CONTENT);
@@ -40,7 +40,7 @@ class ShelfTest {
     }
 
     @Test
-    void isClearedAndSaysSoWhenItIsClosedByAThreadThatIsInterrupted() throws Exception {
+    void closeCleansUpWhenInterrupted() throws Exception {
         try (Shelf shelf = open()) {
             shelf.put(shelf.own().key("a.db"), CONTENT);
             Thread.currentThread().interrupt();
@@ -53,7 +53,7 @@ class ShelfTest {
     }
 
     @Test
-    void leavesWhatSomebodyElsePutThereAndSaysSo() throws Exception {
+    void keepsAndReportsForeignObjects() throws Exception {
         try (Shelf shelf = open()) {
             shelf.put(shelf.own().key("a.db"), CONTENT);
             Path theirs = directory.resolve(shelf.own().value()).resolve("theirs.db");
@@ -71,7 +71,7 @@ class ShelfTest {
     }
 
     @Test
-    void namesWhatItCouldNotRemove() throws Exception {
+    void reportsUndeletedObjects() throws Exception {
         try (Shelf shelf = open()) {
             shelf.put(shelf.own().key("a.db"), CONTENT);
             Path taken = directory.resolve(shelf.own().value() + "a.db");

@@ -14,13 +14,11 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * An empty directory in a real store, as a drill is given one.
+ * An empty directory in a real store.
  *
- * @param url of the directory
- * @param contents everything that the whole store holds, each version, generation, delete marker, file and directory
+ * @param contents lists the whole store: versions, generations, delete markers, files and directories
  */
 record SomeStore(String url, Writing writing, Contents contents) {
-    /** The stores that a drill is tried with. */
     enum Kind {
         S3,
         S3_WITH_VERSIONS,
@@ -36,7 +34,7 @@ record SomeStore(String url, Writing writing, Contents contents) {
         List<String> all();
     }
 
-    /** A new one; key files and files lie below {@code directory}. */
+    /** Creates a store. Credentials and local files are placed in {@code directory}. */
     static SomeStore of(Kind kind, Path directory) throws IOException {
         return switch (kind) {
             case S3 -> s3(directory);
@@ -46,7 +44,7 @@ record SomeStore(String url, Writing writing, Contents contents) {
         };
     }
 
-    /** Puts an object into the directory, past rekindle. */
+    /** Writes an object directly, bypassing rekindle. */
     void put(String name, byte[] content) {
         writing.put(name, content);
     }

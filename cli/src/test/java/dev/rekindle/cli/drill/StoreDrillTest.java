@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Drills over real stores. What a store holds afterwards is asked of the store itself. */
+/** Runs drills against real stores and checks their contents directly afterwards. */
 class StoreDrillTest {
     private static final byte[] FOREIGN = "somebody else's".getBytes(StandardCharsets.UTF_8);
 
@@ -29,7 +29,7 @@ class StoreDrillTest {
 
     @ParameterizedTest
     @EnumSource
-    void provesThatAnEtcdComesBackFromAStoreAndLeavesNothingThere(SomeStore.Kind kind) throws IOException {
+    void passesAndLeavesStoreUnchanged(SomeStore.Kind kind) throws IOException {
         SomeStore store = SomeStore.of(kind, temp);
         store.put("notes.txt", FOREIGN);
         store.put("nightly-20260101T000000Z.db", FOREIGN);
@@ -52,7 +52,7 @@ class StoreDrillTest {
     }
 
     @Test
-    void takesAwayWhatItPutWhenEtcdDoesNotComeBack() throws IOException {
+    void cleansUpWhenEtcdDoesNotRestart() throws IOException {
         SomeStore store = SomeStore.of(SomeStore.Kind.S3, temp);
         store.put("notes.txt", FOREIGN);
         List<String> before = store.contents().all();
@@ -70,7 +70,7 @@ class StoreDrillTest {
     }
 
     @Test
-    void saysThatAStoreIsNotThere() throws IOException {
+    void reportsUnreachableStore() throws IOException {
         try (LoopbackPort nobody = LoopbackPort.reserve()) {
             String url = SomeStore.of(SomeStore.Kind.S3, temp)
                     .url()
@@ -88,7 +88,7 @@ class StoreDrillTest {
     }
 
     @Test
-    void saysThatADirectoryIsNotThere() {
+    void reportsMissingDirectory() {
         CommandLineRun drill = drill("--store", temp.resolve("missing").toUri());
 
         assertThat(drill.exit()).isEqualTo(10);
@@ -98,7 +98,7 @@ class StoreDrillTest {
 
     @ParameterizedTest
     @EnumSource(names = {"S3", "GCS", "FILE"})
-    void provesTheNewestBackupInAStoreWithoutWritingThere(SomeStore.Kind kind) throws IOException {
+    void verifiesNewestBackupWithoutWriting(SomeStore.Kind kind) throws IOException {
         SomeStore store = SomeStore.of(kind, temp);
         String newest = backUp(store, "nightly");
         store.put("nightly-29990101T000000Z.db", FOREIGN);
@@ -117,7 +117,7 @@ class StoreDrillTest {
     }
 
     @Test
-    void aDirectoryMayBeNamedByItsPath() throws IOException {
+    void acceptsDirectoryPath() throws IOException {
         SomeStore store = SomeStore.of(SomeStore.Kind.FILE, temp);
         backUp(store, "nightly");
 
@@ -131,7 +131,7 @@ class StoreDrillTest {
 
     @ParameterizedTest
     @EnumSource(names = {"S3", "GCS", "FILE"})
-    void provesOneBackupThatIsNamed(SomeStore.Kind kind) throws IOException {
+    void verifiesSpecifiedBackup(SomeStore.Kind kind) throws IOException {
         SomeStore store = SomeStore.of(kind, temp);
         String older = backUp(store, "older");
         backUp(store, "newer");
@@ -145,7 +145,7 @@ class StoreDrillTest {
     }
 
     @Test
-    void provesAnEncryptedBackupWithTheKeyAndRefusesToBeginWithout() throws IOException {
+    void requiresKeyForEncryptedBackup() throws IOException {
         SomeStore store = SomeStore.of(SomeStore.Kind.FILE, temp);
         for (String name : List.of("operator", "escrow")) {
             CommandLineRun.of(
@@ -174,7 +174,7 @@ class StoreDrillTest {
 
     @ParameterizedTest
     @EnumSource(names = {"S3", "GCS", "FILE"})
-    void refusesABackupThatWasDamagedInItsStore(SomeStore.Kind kind) throws IOException {
+    void rejectsBackupDamagedInStore(SomeStore.Kind kind) throws IOException {
         SomeStore store = SomeStore.of(kind, temp);
         SomeStore sound = SomeStore.of(SomeStore.Kind.FILE, Files.createDirectory(temp.resolve("sound")));
         String name = backUp(sound, "nightly");
@@ -196,7 +196,7 @@ class StoreDrillTest {
     }
 
     @Test
-    void putsNothingThatItCouldNotRemove() throws IOException {
+    void writesNothingWithObjectLock() throws IOException {
         SomeStore store = SomeStore.of(SomeStore.Kind.S3, temp);
 
         CommandLineRun drill = drill("--store", store.url() + "&lock=governance&lock-for=1d");
@@ -207,7 +207,7 @@ class StoreDrillTest {
     }
 
     @Test
-    void tellsWhatMakesNoSense() {
+    void rejectsInvalidOptions() {
         assertThat(drill("--store", "file:///tmp/", "--from", "b.db").exit()).isEqualTo(40);
         assertThat(drill("--store", "backups").err()).contains("expected a store URL");
         assertThat(drill("--decrypt-key", "k").err()).contains("only apply to a backup in a store");
@@ -248,7 +248,7 @@ class StoreDrillTest {
         return temp.resolve("drill.xml");
     }
 
-    /** As an etcd that does not come back after its data was lost. */
+    /** Creates an etcd wrapper that fails on its second start. */
     private Path etcdThatStartsOnce() throws IOException {
         Path directory = Files.createDirectory(temp.resolve("etcd-that-starts-once"));
         Path etcd = Files.writeString(

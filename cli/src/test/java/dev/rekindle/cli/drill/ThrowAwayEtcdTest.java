@@ -14,9 +14,9 @@ class ThrowAwayEtcdTest {
     @TempDir
     private Path directory = Path.of("");
 
-    /** The client port between the drill's look and etcd's, and the peer port at any time. */
+    /** The client port can be taken just before etcd binds it, and the peer port at any time. */
     @Test
-    void startsAlthoughSomebodyTakesItsPorts() throws Exception {
+    void startsDespitePortConflicts() throws Exception {
         Path etcd = directory.resolve("etcd");
         StandIn.program(etcd, """
                 if mkdir '%s' 2>/dev/null; then

@@ -15,7 +15,7 @@ class WorkingCopyTest {
     private Path temp = Path.of("");
 
     @Test
-    void damageIsMendedAndTheOriginalNeverTouched() throws Exception {
+    void undoesDamageAndKeepsOriginal() throws Exception {
         byte[] original = new byte[9000];
         new SplittableRandom(3).nextBytes(original);
         Path snapshot = Files.write(temp.resolve("s.db"), original);
@@ -39,7 +39,7 @@ class WorkingCopyTest {
     }
 
     @Test
-    void aForgedTrailerFitsTheForgedData() throws Exception {
+    void rehashMatchesDamagedData() throws Exception {
         Path snapshot = Files.write(temp.resolve("s.db"), new byte[4096 + 32]);
 
         try (WorkingCopy copy = WorkingCopy.of(snapshot, temp.resolve("copy.db"))) {

@@ -1,4 +1,4 @@
-/** The drill, played on a real etcd, and its reports. */
+/** Tests of the drill and its reports. */
 @NullMarked
 package dev.rekindle.cli.drill;
 

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** Days of a keeper in seconds, by a clock that runs faster. */
+/** Tests the backup loop with an accelerated clock. */
 class KeeperTest {
     private static final Duration DEADLINE = Duration.ofMinutes(2);
     private static final int FASTER = 1000;
@@ -55,7 +55,7 @@ class KeeperTest {
     private Path directory = Path.of("");
 
     @Test
-    void removesWhatNoRuleKeepsWhereThereIsNoRoomAndNeverTheNewest(@EtcdBinary EtcdProcess etcd) throws Exception {
+    void prunesWhenSpaceIsLowButKeepsNewest(@EtcdBinary EtcdProcess etcd) throws Exception {
         etcd.api().put("k", "v");
         for (int hours = 30; hours > 27; hours--) {
             backUp(etcd, start.minus(Duration.ofHours(hours)));
@@ -76,9 +76,9 @@ class KeeperTest {
         assertThat(names()).contains(newest).hasSize(2);
     }
 
-    /** A clock that was a year ahead must not let a node go without backups for a year. */
+    /** A clock that was a year ahead must not suspend backups for a year. */
     @Test
-    void doesNotRestForTheSakeOfABackupOfTheFuture(@EtcdBinary EtcdProcess etcd) throws Exception {
+    void ignoresBackupDatedInFuture(@EtcdBinary EtcdProcess etcd) throws Exception {
         backUp(etcd, start.minus(Duration.ofDays(2)));
         backUp(etcd, start.plus(Duration.ofDays(365)));
 
@@ -87,9 +87,9 @@ class KeeperTest {
         assertThat(names()).hasSize(3);
     }
 
-    /** A node that starts with its clock ahead, and is told the time a little later. */
+    /** Simulates a node that boots with its clock ahead and synchronizes it later. */
     @Test
-    void doesNotSleepOnWhenTheClockIsPutBack(@EtcdBinary EtcdProcess etcd) throws Exception {
+    void reschedulesWhenClockMovesBack(@EtcdBinary EtcdProcess etcd) throws Exception {
         Instant due = start.truncatedTo(ChronoUnit.HOURS);
         var time = new AtomicReference<>(due.minusSeconds(2));
         backUp(etcd, due.minus(Duration.ofHours(1)));
@@ -146,7 +146,7 @@ class KeeperTest {
         return new Source(List.of(Endpoint.parse(etcd.clientUrl(), Endpoint.Scheme.HTTP)), ConnectionOptions.DEFAULTS);
     }
 
-    /** So that only one is due, however slow this machine is. */
+    /** Returns a yearly schedule, so that only one backup is due however slow the machine is. */
     private static Timetable onceAYear(Instant time) {
         ZonedDateTime at = time.atZone(ZoneOffset.UTC);
         return Timetable.of(
@@ -166,7 +166,7 @@ class KeeperTest {
         try {
             keeper.run();
         } catch (Exception e) {
-            // What ended it is in what it said.
+            // The tests assert on the output.
             Thread.currentThread().interrupt();
         }
     }
@@ -175,7 +175,7 @@ class KeeperTest {
         return out.toString(StandardCharsets.UTF_8);
     }
 
-    /** Of the snapshots, oldest first. */
+    /** Returns the snapshot names, oldest first. */
     private List<String> names() {
         try (Stream<Path> files = Files.list(directory)) {
             return files.map(file -> file.getFileName().toString())

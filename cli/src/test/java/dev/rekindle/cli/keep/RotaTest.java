@@ -11,31 +11,30 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** When each of several members begins. */
 class RotaTest {
     private static final Instant NOW = Instant.parse("2026-11-27T10:30:00Z");
 
     @ParameterizedTest
     @CsvSource({
-        // schedule, place, newest backup, when the next one is due
+        // schedule, slot, newest backup, next due time
         "17 * * * *, 0, 2026-11-27T10:17:00Z, 2026-11-27T11:17:00Z",
         "17 * * * *, 1, 2026-11-27T09:37:01Z, 2026-11-27T10:37:00Z",
         "17 * * * *, 2, 2026-11-27T09:57:00Z, 2026-11-27T10:57:00Z",
-        // However long the time between two backups, all have begun within an hour.
+        // All members start within an hour, however long the interval is.
         "0 3 * * *, 0, 2026-11-27T03:00:05Z, 2026-11-28T03:00:00Z",
         "0 3 * * *, 2, 2026-11-27T03:40:05Z, 2026-11-28T03:40:00Z",
         "* * * * *, 1, 2026-11-27T10:30:19Z, 2026-11-27T10:30:20Z",
-        // Missed, and how long ago.
+        // A missed backup keeps its original due time.
         "17 * * * *, 0, 2026-11-20T10:17:00Z, 2026-11-20T11:17:00Z",
-        // One taken by hand between two.
+        // A manual backup between two scheduled ones.
         "17 * * * *, 1, 2026-11-27T10:20:00Z, 2026-11-27T10:37:00Z"
     })
-    void isDueAtAPartOfTheTimeBetweenTwo(String schedule, int place, Instant newest, Instant due) {
+    void staggersMembersAcrossInterval(String schedule, int place, Instant newest, Instant due) {
         assertThat(rota(schedule, place).due(newest)).isEqualTo(due);
     }
 
     @Test
-    void makesUpForWhatAllHaveMissedOneAfterAnother() {
+    void staggersMissedBackups() {
         Instant missed = NOW.minus(Duration.ofHours(5));
 
         assertThat(List.of(0, 1, 2))

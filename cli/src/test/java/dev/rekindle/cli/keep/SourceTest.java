@@ -14,11 +14,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What an etcd tells before it is backed up. */
 class SourceTest {
 
     @Test
-    void givesEachMemberATurnOfItsOwn(@TempDir Path directory) throws EtcdException {
+    void assignsDistinctSlotToEachMember(@TempDir Path directory) throws EtcdException {
         try (EtcdCluster cluster = EtcdCluster.start(EtcdVersion.V3_6, 3, directory)) {
             var turns = new ArrayList<Turn>();
             var endpoints = new ArrayList<Endpoint>();

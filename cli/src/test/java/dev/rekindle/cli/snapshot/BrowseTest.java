@@ -23,7 +23,9 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code ls}, {@code get}, {@code count}, {@code history}, {@code diff} on a keyspace whose every revision is known. */
+/**
+ * Tests {@code ls}, {@code get}, {@code count}, {@code history} and {@code diff} on a keyspace with a known history.
+ */
 @TestInstance(Lifecycle.PER_CLASS)
 class BrowseTest {
     private Path directory;
@@ -50,7 +52,7 @@ class BrowseTest {
     }
 
     @Test
-    void printsNoByteThatSteersATerminal() {
+    void printsNoControlCharacters() {
         for (CommandLineRun run : List.of(ls("--keys-only"), ls("--values"), ls())) {
             assertThat(run.out().chars()).allMatch(c -> c == '\n' || (c >= ' ' && c != 0x7f));
         }
@@ -69,7 +71,7 @@ class BrowseTest {
     }
 
     @Test
-    void namesProtobufInsteadOfPrintingIt() {
+    void summarizesProtobufValues() {
         assertThat(ls("--values", "/registry/c").out())
                 .isEqualTo("/registry/c\n  <v1 Secret, " + SECRET.size() + " bytes of protobuf>\n");
         assertThat(ls("--values", "/shop/").out()).isEqualTo("/shop/widget\n  " + WIDGET + "\n");
@@ -89,7 +91,7 @@ class BrowseTest {
     }
 
     @Test
-    void saysInJsonWhetherMoreKeysFollow() {
+    void reportsMoreKeysInJson() {
         JsonNode page = ls("-o", "json", "--limit", "2").json();
 
         assertThat(page.path("revision").asLong()).isEqualTo(9);
@@ -99,13 +101,13 @@ class BrowseTest {
     }
 
     @Test
-    void listsThePast() {
+    void listsEarlierRevision() {
         assertThat(ls("--keys-only", "--rev", "3").out().lines()).containsExactly("/registry/a", "/registry/b");
         assertThat(ls("--values", "--rev", "3", "/registry/a").out()).isEqualTo("/registry/a\n  one\n");
     }
 
     @Test
-    void typesAndPrintsHexAndBase64() {
+    void supportsHexAndBase64() {
         assertThat(ls("--keys-only", "--hex", "00").out()).isEqualTo("00ff6b\n");
         assertThat(ls("--keys-only", "--base64", BINARY_KEY.base64()).out()).isEqualTo(BINARY_KEY.base64() + "\n");
         assertThat(ls("--hex", "xyz").exit()).isEqualTo(40);
@@ -113,7 +115,7 @@ class BrowseTest {
     }
 
     @Test
-    void understandsTheEscapesThatItPrints() {
+    void acceptsPrintedEscapes() {
         for (String key : ls("--keys-only").out().lines().toList()) {
             assertThat(CommandLineRun.of("snapshot", "get", known.backup(), key).exit())
                     .as(key)
@@ -122,7 +124,7 @@ class BrowseTest {
     }
 
     @Test
-    void getsAKeyAsItWas() {
+    void getsKeyAtRevision() {
         JsonNode now = get("/registry/a").json();
         JsonNode then = get("/registry/a", "--rev", "3").json();
 
@@ -134,7 +136,7 @@ class BrowseTest {
     }
 
     @Test
-    void writesTheBytesOfAValueUnchanged() {
+    void writesRawValue() {
         var out = new ByteArrayOutputStream();
 
         int exit = Rekindle.run(
@@ -148,7 +150,7 @@ class BrowseTest {
     }
 
     @Test
-    void saysThatAKeyIsNotThere() {
+    void reportsMissingKey() {
         CommandLineRun deleted = get("/registry/b");
 
         assertThat(deleted.exit()).isEqualTo(40);
@@ -156,7 +158,7 @@ class BrowseTest {
     }
 
     @Test
-    void counts() {
+    void countsKeys() {
         assertThat(CommandLineRun.of("snapshot", "count", known.backup()).out()).isEqualTo("5\n");
         assertThat(CommandLineRun.of("snapshot", "count", known.backup(), "/registry/", "--rev", "5")
                         .out())
@@ -168,7 +170,7 @@ class BrowseTest {
     }
 
     @Test
-    void tellsTheHistoryOfAKey() {
+    void printsKeyHistory() {
         CommandLineRun run = CommandLineRun.of("snapshot", "history", known.backup(), "/registry/b", "--values");
 
         assertThat(run.out().lines().map(line -> line.strip().split(" +", -1)[0]))
@@ -177,7 +179,7 @@ class BrowseTest {
     }
 
     @Test
-    void refusesRevisionsThatTheSnapshotDoesNotKnow() {
+    void rejectsUnavailableRevisions() {
         CommandLineRun future = ls("--rev", "10");
         CommandLineRun negative = ls("--rev", "-1");
 
@@ -216,7 +218,7 @@ class BrowseTest {
     }
 
     @Test
-    void keepsKeysInBase64WhateverTheyAre() {
+    void includesBase64KeysInJson() {
         JsonNode keys = ls("-o", "json", "--keys-only").json().path("keys");
 
         assertThat(keys.findValuesAsText("keyBase64")).contains(BINARY_KEY.base64(), CONTROL_KEY.base64());
@@ -239,7 +241,7 @@ class BrowseTest {
         arguments[0] = "snapshot";
         arguments[1] = verb;
         arguments[2] = known.backup();
-        arguments[3] = "--no-progress"; // which a slow machine would come to show
+        arguments[3] = "--no-progress"; // a slow machine would print progress
         System.arraycopy(more, 0, arguments, 4, more.length);
         return CommandLineRun.of(arguments);
     }

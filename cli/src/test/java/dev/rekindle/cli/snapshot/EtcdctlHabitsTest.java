@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What people type, export and keep in files who know etcdctl and etcdutl. */
+/** Tests compatibility with the flags, variables and files of etcdctl and etcdutl. */
 class EtcdctlHabitsTest {
     private static final String NOBODY = "http://127.0.0.1:1";
 
@@ -26,7 +26,7 @@ class EtcdctlHabitsTest {
     private Path directory = Path.of("");
 
     @Test
-    void variablesStandForTheFlagsThatAreNotGiven() throws IOException {
+    void usesVariablesAsFlagDefaults() throws IOException {
         TestCertificates certificates = TestCertificates.create(directory);
         String both = Files.readString(certificates.client().key())
                 + Files.readString(certificates.client().certificate());
@@ -47,7 +47,7 @@ class EtcdctlHabitsTest {
     }
 
     @Test
-    void flagsWinAndMayStandBeforeTheVerb(@EtcdBinary EtcdProcess etcd) {
+    void leadingFlagsOverrideVariables(@EtcdBinary EtcdProcess etcd) {
         etcd.api().put("k", "v");
 
         CommandLineRun run = CommandLineRun.with(
@@ -68,7 +68,7 @@ class EtcdctlHabitsTest {
     }
 
     @Test
-    void userAndPasswordMayBeVariablesAndThePasswordKeepsItsSpaces() {
+    void readsLoginFromVariablesAndKeepsSpaces() {
         String password = " correct horse ";
         try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start()) {
             Map<String, String> user = Map.of("ETCDCTL_ENDPOINTS", etcd.clientUrl(), "ETCDCTL_USER", "root");
@@ -90,7 +90,7 @@ class EtcdctlHabitsTest {
         "ETCDCTL_INSECURE_SKIP_TLS_VERIFY, perhaps, 40, 'error: ETCDCTL_INSECURE_SKIP_TLS_VERIFY: '",
         "ETCDCTL_DISCOVERY_SRV, example.com, 10, 'note: ignoring unsupported variables: ETCDCTL_DISCOVERY_SRV'"
     })
-    void aVariableThatDoesNotWorkIsNamed(String name, String value, int exit, String said) {
+    void reportsInvalidOrIgnoredVariable(String name, String value, int exit, String said) {
         CommandLineRun run = save("a.db", with(Map.of("ETCDCTL_ENDPOINTS", NOBODY), name, value));
 
         assertThat(run.exit()).isEqualTo(exit);
@@ -104,7 +104,7 @@ class EtcdctlHabitsTest {
         "--keepalive-time=5s, omit it",
         "--write-out=protobuf, -o json"
     })
-    void aFlagThatIsNotTakenIsAnsweredWithOurs(String flag, String ours) {
+    void suggestsAlternativeForUnsupportedFlag(String flag, String ours) {
         CommandLineRun run = CommandLineRun.of("snapshot", "status", "a.db", flag);
 
         assertThat(run.exit()).isEqualTo(40);
@@ -112,7 +112,7 @@ class EtcdctlHabitsTest {
     }
 
     @Test
-    void helpAndVersionAreVerbsToo() {
+    void acceptsHelpAndVersionAsCommands() {
         assertThat(CommandLineRun.of("version").orFail().out()).startsWith("rekindle ");
         assertThat(CommandLineRun.of("help", "snapshot", "save").orFail().out())
                 .isEqualTo(

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A snapshot of a newer etcd in an older one: refused where etcd refuses, and nowhere else. */
+/** Restores snapshots to an older etcd. Rekindle must refuse exactly those that etcd refuses. */
 class GoingBackTest {
     private static final long NEWEST = 0;
 
@@ -23,7 +23,7 @@ class GoingBackTest {
 
     @ParameterizedTest
     @CsvSource({"V3_6, V3_5", "V3_7, V3_5", "V3_5, V3_4"})
-    void startsWritesAndStartsAgain(EtcdVersion from, EtcdVersion to) {
+    void olderEtcdStartsWritesAndRestarts(EtcdVersion from, EtcdVersion to) {
         PreparedSnapshot snapshot = SnapshotShape.MANY_KEYS.of(from);
 
         CommandLineRun restore = restore(snapshot, "--target-version", to.minor());
@@ -42,7 +42,7 @@ class GoingBackTest {
 
     @ParameterizedTest
     @CsvSource({"V3_7, V3_6"})
-    void refusesWhatEtcdRefuses(EtcdVersion from, EtcdVersion to) {
+    void rejectsUnsupportedDowngrade(EtcdVersion from, EtcdVersion to) {
         PreparedSnapshot snapshot = SnapshotShape.MANY_KEYS.of(from);
 
         CommandLineRun refused = restore(snapshot, "--target-version", to.minor());

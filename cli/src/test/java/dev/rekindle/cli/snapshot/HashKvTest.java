@@ -37,7 +37,7 @@ class HashKvTest {
 
     @ParameterizedTest
     @ValueSource(longs = {0, 1, 4, 6, 9})
-    void hashesAsEtcdutlDoes(long revision) {
+    void matchesEtcdutl(long revision) {
         KvHash theirs = Etcdutl.of(EtcdVersion.V3_7).hashKv(known.backup(), revision);
 
         JsonNode ours = CommandLineRun.of("snapshot", "hashkv", known.backup(), "--rev", revision, "-o", "json")
@@ -48,7 +48,7 @@ class HashKvTest {
     }
 
     @Test
-    void foretellsTheHashAfterACompactionThatTheSnapshotHasNotSeen() {
+    void predictsHashAfterLaterCompaction() {
         known.server().api().compact(7);
 
         JsonNode foretold = CommandLineRun.of(

@@ -30,7 +30,7 @@ class RestoreTest {
 
     @ParameterizedTest
     @EnumSource
-    void makesAMemberThatEtcdStarts(EtcdVersion version) {
+    void restoresBootableMember(EtcdVersion version) {
         Path snapshot = takeSnapshot(version);
         try (MemberPlan plan = MemberPlan.loopback("m1")) {
             CommandLineRun run = restore(snapshot, plan);
@@ -46,7 +46,7 @@ class RestoreTest {
     }
 
     @Test
-    void namesTheMemberAndClusterThatEtcdThenReports() {
+    void reportsSameIdsAsEtcd() {
         Path snapshot = takeSnapshot(EtcdVersion.V3_6);
         try (MemberPlan plan = MemberPlan.loopback("m1")) {
             JsonNode result = restore(snapshot, plan, "--initial-cluster-token", "fresh", "-o", "json")
@@ -62,7 +62,7 @@ class RestoreTest {
     }
 
     @Test
-    void raisesTheRevision() {
+    void bumpsRevision() {
         Path snapshot = takeSnapshot(EtcdVersion.V3_6);
         try (MemberPlan plan = MemberPlan.loopback("m1")) {
             restore(snapshot, plan, "--bump-revision", 1_000_000, "--mark-compacted")
@@ -77,7 +77,7 @@ class RestoreTest {
     }
 
     @Test
-    void takesBothBumpFlagsOrNeither() {
+    void requiresBothBumpFlags() {
         Path snapshot = SnapshotShape.ONE_KEY.of(EtcdVersion.V3_6).file();
 
         assertThat(restore(snapshot, "--bump-revision", 5).exit()).isEqualTo(40);
@@ -88,7 +88,7 @@ class RestoreTest {
     }
 
     @Test
-    void leavesOldDataAloneUntilToldToArchiveIt() throws IOException {
+    void archivesExistingDataOnlyOnRequest() throws IOException {
         Path snapshot = SnapshotShape.ONE_KEY.of(EtcdVersion.V3_6).file();
         restore(snapshot).orFail();
         byte[] before = Files.readAllBytes(dataDir().resolve("member/snap/db"));
@@ -106,7 +106,7 @@ class RestoreTest {
     }
 
     @Test
-    void doesANamedRestoreOnce() {
+    void isIdempotentWithRestoreId() {
         Path snapshot = SnapshotShape.ONE_KEY.of(EtcdVersion.V3_6).file();
         restore(snapshot, "--restore-id", "monday").orFail();
 
@@ -118,7 +118,7 @@ class RestoreTest {
     }
 
     @Test
-    void putsTheWalWhereItIsWanted() {
+    void usesWalDir() {
         Path snapshot = SnapshotShape.ONE_KEY.of(EtcdVersion.V3_6).file();
         Path wal = directory.resolve("wal");
 
@@ -129,7 +129,7 @@ class RestoreTest {
     }
 
     @Test
-    void takesACopyOfADatabaseOnlyWhenTold() {
+    void acceptsCopiedDbOnlyWithFlag() {
         Path bare = SnapshotShape.BARE_DB.of(EtcdVersion.V3_6).file();
 
         assertThat(restore(bare).exit()).isEqualTo(20);
@@ -139,7 +139,7 @@ class RestoreTest {
     }
 
     @Test
-    void refusesAStoreWithoutAKeyUntilThatIsMeant() {
+    void acceptsEmptySnapshotOnlyWithFlag() {
         Path empty = SnapshotShape.EMPTY.of(EtcdVersion.V3_6).file();
 
         CommandLineRun refused = restore(empty);
@@ -149,7 +149,7 @@ class RestoreTest {
     }
 
     @Test
-    void comparesWithTheManifestBesideTheFile() throws IOException {
+    void checksAdjacentManifest() throws IOException {
         try (KnownSnapshots known = KnownSnapshots.make(EtcdVersion.V3_6, directory)) {
             Path saved = directory.resolve("saved.db");
             CommandLineRun.of("snapshot", "save", "--endpoints", known.server().clientUrl(), saved)
@@ -166,7 +166,7 @@ class RestoreTest {
     }
 
     @Test
-    void readsFromAUrlAndRepeatsNoSignature() throws IOException {
+    void restoresFromUrlWithoutPrintingSignature() throws IOException {
         Path snapshot = SnapshotShape.ONE_KEY.of(EtcdVersion.V3_6).file();
         try (LocalFiles server = LocalFiles.serve(snapshot)) {
             String signed = server.url() + "?X-Amz-Signature=topsecret";
@@ -181,7 +181,7 @@ class RestoreTest {
     }
 
     @Test
-    void givesAUserANewPasswordThatIsTheSameOnEveryMember() throws IOException {
+    void resetsPasswordIdenticallyOnEveryMember() throws IOException {
         Path snapshot = SnapshotShape.AUTH.of(EtcdVersion.V3_6).file();
         try (ClusterPlan plan = ClusterPlan.loopback(2)) {
             for (MemberPlan member : plan.members()) {
@@ -230,7 +230,7 @@ class RestoreTest {
     }
 
     @Test
-    void refusesANewPasswordThatCannotBeSet() {
+    void rejectsInvalidPasswordReset() {
         Path snapshot = SnapshotShape.ONE_KEY.of(EtcdVersion.V3_6).file();
 
         assertThat(restore(snapshot, "--password-file", "-").err()).contains("--reset-password-of");

@@ -35,7 +35,7 @@ class SaveTest {
 
     @ParameterizedTest
     @EnumSource
-    void savesWhatEtcdutlThenReads(EtcdVersion version) throws IOException {
+    void savesSnapshotThatEtcdutlReads(EtcdVersion version) throws IOException {
         try (EtcdProcess etcd = EtcdProcess.of(version).start()) {
             etcd.api().put("k", "v");
 
@@ -51,9 +51,9 @@ class SaveTest {
         }
     }
 
-    /** As is one on a machine that is busy, and so is the program itself, which has just begun. */
+    /** On a busy machine, both etcd and a freshly started JVM can stall for seconds. */
     @Test
-    void waitsForAnEtcdThatStandsStillForAFewSeconds(@EtcdBinary EtcdProcess etcd) throws Exception {
+    void waitsForBrieflyStalledEtcd(@EtcdBinary EtcdProcess etcd) throws Exception {
         etcd.api().put("k", "v");
         signal("-STOP", etcd);
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -78,7 +78,7 @@ class SaveTest {
     }
 
     @Test
-    void speaksTlsWithAClientCertificate() {
+    void connectsWithClientCertificate() {
         TestCertificates certificates = TestCertificates.create(directory);
         try (EtcdProcess etcd =
                 EtcdProcess.of(EtcdVersion.V3_6).tls(certificates).start()) {
@@ -99,7 +99,7 @@ class SaveTest {
     }
 
     @Test
-    void takesThePasswordFromWhereverItIsSafe() throws IOException {
+    void readsPasswordFromEverySource() throws IOException {
         Path passwordFile = Files.writeString(directory.resolve("password.txt"), PASSWORD + "\n");
         try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start()) {
             etcd.api().put("k", "v");
@@ -120,7 +120,7 @@ class SaveTest {
     }
 
     @Test
-    void asksForAPasswordOnlyWhereSomebodyCanAnswer() {
+    void failsWithoutPasswordOrTerminal() {
         CommandLineRun run = CommandLineRun.of("snapshot", "save", "--user", "root", file());
 
         assertThat(run.exit()).isEqualTo(40);
@@ -128,7 +128,7 @@ class SaveTest {
     }
 
     @Test
-    void refusesNamesAndTimesThatCannotBe() {
+    void rejectsInvalidArguments() {
         assertThat(CommandLineRun.of("snapshot", "save", directory.resolve(".rekindle-x"))
                         .exit())
                 .isEqualTo(40);

@@ -58,7 +58,7 @@ class StatusTest {
     }
 
     @Test
-    void printsEverythingOnRequest() {
+    void printsDetailsWhenVerbose() {
         PreparedSnapshot snapshot = SnapshotShape.SEVEN_MEMBERS.of(EtcdVersion.V3_6);
 
         JsonNode json = CommandLineRun.of("snapshot", "status", "-v", "-o", "json", snapshot.file())
@@ -103,7 +103,7 @@ class StatusTest {
     }
 
     @Test
-    void namesAlarmsAndUsersThatComeBackWithARestore() {
+    void reportsAlarmsAndAuthentication() {
         PreparedSnapshot alarmed = SnapshotShape.ALARM.of(EtcdVersion.V3_6);
         PreparedSnapshot guarded = SnapshotShape.AUTH.of(EtcdVersion.V3_6);
 
@@ -130,7 +130,7 @@ class StatusTest {
         return names;
     }
 
-    /** Trimmed, and without the empty version at the end that only etcdutl prints. */
+    /** Splits a line into trimmed cells, dropping the empty version that only etcdutl prints. */
     private static List<String> cells(String line, String separator) {
         return Stream.of(line.strip().split(separator))
                 .map(String::strip)

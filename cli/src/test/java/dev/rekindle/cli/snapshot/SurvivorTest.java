@@ -15,7 +15,7 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two of three members are lost for good, and the third has every acknowledged write. */
+/** Two of three members are permanently lost, and the third has every acknowledged write. */
 class SurvivorTest {
     private static final int KEYS = 300;
 
@@ -23,7 +23,7 @@ class SurvivorTest {
     private Path directory;
 
     @Test
-    void savesTheLastMemberAndRestoresAllItsWritesIntoThree() throws Exception {
+    void restoresThreeMembersFromSurvivor() throws Exception {
         Path file = directory.resolve("survivor.db");
         String store = Files.createDirectory(directory.resolve("store")).toUri().toString();
         try (EtcdCluster cluster = EtcdCluster.start(EtcdVersion.V3_6, 3, directory.resolve("old"))) {
@@ -60,7 +60,7 @@ class SurvivorTest {
         restoreIntoThree(file);
     }
 
-    /** What nobody could confirm is never chosen by itself. */
+    /** Asserts that a backup without quorum is never selected automatically. */
     private void takesItOnlyWhenItIsNamed(EtcdProcess survivor, String store) {
         JsonNode backup = CommandLineRun.inJson(
                         "backup",

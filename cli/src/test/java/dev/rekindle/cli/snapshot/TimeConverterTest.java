@@ -12,14 +12,14 @@ import picocli.CommandLine.TypeConversionException;
 class TimeConverterTest {
     @ParameterizedTest
     @CsvSource({"500ms, PT0.5S", "90s, PT1M30S", "1h30m, PT1H30M", "1.5h, PT1H30M", "1d, PT24H", "2w, PT336H"})
-    void readsATimeAsPeopleAndResourcesWriteIt(String text, Duration meant) {
+    void parsesDurations(String text, Duration meant) {
         assertThat(new TimeConverter().convert(text)).isEqualTo(meant);
         assertThat(new AgeConverter().convert(text)).isEqualTo(meant);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"0", "0s"})
-    void anAgeMayBeNoneAndADeadlineMayNot(String text) {
+    void allowsZeroAgeButNotZeroTimeout(String text) {
         assertThat(new AgeConverter().convert(text)).isZero();
         assertThatThrownBy(() -> new TimeConverter().convert(text)).isInstanceOf(TypeConversionException.class);
     }

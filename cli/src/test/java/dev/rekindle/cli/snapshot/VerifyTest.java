@@ -41,7 +41,7 @@ class VerifyTest {
     }
 
     @Test
-    void listsWhatWasProved() {
+    void listsPassedChecks() {
         CommandLineRun run =
                 CommandLineRun.of("snapshot", "verify", known.backup()).orFail();
 
@@ -54,7 +54,7 @@ class VerifyTest {
     }
 
     @Test
-    void findsTheManifestBesideTheFile() {
+    void findsAdjacentManifest() {
         JsonNode verdict = CommandLineRun.of("snapshot", "verify", "-o", "json", saved)
                 .orFail()
                 .json();
@@ -66,7 +66,7 @@ class VerifyTest {
     }
 
     @Test
-    void findsTheManifestOfABackupBesideTheFile() throws IOException {
+    void findsAdjacentBackupManifest() throws IOException {
         Path object = KnownSnapshots.copy(saved, directory.resolve("nightly-20261121T000000Z.db"));
         Files.copy(manifest(), directory.resolve("nightly-20261121T000000Z.manifest.json"));
 
@@ -76,7 +76,7 @@ class VerifyTest {
     }
 
     @Test
-    void refusesASoundSnapshotThatIsNotTheManifests() {
+    void rejectsSnapshotThatDiffersFromManifest() {
         CommandLineRun run = CommandLineRun.of("snapshot", "verify", known.backup(), "--manifest", manifest());
 
         assertThat(run.exit()).isEqualTo(20);
@@ -87,7 +87,7 @@ class VerifyTest {
     }
 
     @Test
-    void saysWhatEtcdAndTheFileSay() {
+    void reportsSameValuesAsEtcd() {
         SnapshotFacts facts = SnapshotFacts.of(saved, known.server());
 
         JsonNode verdict = CommandLineRun.of("snapshot", "verify", "-o", "json", saved)
@@ -106,7 +106,7 @@ class VerifyTest {
     }
 
     @Test
-    void comparesADigestThatWasGiven() {
+    void comparesGivenDigest() {
         String sha256 = SnapshotFacts.of(saved, known.server()).sha256();
 
         CommandLineRun right = CommandLineRun.of("snapshot", "verify", saved, "--sha256", sha256);
@@ -118,7 +118,7 @@ class VerifyTest {
     }
 
     @Test
-    void takesACopyOfADatabaseOnlyWhenTold() {
+    void acceptsCopiedDbOnlyWithFlag() {
         Path bare = SnapshotShape.BARE_DB.of(EtcdVersion.V3_6).file();
 
         CommandLineRun refused = CommandLineRun.of("snapshot", "verify", bare);
@@ -129,7 +129,7 @@ class VerifyTest {
     }
 
     @Test
-    void refusesAManifestThatIsNone() throws IOException {
+    void rejectsMalformedManifest() throws IOException {
         Path other = Files.writeString(directory.resolve("other.json"), "{\"format\": 1}");
 
         CommandLineRun run = CommandLineRun.of("snapshot", "verify", saved, "--manifest", other);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Directories that other tools have filled, by the names and the packing that their sources have. */
+/** Tests snapshots with the names and compression that other tools use, according to their source code. */
 @TestInstance(Lifecycle.PER_CLASS)
 class OtherToolsTest {
     private static final int KEYS = 50;
@@ -62,7 +62,7 @@ class OtherToolsTest {
         "prod-2026.snap, talos-backup, plain",
         "mine.db, '', plain"
     })
-    void restoresWhatTheyLeave(String name, String tool, String packing) throws IOException {
+    void restoresSnapshotsOfOtherTools(String name, String tool, String packing) throws IOException {
         pack(packing, place.resolve(name));
         String url = place.toUri() + name;
         Path data = place.resolve("data");
@@ -87,7 +87,7 @@ class OtherToolsTest {
     }
 
     @Test
-    void asksBeforeEventsOfEtcdDruidAreLeftOut() throws IOException {
+    void requiresFlagToSkipDruidDeltas() throws IOException {
         String full = "Full-00000000-00000051-1796000000";
         Files.copy(snapshot, place.resolve(full));
         Files.writeString(place.resolve("Incr-00000052-00000300-1796000300.gz"), "events");
@@ -108,7 +108,7 @@ class OtherToolsTest {
     }
 
     @Test
-    void tellsDamageFromWhatIsNotOurs() throws IOException {
+    void detectsDamageWithoutManifest() throws IOException {
         byte[] bytes = Files.readAllBytes(snapshot);
         bytes[bytes.length / 2] ^= 1;
         Files.write(place.resolve("etcd-snapshot-node-1-1796000000"), bytes);
@@ -121,7 +121,7 @@ class OtherToolsTest {
     }
 
     @Test
-    void namesTheCommandThatUnpacksTheRest() throws IOException {
+    void suggestsCommandForUnsupportedCompression() throws IOException {
         Path zstd = place.resolve("prod.db.zst");
         Files.write(zstd, new byte[] {0x28, (byte) 0xb5, 0x2f, (byte) 0xfd, 4, 0, 0, 0});
 

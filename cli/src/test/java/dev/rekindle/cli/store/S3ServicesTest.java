@@ -76,7 +76,7 @@ class S3ServicesTest {
 
     @ParameterizedTest
     @MethodSource("someProfiles")
-    void ofAProfile(S3Profile profile) throws IOException {
+    void worksWithProfile(S3Profile profile) throws IOException {
         try (FaultServer service = profile.start()) {
             check(profile.link() + ", scripted", Minio.shared(), service);
         }
@@ -85,14 +85,14 @@ class S3ServicesTest {
     @Tag("soak")
     @ParameterizedTest
     @EnumSource
-    void ofEveryProfile(S3Profile profile) throws IOException {
-        ofAProfile(profile);
+    void worksWithEveryProfile(S3Profile profile) throws IOException {
+        worksWithProfile(profile);
     }
 
     @Tag("soak")
     @ParameterizedTest
     @ValueSource(strings = {"MinIO", "versitygw", "SeaweedFS"})
-    void ofARealServer(String name) throws IOException {
+    void worksWithRealServer(String name) throws IOException {
         S3Server server = switch (name) {
             case "MinIO" -> Minio.shared();
             case "versitygw" -> VersityGw.shared();
@@ -143,7 +143,7 @@ class S3ServicesTest {
         service.clearScript();
     }
 
-    /** Only MinIO issues sessions here. ShortLivedKeysTest waits for the real end of one. */
+    /** Tests expiring credentials. Only MinIO issues sessions here; ShortLivedKeysTest waits for a real expiry. */
     private void expiring(S3Server server, FaultServer service) throws IOException {
         if (server.equals(Minio.shared())) {
             SessionKeys session = Minio.shortLivedKeys(server);

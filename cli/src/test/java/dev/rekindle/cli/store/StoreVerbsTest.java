@@ -76,7 +76,7 @@ class StoreVerbsTest {
 
     @ParameterizedTest
     @CsvSource({"false, true", "true, false", "true, true"})
-    void restoresWhatItCompressedAndEncrypted(boolean compressed, boolean encrypted) throws IOException {
+    void restoresCompressedAndEncryptedBackups(boolean compressed, boolean encrypted) throws IOException {
         Path keys = Files.createTempDirectory(directory, "keys");
         for (String name : List.of("operator", "escrow")) {
             run("key", "generate", "--private", keys.resolve(name + ".key"), "--public", keys.resolve(name + ".pub"))
@@ -116,7 +116,7 @@ class StoreVerbsTest {
     }
 
     @Test
-    void refusesABackupThatWasChangedInItsStore() throws IOException {
+    void rejectsModifiedBackup() throws IOException {
         JsonNode backup = backUp();
         flipABit(Path.of(java.net.URI.create(backup.path("object").asText())));
 
@@ -130,7 +130,7 @@ class StoreVerbsTest {
     }
 
     @Test
-    void provesThePlainOnesBesideOneThatItCannotDecrypt() throws IOException {
+    void verifiesPlainBackupsWithoutDecryptionKey() throws IOException {
         Path keys = Files.createTempDirectory(directory, "keys");
         for (String name : List.of("a", "b")) {
             run("key", "generate", "--private", keys.resolve(name + ".key"), "--public", keys.resolve(name + ".pub"))
@@ -148,7 +148,7 @@ class StoreVerbsTest {
     }
 
     @Test
-    void saysWhichNewerBackupItPassedOver() throws IOException {
+    void reportsSkippedNewerBackup() throws IOException {
         JsonNode good = backUp();
         Path place = Path.of(java.net.URI.create(store));
         Files.writeString(place.resolve("backup-29990101T000000Z.db"), "an upload that was cut off");
@@ -162,7 +162,7 @@ class StoreVerbsTest {
     }
 
     @Test
-    void doesNotCallAnEmptyDirectorySound() {
+    void verifyFailsOnEmptyDirectory() {
         CommandLineRun verify = run("verify", "--deep", store);
 
         assertThat(verify.exit()).isEqualTo(10);
@@ -170,7 +170,7 @@ class StoreVerbsTest {
     }
 
     @Test
-    void namesWhatIsNoBackup() throws IOException {
+    void listsObjectsThatAreNotBackups() throws IOException {
         Path place = Path.of(java.net.URI.create(store));
         Files.writeString(place.resolve("orphan-20260101T000000Z.db"), "no manifest");
         Files.writeString(place.resolve("notes.txt"), "foreign");
@@ -211,9 +211,9 @@ class StoreVerbsTest {
                 .isEqualTo(1);
     }
 
-    /** Else a newest one that somebody has overwritten would be the reason to remove the only one that is sound. */
+    /** Otherwise an overwritten newest backup would cause the only valid one to be deleted. */
     @Test
-    void prunesNothingForTheSakeOfABackupThatWasWrittenAnew() throws IOException {
+    void prunesNothingWhenNewestWasOverwritten() throws IOException {
         JsonNode sound = backUp("--name", "older");
         JsonNode newest = backUp("--name", "newer");
         Path overwritten = Path.of(java.net.URI.create(newest.path("object").asText()));
@@ -231,7 +231,7 @@ class StoreVerbsTest {
     }
 
     @Test
-    void asksWhichBackupIsMeantWhereTwoClustersTakeTurns() throws IOException {
+    void latestIsAmbiguousWithTwoClusters() throws IOException {
         JsonNode first = backUp("--name", "first");
         try (EtcdProcess other = EtcdProcess.of(EtcdVersion.V3_6).start()) {
             run("backup", "--endpoints", other.clientUrl(), "--to", store, "--name", "of-another")
@@ -252,9 +252,9 @@ class StoreVerbsTest {
         restore("--from", first.path("object").asText(), "of-the-first.etcd");
     }
 
-    /** As where the disk of a static pod was replaced: a backup of the empty etcd is the newest, and of the same cluster by its id. */
+    /** Simulates replacing a static pod's disk: the newest backup is of an empty etcd with the same cluster ID. */
     @Test
-    void asksWhichBackupIsMeantWhereEtcdHasBegunAnew() throws IOException {
+    void latestIsAmbiguousAfterRevisionRegression() throws IOException {
         String before;
         String after;
         try (EtcdProcess lost = EtcdProcess.of(EtcdVersion.V3_6).start()) {
@@ -296,9 +296,9 @@ class StoreVerbsTest {
                 .asText();
     }
 
-    /** The old disk was full: size and digest tell that the copies are the same backups. */
+    /** Simulates a move to a larger disk. Size and digest identify the copies as the same backups. */
     @Test
-    void goesOnWhereTheDirectoryWasCopiedTo() throws IOException {
+    void prunesAndRestoresCopiedDirectory() throws IOException {
         for (String name : List.of("one", "two", "three")) {
             backUp("--name", name);
         }
@@ -319,7 +319,7 @@ class StoreVerbsTest {
     }
 
     @Test
-    void prunesBesideAManifestThatNamesNoVersion() throws IOException {
+    void prunesWhenManifestHasNoVersion() throws IOException {
         backUp("--name", "older");
         JsonNode backup = backUp("--name", "newer");
         Path manifest =
@@ -335,7 +335,7 @@ class StoreVerbsTest {
     }
 
     @Test
-    void sweepsWhatADeadUploadHasLeft() throws IOException {
+    void deletesAbandonedUploads() throws IOException {
         backUp();
         Path other = Files.createDirectory(Path.of(java.net.URI.create(store)).resolve("other"));
         Path part = other.resolve(".rekindle-upload-dead.part");
@@ -349,7 +349,7 @@ class StoreVerbsTest {
     }
 
     @Test
-    void refusesAManifestThatContradictsItself() throws IOException {
+    void rejectsInconsistentManifest() throws IOException {
         JsonNode backup = backUp();
         Path manifest =
                 Path.of(java.net.URI.create(backup.path("object").asText().replaceAll("\\.db$", ".manifest.json")));
@@ -368,7 +368,7 @@ class StoreVerbsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"x.manifest.json", "x.db.gz", "x.db.enc", "x", ".rekindle-upload-x.part"})
-    void refusesANameThatNoCopyCanHave(String name) throws IOException {
+    void rejectsInvalidCopyName(String name) throws IOException {
         JsonNode backup = backUp();
 
         CommandLineRun copy = run("copy", backup.path("object").asText(), store + name);
@@ -393,7 +393,7 @@ class StoreVerbsTest {
         "restore --latest file:///tmp/ --data-dir=,  40, the path is empty",
         "restore --latest file:///tmp/ --data-dir d --wal-dir=,                   40, the path is empty"
     })
-    void saysWhatIsWrong(String command, int exit, String says) {
+    void reportsInvalidArguments(String command, int exit, String says) {
         CommandLineRun run = CommandLineRun.of((Object[]) command.split(" ", -1));
 
         assertThat(run.exit()).as(run.err()).isEqualTo(exit);

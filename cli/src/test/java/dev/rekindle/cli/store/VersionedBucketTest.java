@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Copies and removals in a bucket that keeps versions, from the command line to what is then in the bucket. */
+/** Tests copy and prune in a versioned bucket, and checks the bucket's contents. */
 class VersionedBucketTest {
     private final S3Server minio;
     private final String bucket;
@@ -50,7 +50,7 @@ class VersionedBucketTest {
     }
 
     @Test
-    void prunesExactlyTheVersionsOfABackupAndLeavesNoMarker() {
+    void prunesExactVersionsWithoutDeleteMarkers() {
         backUp("prod/", "older");
         backUp("prod/", "newer");
         List<String> before = versions();
@@ -69,7 +69,7 @@ class VersionedBucketTest {
     }
 
     @Test
-    void copiesABackupWithAManifestThatNamesTheVersionOfTheCopy() {
+    void copiedManifestHasVersionOfCopy() {
         String key = backUp("prod/", "nightly");
 
         JsonNode copy = run("copy", url("prod/" + key), url("offsite/"));
@@ -88,7 +88,7 @@ class VersionedBucketTest {
     }
 
     @Test
-    void namesAnObjectWhoseNameHasALineFeed() {
+    void listsObjectWithLineFeedInName() {
         backUp("prod/", "nightly");
         minio.requests().put(bucket, "prod/two\nlines.db", new byte[] {1});
 
@@ -101,7 +101,7 @@ class VersionedBucketTest {
     }
 
     @Test
-    void listsTheSizeThatTheBackupTold() {
+    void listsSameSizeAsBackupReported() {
         JsonNode backup = run("backup", "--endpoints", etcd.clientUrl(), "--to", url("prod/"));
 
         JsonNode list = run("list", url("prod/"));

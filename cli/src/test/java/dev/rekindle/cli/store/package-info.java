@@ -1,4 +1,4 @@
-/** The verbs on stores, run as a person runs them. */
+/** Tests of the store commands through the command line. */
 @NullMarked
 package dev.rekindle.cli.store;
 

@@ -14,30 +14,28 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A call of {@code restore-localize} in a process of its own, as an init container makes it.
+ * Runs {@code restore-localize} as a separate process, like the init container.
  *
- * @param ticket directory of small files that say what to restore, see {@link #writeTicket}
- * @param token of the order
- * @param terminationLog where its last line goes
- * @param etcd the arguments of the etcd that shall start from the result
+ * @param ticket the ticket directory, see {@link #writeTicket}
+ * @param token the restore's token
+ * @param terminationLog the file for its final message
+ * @param etcd etcd's arguments
  * @param nativeAccess whether the JVM may call {@code renameat2}
  */
 public record LocalizeCall(
         Path ticket, String token, Path terminationLog, List<String> etcd, NativeAccess nativeAccess) {
-    // Short-lived and small: what an init container would be given too. Performance data would be a file beside ours.
+    // Flags for a small, short-lived JVM. Performance data is disabled because it would create another file.
     private static final List<String> JVM =
             List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xshare:auto", "-XX:-UsePerfData", "-Xmx96m");
 
-    /** Keeps its own list. */
     public LocalizeCall {
         etcd = List.copyOf(etcd);
     }
 
-    /** What the JVM may do beside Java. */
+    /** Whether the JVM may call native code. */
     public enum NativeAccess {
-        /** The usual. */
         ALLOWED("--enable-native-access=ALL-UNNAMED"),
-        /** Without {@code renameat2}, two names cannot be swapped in one step, just as on a file system that cannot do it. */
+        /** Simulates a file system without an atomic swap by making {@code renameat2} unavailable. */
         DENIED("--illegal-native-access=deny");
 
         private final String flag;
@@ -47,7 +45,7 @@ public record LocalizeCall(
         }
     }
 
-    /** Writes a ticket for a snapshot file; {@code more} are further values by file name, or others for the usual ones. */
+    /** Writes a ticket for a snapshot file. {@code more} adds or overrides values by file name. */
     public static Path writeTicket(Path directory, Path snapshot, Map<String, String> more) throws IOException {
         var values = new TreeMap<>(Map.of("url", snapshot.toUri().toString()));
         values.putAll(more);
@@ -58,7 +56,6 @@ public record LocalizeCall(
         return directory;
     }
 
-    /** The command line. */
     public Command command() {
         var words = new ArrayList<>(JVM);
         words.addAll(List.of(nativeAccess.flag, "-cp", classPath(), RestoreLocalize.class.getName()));
@@ -69,7 +66,7 @@ public record LocalizeCall(
         return Command.java().with(words);
     }
 
-    /** What the init container's image holds, and nothing else: the engine and the reader. */
+    /** Returns only the modules in the init container's image: the restore engine and the reader. */
     private static String classPath() {
         return home(RestoreLocalize.class) + File.pathSeparator + home(SnapshotReport.class);
     }

@@ -6,15 +6,14 @@ import dev.rekindle.testing.CommandResult;
 import java.io.IOException;
 
 /**
- * How {@code restore-localize} ended, in its own words.
+ * The result of a {@code restore-localize} run.
  *
- * @param exit exit code
- * @param reason of its last event; empty where it was killed before it could give one
+ * @param reason from its last event, or empty if it was killed first
  */
 public record LocalizeEnd(int exit, String reason) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** Reads the event {@code end} among the lines on its stdout. */
+    /** Parses the {@code end} event from stdout. */
     public static LocalizeEnd of(CommandResult result) {
         var reason = result.out()
                 .lines()

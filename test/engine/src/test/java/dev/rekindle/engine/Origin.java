@@ -7,33 +7,26 @@ import dev.rekindle.testing.ExpectedKeyspace;
 import dev.rekindle.testing.PreparedSnapshot;
 import java.nio.file.Path;
 
-/**
- * A snapshot, and what the etcd that it was taken from held at that moment: what every restore of it must give back.
- *
- * @param version of the etcd
- * @param snapshot the file
- * @param expected keys, hashes, leases
- */
+/** A snapshot and the keyspace that every restore of it must reproduce. */
 public record Origin(EtcdVersion version, Path snapshot, ExpectedKeyspace expected) {
-    /** Takes a snapshot of an etcd to which nobody else writes. */
+    /** Takes a snapshot of an etcd that has no other writers. */
     public static Origin capture(EtcdProcess etcd, Path file) {
         var expected = ExpectedKeyspace.observe(etcd);
         etcd.etcdctl().snapshotSave(file);
         return new Origin(etcd.version(), file, expected);
     }
 
-    /** One that was made before. */
     public static Origin of(PreparedSnapshot prepared) {
         return new Origin(prepared.version(), prepared.file(), prepared.expected());
     }
 
-    /** Fails, naming the difference, unless an etcd holds exactly this. Ask before anything is written or compacted. */
+    /** Asserts that etcd has exactly this keyspace. Call it before any write or compaction. */
     public void assertHeldBy(EtcdProcess etcd) {
         expected.assertSameHashes(etcd);
         expected.assertSameKeys(etcd.api());
     }
 
-    /** Whether an etcd holds exactly this. */
+    /** Returns whether etcd has exactly this keyspace. */
     public boolean isHeldBy(EtcdProcess etcd) {
         try {
             assertHeldBy(etcd);

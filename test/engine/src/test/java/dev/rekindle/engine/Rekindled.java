@@ -19,18 +19,11 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Members restored by the engine, called as a library in this process. */
+/** Restores members by calling the engine in this process. */
 public final class Rekindled {
     private Rekindled() {}
 
-    /**
-     * What differs from restore to restore.
-     *
-     * @param token of the restore
-     * @param existingData what becomes of data that is there
-     * @param bump by how much the revision is raised
-     * @param expectations what the snapshot has to be
-     */
+    /** The options that vary between restores. */
     public record Options(String token, ExistingData existingData, OptionalLong bump, Expectations expectations) {}
 
     /** Restores one member of a planned cluster into a directory that does not exist yet. */
@@ -39,7 +32,7 @@ public final class Rekindled {
         return member(snapshot, dataDir, cluster, member, Expectations.NONE);
     }
 
-    /** The same, provided that the snapshot is what is expected. */
+    /** Restores a member if the snapshot matches the expectations. */
     public static RestoreResult member(
             Path snapshot, Path dataDir, ClusterPlan cluster, MemberPlan member, Expectations expectations)
             throws Exception {
@@ -47,7 +40,7 @@ public final class Rekindled {
         return member(snapshot, dataDir, cluster, member, options);
     }
 
-    /** The same with these options. A store without keys is taken, and the bare file of a stopped member. */
+    /** Restores a member with the given options. Accepts empty snapshots and copied db files. */
     public static RestoreResult member(
             Path snapshot, Path dataDir, ClusterPlan cluster, MemberPlan member, Options options) throws Exception {
         var acceptance = new Acceptance(

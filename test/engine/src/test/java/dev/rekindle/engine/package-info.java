@@ -1,4 +1,4 @@
-/** What the suites share: a snapshot with the truth about it, and the programs that restore it. */
+/** Shared fixtures: snapshots with their expected data, and ways to restore them. */
 @NullMarked
 package dev.rekindle.engine;
 

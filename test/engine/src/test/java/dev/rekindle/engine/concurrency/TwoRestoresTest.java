@@ -24,7 +24,10 @@ import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two {@code restore-localize} processes on one data directory, as when a pod is replaced before its predecessor is quite dead. */
+/**
+ * Runs two {@code restore-localize} processes on one data directory, as when a pod is replaced before the old one has
+ * exited.
+ */
 class TwoRestoresTest {
     private static final Duration DEADLINE = Duration.ofSeconds(90);
 
@@ -48,9 +51,9 @@ class TwoRestoresTest {
     }
 
     @Test
-    void theSecondWaitsForTheFirstAndFindsItsWorkDone() throws Exception {
-        // The first stands still where it has begun its receipt, the last step before it publishes, until the second
-        // has met it.
+    void secondWaitsAndFindsRestoreDone() throws Exception {
+        // Stop the first process when it opens its receipt, just before publishing, until the second is waiting for
+        // it.
         var receipt = dataDir.resolve(".rekindle/staging-one/member/rekindle-receipt.json");
         var held = List.of(
                 "strace",
@@ -85,7 +88,7 @@ class TwoRestoresTest {
     }
 
     @RepeatedTest(5)
-    void oneOfTwoEqualOrdersRestoresAndTheOtherHasNothingToDo() throws Exception {
+    void sameTokenRestoresOnce() throws Exception {
         try (var first = localize("one", "Refuse").start();
                 var second = localize("one", "Refuse").start()) {
             assertThat(List.of(end(first), end(second)))
@@ -95,7 +98,7 @@ class TwoRestoresTest {
     }
 
     @RepeatedTest(3)
-    void oneOfTwoDifferentOrdersRestoresAndTheOtherIsRefused() throws Exception {
+    void differentTokenIsRefused() throws Exception {
         try (var first = localize("one", "Refuse").start();
                 var second = localize("two", "Refuse").start()) {
             assertThat(List.of(end(first), end(second)))
@@ -104,7 +107,7 @@ class TwoRestoresTest {
         assertOneWholeMember();
     }
 
-    /** What strace runs stands still, not strace. */
+    /** Resumes the traced process, which is strace's child. */
     private static void letGoOn(RunningCommand traced) {
         traced.process()
                 .children()

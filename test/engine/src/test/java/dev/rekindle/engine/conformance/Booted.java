@@ -16,11 +16,11 @@ import dev.rekindle.testing.SnapshotShape;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** The life of restored members under a real etcd: everything is there, and everything that an etcd does works. */
+/** Asserts that a real etcd on restored data has all keys and works normally. */
 record Booted(PreparedSnapshot snapshot) {
     private static final Duration LEASE = Duration.ofMinutes(5);
 
-    /** One member: its data, a lease, a put, a defragmentation, a restart, a new snapshot. */
+    /** Checks one member: data, lease, put, defragmentation, restart and a new snapshot. */
     void assertLives(EtcdProcess etcd, Path work) {
         openUp(etcd.api());
         assertHolds(etcd);
@@ -36,7 +36,7 @@ record Booted(PreparedSnapshot snapshot) {
                 .isEqualTo(etcd.api().revision());
     }
 
-    /** Every member holds everything; what one writes, all read; the membership is the planned one. */
+    /** Checks a cluster: data on every member, replication and membership. */
     void assertLives(EtcdCluster cluster) {
         openUp(cluster.member(0).api());
         cluster.members().forEach(this::assertHolds);
@@ -67,7 +67,7 @@ record Booted(PreparedSnapshot snapshot) {
         assertThat(api.put("after the restore", "written")).isEqualTo(before + 1);
     }
 
-    /** Users come back with their passwords; root then lets everybody in, so that the rest needs no login. */
+    /** Checks that authentication was restored, then disables it for the remaining checks. */
     private void openUp(EtcdApi api) {
         if (snapshot.shape() == SnapshotShape.AUTH) {
             assertThatThrownBy(() -> api.get("anything")).isInstanceOf(EtcdApiException.class);

@@ -19,14 +19,20 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Shapes of snapshots from every version of etcd (each of each in the long run), against that version's own tools and server. */
+/**
+ * Compares Rekindle with each etcd version's own tools and server. The soak run covers every snapshot shape on every
+ * version.
+ */
 @Execution(ExecutionMode.CONCURRENT)
 class ConformanceTest {
-    /** Enough for every change: one with a history and leases, one whose members are a tree. */
+    /**
+     * The shapes booted as clusters in a normal run: one with history and leases, and one whose members bucket is a
+     * tree.
+     */
     private static final Set<SnapshotShape> BOOTED_AS_CLUSTERS =
             Set.of(SnapshotShape.DELETES_AND_COMPACTIONS, SnapshotShape.SEVEN_MEMBERS);
 
-    /** In which versions of etcd differ: what is in their meta bucket, and what a history leaves. */
+    /** The shapes that differ between etcd versions, in the meta bucket or the history. */
     private static final List<SnapshotShape> TELLING = List.of(
             SnapshotShape.MANY_KEYS,
             SnapshotShape.DELETES_AND_COMPACTIONS,
@@ -38,8 +44,8 @@ class ConformanceTest {
     private static final Restorer REKINDLE = new Restorer.Rekindle();
 
     @ParameterizedTest
-    @MethodSource("newestAndTelling")
-    void isReadAndRestoredAsEtcdDoes(PreparedSnapshot snapshot, @TempDir Path work) throws Exception {
+    @MethodSource("sampledSnapshots")
+    void matchesEtcdOnSample(PreparedSnapshot snapshot, @TempDir Path work) throws Exception {
         var findings = new Findings(snapshot);
 
         compareAlone(snapshot, work, findings);
@@ -53,7 +59,7 @@ class ConformanceTest {
     @Tag("soak")
     @ParameterizedTest
     @MethodSource("everySnapshot")
-    void isReadAndRestoredAsEtcdDoesInEveryCluster(PreparedSnapshot snapshot, @TempDir Path work) throws Exception {
+    void matchesEtcdOnEverySnapshot(PreparedSnapshot snapshot, @TempDir Path work) throws Exception {
         var findings = new Findings(snapshot);
 
         compareAlone(snapshot, work, findings);
@@ -66,8 +72,11 @@ class ConformanceTest {
         return SnapshotShape.ofEveryVersion();
     }
 
-    /** Every shape of the newest version, and those in which versions differ of an older one that the commit chooses. */
-    static Stream<PreparedSnapshot> newestAndTelling() {
+    /**
+     * Returns every shape for the newest version, and the version-dependent shapes for one older version sampled by
+     * commit.
+     */
+    static Stream<PreparedSnapshot> sampledSnapshots() {
         var older = Arrays.stream(EtcdVersion.values())
                 .filter(version -> !version.atLeast(NEWEST))
                 .toList();
@@ -80,7 +89,7 @@ class ConformanceTest {
     private static void compareAlone(PreparedSnapshot snapshot, Path work, Findings findings) throws Exception {
         new SaidAlike(snapshot).compare(findings);
         new RestoredAlike(snapshot, work).compare(findings);
-        findings.compare(Aspect.ONE_MEMBER, "lives", () -> liveAlone(snapshot, work));
+        findings.compare(Aspect.ONE_MEMBER, "works", () -> liveAlone(snapshot, work));
     }
 
     private static void compareClusters(PreparedSnapshot snapshot, Path work, Findings findings) {
@@ -118,7 +127,7 @@ class ConformanceTest {
             var member = plan.members().get(i);
             restorers.get(i).restore(snapshot, root.resolve(member.name()), plan, member);
         }
-        // Three members that check 10,000 leases at each commit do not answer in time. The single member checks them.
+        // Three members that verify 10,000 leases on each commit time out. The single-member test covers that check.
         String checks = snapshot.shape() == SnapshotShape.MANY_LEASES ? "" : "all";
         try (var cluster =
                 EtcdCluster.start(snapshot.version(), plan, root, etcd -> etcd.environment("ETCD_VERIFY", checks))) {

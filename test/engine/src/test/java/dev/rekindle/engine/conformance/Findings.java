@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * What came of one snapshot, aspect by aspect: equal, equal but for a documented difference, or a failure. Every snapshot leaves a line in a
- * file of its own; {@code target/conformance.md} is the table of all of them, written anew after each.
+ * The comparison results for one snapshot: equal, a documented difference, or a failure. Each snapshot writes its row
+ * to its own file, and {@code target/conformance.md} is regenerated from all rows.
  */
 final class Findings {
     private static final Path TARGET = Path.of("target");
@@ -24,7 +24,7 @@ final class Findings {
             ¹ etcdctl 3.4 leaves the old members in the database and writes no new ones there (etcd #20967), leaves the raft term, and writes no \
             configuration state into its log; we restore as 3.5 and later do, whatever the version, and 3.4 boots from it.
 
-            ² As the live etcd of that version said, and as etcdutl 3.7 computes it offline: before 3.6 there is no such command, and that of 3.6 \
+            ² Compared with the live etcd of that version and with etcdutl 3.7: before 3.6 there is no such command, and that of 3.6 \
             panics on a store with leases ("no lessor to attach lease").
 
             ³ etcdutl leaves the alarms of the old members, and the restored etcd refuses writes until somebody disarms them; we clear them. So \
@@ -39,7 +39,7 @@ final class Findings {
         this.snapshot = snapshot;
     }
 
-    /** A comparison, which throws {@link AssertionError} where there is a difference. */
+    /** A comparison that throws {@link AssertionError} on a difference. */
     interface Comparison {
         void run() throws Exception;
     }
@@ -48,7 +48,10 @@ final class Findings {
         compare(aspect, "equal", comparison);
     }
 
-    /** Compares, and remembers a failure without ending the test, so that the table shows all of it. {@code verdict} is what success is called. */
+    /**
+     * Runs a comparison and records a failure without throwing, so that the table is complete. {@code verdict} is the
+     * label for success.
+     */
     void compare(Aspect aspect, String verdict, Comparison comparison) {
         try {
             comparison.run();

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A protobuf message as text, field by field in the order of the bytes. Fields that hold zero are left out: etcd up to 3.6 writes them, 3.7
- * does not, and both read either.
+ * Renders a protobuf message as text, in wire order. Zero fields are omitted: etcd up to 3.6 writes them, 3.7 does not,
+ * and all versions read both forms.
  */
 final class ProtoText {
     private static final int VARINT = 0;
@@ -16,7 +16,7 @@ final class ProtoText {
 
     private ProtoText() {}
 
-    /** How the bytes of a length-delimited field read. */
+    /** Renders a length-delimited field. */
     interface Reader {
         String read(byte[] bytes);
     }
@@ -48,7 +48,7 @@ final class ProtoText {
         return "{" + String.join(", ", fields) + "}";
     }
 
-    /** The contents of every length-delimited field with this number. */
+    /** Returns the contents of every length-delimited field with this number. */
     static List<byte[]> all(byte[] message, int wanted) {
         var buffer = ByteBuffer.wrap(message);
         var found = new ArrayList<byte[]>();
@@ -66,7 +66,7 @@ final class ProtoText {
         return found;
     }
 
-    /** The last varint with this number, 0 where there is none. */
+    /** Returns the last varint with this number, or 0. */
     static long number(byte[] message, int wanted) {
         var buffer = ByteBuffer.wrap(message);
         long found = 0;

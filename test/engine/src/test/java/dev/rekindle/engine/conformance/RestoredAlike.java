@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The first of three members, restored by us and by etcdutl, file by file. */
+/** Restores the first of three members with Rekindle and with etcdutl, and compares the files. */
 final class RestoredAlike {
     private static final String NEWER_PEER = "equal to etcdutl 3.5 ¹";
 
@@ -27,7 +27,7 @@ final class RestoredAlike {
     private final Path work;
     private final EtcdVersion peer;
 
-    /** Takes an empty directory to work in. */
+    /** @param work an empty directory */
     RestoredAlike(PreparedSnapshot snapshot, Path work) {
         this.snapshot = snapshot;
         this.work = work;
@@ -71,7 +71,7 @@ final class RestoredAlike {
         assertThat(mine).isEqualTo(others);
     }
 
-    /** The rows of every bucket, in hexadecimal. */
+    /** Returns the rows of every bucket in hexadecimal. */
     private static Map<String, List<String>> buckets(Path database) throws IOException {
         var buckets = new TreeMap<String, List<String>>();
         try (var file = BboltFile.open(database)) {

@@ -8,12 +8,11 @@ import dev.rekindle.testing.MemberPlan;
 import dev.rekindle.testing.PreparedSnapshot;
 import java.nio.file.Path;
 
-/** Who restores a member. */
+/** A tool that restores a member. */
 sealed interface Restorer {
     /** Restores one member of a planned cluster into a directory that does not exist yet. */
     void restore(PreparedSnapshot snapshot, Path dataDir, ClusterPlan cluster, MemberPlan member) throws Exception;
 
-    /** We do. */
     record Rekindle() implements Restorer {
         @Override
         public void restore(PreparedSnapshot snapshot, Path dataDir, ClusterPlan cluster, MemberPlan member)
@@ -22,7 +21,7 @@ sealed interface Restorer {
         }
     }
 
-    /** etcd's own tool of some version does. */
+    /** etcd's own tool in a given version. */
     record Peer(EtcdVersion version) implements Restorer {
         @Override
         public void restore(PreparedSnapshot snapshot, Path dataDir, ClusterPlan cluster, MemberPlan member) {

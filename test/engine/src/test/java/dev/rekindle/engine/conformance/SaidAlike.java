@@ -12,11 +12,11 @@ import dev.rekindle.testing.KvHash;
 import dev.rekindle.testing.PreparedSnapshot;
 import dev.rekindle.testing.SnapshotStatus;
 
-/** What the reader says of a snapshot against what etcd said. */
+/** Compares the reader's status and HashKV with etcd's. */
 record SaidAlike(PreparedSnapshot snapshot) {
     private static final long ROWS_BUDGET = 64L << 20;
 
-    /** Of whatever version the snapshot is: up to 3.5 there is no such command, and that of 3.6 panics on a store with leases. */
+    /** Always 3.7: up to 3.5 there is no hashkv command, and in 3.6 it panics on a store with leases. */
     private static final Etcdutl OFFLINE = Etcdutl.of(EtcdVersion.V3_7);
 
     void compare(Findings findings) {
@@ -24,7 +24,9 @@ record SaidAlike(PreparedSnapshot snapshot) {
         findings.equal(Aspect.HASH_KV, this::assertSameHashKv);
     }
 
-    /** In the terms of the tool of the snapshot's own version: 3.6 began to count live keys and to print the storage version. */
+    /**
+     * Compares with the tool of the snapshot's version. Since 3.6 it counts live keys and prints the storage version.
+     */
     private void assertSameStatus() throws Exception {
         try (var file = SnapshotFile.open(snapshot.file())) {
             var options = ScanOptions.snapshot().trailer(TrailerPolicy.OPTIONAL).collectingRows(ROWS_BUDGET);

@@ -13,11 +13,10 @@ import java.util.TreeMap;
 import java.util.zip.CRC32C;
 
 /**
- * What etcd takes from a member's {@code .snap} file.
+ * The parts of a member's {@code .snap} file that etcd uses.
  *
- * @param name of the file
  * @param metadata index, term and configuration, as text
- * @param v2store path to value of every file of the v2 store; its directories, indexes and history of events are of no consequence
+ * @param v2store the v2 store's values by path; its directories, indexes and event history do not matter
  */
 record SnapText(String name, String metadata, SortedMap<String, JsonNode> v2store) {
     private static final ObjectMapper JSON = new ObjectMapper();

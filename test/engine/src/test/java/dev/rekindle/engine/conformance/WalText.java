@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.zip.CRC32C;
 
-/** The records of a member's write-ahead log as text, one line each, with framing and checksums proved on the way (etcd server/storage/wal/decoder.go). */
+/**
+ * Renders a member's WAL as one line per record, and verifies framing and checksums (etcd
+ * server/storage/wal/decoder.go).
+ */
 final class WalText {
     private static final long LENGTH = 0x00ff_ffff_ffff_ffffL;
     private static final ProtoText.Reader TEXT = bytes -> new String(bytes, StandardCharsets.UTF_8);

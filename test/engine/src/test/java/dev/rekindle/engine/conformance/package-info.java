@@ -1,4 +1,4 @@
-/** What Rekindle says and makes of a snapshot against what etcd's own tools of every version say and make of it. */
+/** Compares how Rekindle and each version of etcd's tools read and restore snapshots. */
 @NullMarked
 package dev.rekindle.engine.conformance;
 

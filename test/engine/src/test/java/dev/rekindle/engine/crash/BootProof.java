@@ -10,14 +10,16 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * Boots a real etcd on a copy of a data directory and says how it fares. The directory itself is not touched. Safe for several threads.
+ * Starts a real etcd on a copy of a data directory and classifies the result. Thread-safe.
  *
- * @param origin what the etcd must hold; its version is the one that is booted
+ * @param origin the expected data and the etcd version to start
  */
 record BootProof(Origin origin) {
     private static final Duration LEASE = Duration.ofMinutes(5);
 
-    /** Waits {@code patience} for it to serve: alone, and with the short election below, an etcd needs a fraction of a second. */
+    /**
+     * Starts etcd and waits for it to serve. A single member with a short election timeout needs less than a second.
+     */
     Boot boot(Path dataDir, Duration patience) throws IOException {
         var work = Files.createTempDirectory("rekindle-boot");
         try {
@@ -34,7 +36,7 @@ record BootProof(Origin origin) {
         }
     }
 
-    /** As a cluster's owner would start it: without etcd's own checks of what it finds, which are off by default. */
+    /** Starts etcd as in production, without its optional self-checks. */
     private EtcdProcess launch(Path dataDir) {
         return EtcdProcess.of(origin.version())
                 .dataDir(dataDir)

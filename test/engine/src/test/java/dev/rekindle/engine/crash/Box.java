@@ -5,34 +5,32 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A directory that one run may change, and nothing outside of it.
+ * The only directory that a run may change.
  *
- * @param root absolute and free of symbolic links, because strace matches paths to the letter
+ * @param root absolute and without symbolic links, because strace matches paths literally
  */
 public record Box(Path root) {
-    /** The member that every run restores; nobody ever connects to its peer URL. */
+    /** The member that every run restores. Nothing connects to its peer URL. */
     static final String MEMBER_NAME = "m1";
 
     static final String PEER_URL = "http://127.0.0.1:2380";
     static final String INITIAL_CLUSTER = MEMBER_NAME + "=" + PEER_URL;
     static final String TOKEN = "crash-suite";
 
-    /** The data directory that the restore is to fill. */
     public Path dataDir() {
         return root.resolve("data");
     }
 
-    /** What etcd boots from: complete, or absent, or the old one. */
+    /** Returns the member directory, which must be complete, absent or unchanged. */
     public Path member() {
         return dataDir().resolve("member");
     }
 
-    /** Where a run may put what it has to say at its end. */
     public Path terminationLog() {
         return root.resolve("termination-log");
     }
 
-    /** How many unfinished restores lie around. */
+    /** Counts the staging directories. */
     long stagings() throws IOException {
         var ours = dataDir().resolve(".rekindle");
         if (!Files.isDirectory(ours)) {

@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What one traced run did to its box, in order.
+ * The system calls of one traced run in its sandbox, in order.
  *
- * @param calls every traced call on a path in the box, the ones that only read included: strace counts those too
+ * @param calls includes read-only calls, because strace counts them too
  */
 record Census(Map<Point, TracedCall> calls) {
     /** Reads the logs that {@code strace -ff} wrote into a directory, one per thread, and puts them in order of time. */
@@ -36,7 +36,7 @@ record Census(Map<Point, TracedCall> calls) {
         return new Census(calls);
     }
 
-    /** The points before which the process can die and leave another state than after them. */
+    /** Returns the calls that change the disk. */
     List<Point> changes() {
         return calls.entrySet().stream()
                 .filter(entry -> entry.getValue().effect() == TracedCall.Effect.CHANGES)
@@ -44,7 +44,7 @@ record Census(Map<Point, TracedCall> calls) {
                 .toList();
     }
 
-    /** The call at which the run was killed, if it was. */
+    /** Returns the call at which the run was killed, if any. */
     Optional<Point> interrupted() {
         return calls.entrySet().stream()
                 .filter(entry -> !entry.getValue().completed())

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * {@code target/crash-report.md}: one line per sweep, ours and its peers' side by side. Each sweep leaves its line in a file of its own,
- * so that suites which run apart still make one table; the table is written anew after each.
+ * Writes {@code target/crash-report.md}, with one row per sweep. Each row has its own file, so that separately run
+ * suites still produce one table.
  */
 final class CrashReport {
     private static final Path TARGET = Path.of("target");

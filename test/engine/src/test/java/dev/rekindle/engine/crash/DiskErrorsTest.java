@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A disk that fails: at calls that change it (at every single one in {@code hack/soak}), by being full, by being read-only. */
+/** Tests failing system calls (all of them in {@code hack/soak}), full volumes and read-only volumes. */
 class DiskErrorsTest {
     private static final int ENVIRONMENT = 10;
     private static final int PAGE = 4096;
@@ -41,7 +41,7 @@ class DiskErrorsTest {
 
     @ParameterizedTest
     @EnumSource(names = {"ENOSPC", "EIO", "EROFS"})
-    void saysWhatFailedAndLeavesTheVolumeAsItWas(Fault fault) throws IOException {
+    void reportsErrorAndRecoversAtSampledCalls(Fault fault) throws IOException {
         try (var scene = scene(Situation.EMPTY)) {
             assertKept(scene, fault, Sample.oneIn(8, FAULTS.indexOf(fault)));
         }
@@ -50,7 +50,7 @@ class DiskErrorsTest {
     @Tag("soak")
     @ParameterizedTest
     @EnumSource(names = {"ENOSPC", "EIO", "EROFS"})
-    void saysWhatFailedWhereverItFails(Fault fault) throws IOException {
+    void reportsErrorAndRecoversAtEveryCall(Fault fault) throws IOException {
         try (var scene = scene(Situation.EMPTY)) {
             assertKept(scene, fault, Sample.ALL);
         }
@@ -59,15 +59,15 @@ class DiskErrorsTest {
     @Tag("soak")
     @ParameterizedTest
     @EnumSource(names = {"ENOSPC", "EIO", "EROFS"})
-    void saysWhatFailedAndKeepsTheOldData(Fault fault) throws IOException {
+    void reportsErrorAndKeepsOldData(Fault fault) throws IOException {
         try (var scene = scene(Situation.holding(OldMember.make(EtcdVersion.V3_6, work.resolve("old"))))) {
             assertKept(scene, fault, Sample.ALL);
         }
     }
 
-    /** The kernel hands out what is left of the room and then fails: the real short write. */
+    /** The kernel writes as much as fits and then fails, which produces a real short write. */
     @Test
-    void survivesWritesThatAreCutShort() throws IOException {
+    void recoversFromShortWrites() throws IOException {
         try (var scene = scene(Situation.EMPTY)) {
             var volume = new FullVolume(scene);
             var limits = volume.fileSizes().stream()
@@ -83,7 +83,7 @@ class DiskErrorsTest {
     }
 
     @Test
-    void saysThatTheVolumeIsFullAndCompletesOnceItHasGrown() throws IOException {
+    void reportsFullVolumeAndRecovers() throws IOException {
         try (var scene = scene(Situation.EMPTY)) {
             var volume = new FullVolume(scene);
             long needed =
@@ -104,7 +104,7 @@ class DiskErrorsTest {
     }
 
     @Test
-    void saysThatTheVolumeIsReadOnlyAndCompletesOnceItIsNot() throws IOException {
+    void reportsReadOnlyVolumeAndRecovers() throws IOException {
         try (var scene = scene(Situation.EMPTY)) {
             var tally = tally(scene, "read-only mount", List.of(new FullVolume(scene).readOnly()));
 
@@ -127,11 +127,14 @@ class DiskErrorsTest {
                         .filter(run ->
                                 tidyingUp(scene).noneMatch(point -> run.where().endsWith(point.toString())))
                         .toList())
-                .as("runs that took a failed fsync for a success")
+                .as("runs that ignored a failed fsync")
                 .isEmpty();
     }
 
-    /** What comes after the lock was let go: the restored member is durable by then, and only an empty directory is at stake. */
+    /**
+     * Returns the calls from the lock's release onwards. The member is durable by then, so they only affect an empty
+     * directory.
+     */
     private static Stream<Point> tidyingUp(Scene scene) {
         return scene.points().stream()
                 .dropWhile(point ->

@@ -4,12 +4,7 @@ import dev.rekindle.engine.Origin;
 import dev.rekindle.testing.Command;
 import dev.rekindle.testing.EtcdVersion;
 
-/**
- * etcd's own restore, the peer to compare with: etcdutl, or for 3.4 the etcdctl that did its work.
- *
- * @param version of the tool
- * @param origin the snapshot that it restores
- */
+/** etcd's own restore, for comparison: etcdutl, or etcdctl for 3.4. */
 record EtcdutlSubject(EtcdVersion version, Origin origin) implements Subject {
     @Override
     public String name() {

@@ -2,17 +2,20 @@ package dev.rekindle.engine.crash;
 
 import java.util.List;
 
-/** What happens to a run at a point, instead of the system call. */
+/** A fault to inject at a system call. */
 public enum Fault {
     /** The process dies before the call. */
     KILL("signal=SIGKILL", Duration.ONCE),
-    /** The process dies after the call: this signal's default is to end a process, and neither a JVM nor the kernel lets it cut the call short. */
+    /**
+     * The process dies after the call. This signal terminates by default, and neither the JVM nor the kernel lets it
+     * interrupt the call.
+     */
     DIE_AFTER("signal=SIGSTKFLT", Duration.ONCE),
     /** The volume is full from here on. */
     ENOSPC("error=ENOSPC", Duration.FROM_HERE_ON),
-    /** The device fails this one call; later ones succeed. For fsync the classic trap: the retry says that all is well. */
+    /** Only this call fails. For fsync, a retry would falsely report success. */
     EIO("error=EIO", Duration.ONCE),
-    /** The kernel has made the volume read-only, as it does after an error of the device. */
+    /** The kernel has remounted the volume read-only, as it does after a device error. */
     EROFS("error=EROFS", Duration.FROM_HERE_ON);
 
     private static final List<String> ALLOCATING =
@@ -26,17 +29,19 @@ public enum Fault {
         this.duration = duration;
     }
 
-    /** strace's expression for this fault at a point's ordinal, see "Syscall tampering" in strace(1). */
+    /** Returns strace's expression for this fault; see "Syscall tampering" in strace(1). */
     String at(Point point) {
         return "inject=%s:%s:when=%d%s".formatted(point.syscall(), injection, point.ordinal(), duration.suffix);
     }
 
-    /** Whether the process is sent a signal; otherwise its call returns an error. */
+    /** Returns whether the fault is a signal instead of an error code. */
     boolean isSignal() {
         return injection.startsWith("signal=");
     }
 
-    /** Whether a real disk can fail this call in this way: a full one still deletes and changes modes. */
+    /**
+     * Returns whether a real disk can fail this way at this call. A full disk still allows deletions and mode changes.
+     */
     boolean canHappenAt(Point point) {
         return this != ENOSPC || ALLOCATING.stream().anyMatch(point.syscall()::contains);
     }

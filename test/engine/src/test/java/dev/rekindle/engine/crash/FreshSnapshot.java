@@ -8,19 +8,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Random;
 
-/** A snapshot of an etcd that was filled for the purpose. */
+/** Creates snapshots of a newly filled etcd. */
 final class FreshSnapshot {
     private FreshSnapshot() {}
 
     /**
-     * Makes one of some ten pages in {@code directory}, which is created where it does not exist: enough for every step of a restore, little enough
-     * to restore it hundreds of times.
+     * Creates a small snapshot that exercises every restore step and is fast enough for
+     * hundreds of runs. Creates {@code directory} if needed.
      */
     static Origin make(EtcdVersion version, Path directory) throws IOException {
         return make(version, directory, 300, 10);
     }
 
-    /** The same with so many keys and values of so many bytes. */
+    /** Creates a snapshot with the given key count and value size. */
     static Origin make(EtcdVersion version, Path directory, int keys, int valueSize) throws IOException {
         Files.createDirectories(directory);
         var random = new Random(keys);

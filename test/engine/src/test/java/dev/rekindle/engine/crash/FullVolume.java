@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.LongStream;
 
-/** Restores onto volumes that are really too small, or really read-only, and then again once a person has mended that. */
+/** Restores to real volumes that are too small or read-only, then fixes the volume and retries. */
 final class FullVolume {
     private static final long PLENTY = 256L << 20;
 
@@ -19,16 +19,18 @@ final class FullVolume {
         this.scene = scene;
     }
 
-    /** One restore for each amount of free bytes; a tmpfs hands out whole pages, and cuts a write short where they end. */
+    /**
+     * Runs one restore per amount of free space. tmpfs allocates whole pages and does a short write when they run out.
+     */
     List<Outcome> withFreeBytes(LongStream amounts) throws IOException {
         return Sweep.all(amounts.mapToObj(free -> (Callable<Outcome>) () -> full(free)));
     }
 
-    /** One restore for each limit on the length of a file, at which the kernel cuts a write short and then fails with EFBIG. */
+    /** Runs one restore per file size limit. At the limit the kernel does a short write and then fails with EFBIG. */
     List<Outcome> withFilesUpTo(LongStream limits) throws IOException {
         return Sweep.all(limits.mapToObj(limit -> (Callable<Outcome>) () -> {
             var box = scene.fresh();
-            // Its output goes through a pipe: the file behind it would be limited too.
+            // Pipe the output, because the limit would also apply to an output file.
             var limited =
                     List.of("bash", "-c", "set -o pipefail; prlimit --fsize=" + limit + " -- \"$@\" | cat", "bash");
             var run = scene.subject().restoreInto(box).under(limited).run();
@@ -36,7 +38,7 @@ final class FullVolume {
         }));
     }
 
-    /** A restore onto a volume that is mounted read-only. */
+    /** Restores to a read-only mount. */
     Outcome readOnly() throws IOException {
         var box = scene.fresh();
         try (var mount = PrivateMount.readOnly(box.root())) {
@@ -45,7 +47,7 @@ final class FullVolume {
         }
     }
 
-    /** How many bytes the files of a restored member have. */
+    /** Returns the file sizes of a restored member. */
     List<Long> fileSizes() throws IOException {
         var box = scene.fresh();
         scene.subject().restoreInto(box).run().orFail();

@@ -10,11 +10,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
- * Says what a run left behind. Knows the member directory before the restore and the one that an undisturbed restore makes; boots each
- * distinct tree that might be booted once, because equal trees boot equally.
+ * Classifies the state after a run by comparing the member directory with the old data and with a fault-free restore.
+ * Boots each distinct directory tree only once.
  */
 final class Judge {
-    /** On a busy machine a sound member must not be taken for a broken one; of a broken one a few seconds say enough. */
+    /** A valid member gets a long timeout for busy machines. A few seconds are enough for a broken one. */
     private static final Duration PATIENCE_WITH_THE_GOOD = Duration.ofSeconds(60);
 
     private static final Duration PATIENCE_WITH_THE_REST = Duration.ofSeconds(3);
@@ -32,7 +32,7 @@ final class Judge {
         this.proof = proof;
     }
 
-    /** Looks at a box; boots what is there unless it is nothing or the old data. */
+    /** Inspects a sandbox, and boots its member unless that is absent or the old data. */
     Remains look(Box box) throws IOException {
         var member = Tree.read(box.member(), varies);
         var visible = visible(member);
@@ -42,7 +42,7 @@ final class Judge {
         return new Remains(visible, box.stagings(), copiesOfOldData(box), digest, boot);
     }
 
-    /** How many distinct trees were booted so far. */
+    /** Returns the number of distinct trees booted so far. */
     int booted() {
         return boots.size();
     }

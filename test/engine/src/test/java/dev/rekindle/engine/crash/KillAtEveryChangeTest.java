@@ -14,7 +14,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** SIGKILL before system calls that change the disk, then the same command again; before every single one in {@code hack/soak}. */
+/**
+ * Sends SIGKILL before system calls that change the disk (all of them in {@code hack/soak}), then reruns the command.
+ */
 class KillAtEveryChangeTest {
     private static final int SAMPLED = 8;
     private static final int ASTRAY = 3;
@@ -32,32 +34,32 @@ class KillAtEveryChangeTest {
     }
 
     @Test
-    void leavesNothingOrEverythingOnAnEmptyVolume() throws IOException {
+    void isAtomicOnEmptyVolume() throws IOException {
         sweep(restoreLocalize, Situation.EMPTY, Sample.oneIn(8));
     }
 
     @Test
-    void leavesTheOldDataOrTheNewOnAVolumeThatSurvived() throws IOException {
+    void isAtomicOverOldData() throws IOException {
         sweep(restoreLocalize, survived(), Sample.oneIn(8, 1));
     }
 
-    /** Two renames instead of one: between them there is no member, and the next run puts one there. */
+    /** Without an atomic swap there is no member between the two renames. The next run completes the restore. */
     @Test
-    void leavesTheOldDataOrNothingOrTheNewWhereNamesCannotBeSwapped() throws IOException {
+    void recoversWithoutAtomicSwap() throws IOException {
         sweep(restoreLocalize.withoutExchange(), survived(), Sample.oneIn(8, 2));
     }
 
     @Tag("soak")
     @Test
-    void keepsItsPromiseAtEachAndEveryOne() throws IOException {
+    void recoversFromKillAtEveryChange() throws IOException {
         sweep(restoreLocalize, Situation.EMPTY, Sample.ALL);
         sweep(restoreLocalize, survived(), Sample.ALL);
         sweep(restoreLocalize.withoutExchange(), survived(), Sample.ALL);
     }
 
     /**
-     * strace counts calls per thread, so that a kill that was meant for one point may strike another. Where all points are taken each is reached by some
-     * kill; of a sample a few may be missed for others.
+     * strace counts calls per thread, so a kill may hit a different point than intended. A full sweep still reaches
+     * every point, but a sample may miss a few.
      */
     private void sweep(Subject subject, Situation situation, Sample sample) throws IOException {
         try (var scene = Scene.of(subject, situation, new BootProof(origin))) {
@@ -75,42 +77,42 @@ class KillAtEveryChangeTest {
         return Situation.holding(OldMember.make(EtcdVersion.V3_6, work.resolve("old")));
     }
 
-    /** The proof that this suite would notice. */
+    /** Shows that this suite detects a non-atomic restore. */
     @Test
-    void noticesWhatEtcdutlLeaves() throws IOException {
+    void detectsPartialRestoreByEtcdutl() throws IOException {
         try (var scene = peer(origin)) {
             var outcomes = Sweep.sample(scene, SAMPLED);
             var tally = scene.tally("SIGKILL before every " + SAMPLED + "th change", outcomes.size(), outcomes);
 
             assertThat(tally.left(Visible.PARTIAL))
-                    .as("half-made members at the final path")
+                    .as("partial members at the final path")
                     .isPositive();
-            assertThat(tally.wedges()).as("refusals that only a person can end").isPositive();
+            assertThat(tally.wedges()).as("restores that need manual cleanup").isPositive();
         }
     }
 
-    /** The peer, side by side. */
+    /** Runs the same sweep on etcdutl for comparison. */
     @Tag("soak")
     @Test
-    void findsTheStatesFromWhichEtcdutlNeverRecovers() throws IOException {
+    void findsUnrecoverableEtcdutlStates() throws IOException {
         var tally = sweepEtcdutl(origin);
 
         assertThat(tally.left(Visible.PARTIAL))
-                .as("half-made members at the final path")
+                .as("partial members at the final path")
                 .isPositive();
-        assertThat(tally.wedges()).as("refusals that only a person can end").isPositive();
+        assertThat(tally.wedges()).as("restores that need manual cleanup").isPositive();
         assertThat(tally.partial(Boot.HANGS))
-                .as("half-made members on which etcd hangs")
+                .as("partial members on which etcd hangs")
                 .isPositive();
     }
 
     @Tag("soak")
     @ParameterizedTest
     @EnumSource(names = "V3_6", mode = EnumSource.Mode.EXCLUDE)
-    void findsTheStatesFromWhichEtcdutlNeverRecovers(EtcdVersion version) throws IOException {
+    void findsUnrecoverableEtcdutlStates(EtcdVersion version) throws IOException {
         var tally = sweepEtcdutl(FreshSnapshot.make(version, work.resolve("of " + version)));
 
-        assertThat(tally.wedges()).as("refusals that only a person can end").isPositive();
+        assertThat(tally.wedges()).as("restores that need manual cleanup").isPositive();
     }
 
     private static Tally sweepEtcdutl(Origin origin) throws IOException {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.TempDir;
 
-/** SIGKILL whenever it comes, once or several times in a row, then the same command again. */
+/** Sends SIGKILL at random times, once or repeatedly, then reruns the command. */
 @TestInstance(Lifecycle.PER_CLASS)
 class KillAtRandomInstantsTest {
     private static final long SEED = 20_261_121;
@@ -32,12 +32,12 @@ class KillAtRandomInstantsTest {
     }
 
     @Test
-    void recoversFromAKillAtAnyInstant() throws IOException {
+    void recoversFromRandomKill() throws IOException {
         kill(Situation.EMPTY, 15, 1, Sample.oneIn(5));
     }
 
     @Test
-    void recoversFromAKillDuringTheRecoveryToo() throws IOException {
+    void recoversFromKillDuringRecovery() throws IOException {
         kill(oldData(), 15, 2, Sample.oneIn(5));
     }
 
@@ -51,15 +51,15 @@ class KillAtRandomInstantsTest {
         assertSpread(kill(oldData, 200, 3, Sample.ALL));
     }
 
-    /** The peer: what E5 of the reliability page saw. */
+    /** Runs the same kills on etcdutl for comparison. */
     @Tag("soak")
     @Test
-    void findsThatEtcdutlIsLeftHalfDone() throws IOException {
+    void detectsStuckEtcdutlRestores() throws IOException {
         try (var scene =
                 Scene.of(new EtcdutlSubject(EtcdVersion.V3_6, origin), Situation.EMPTY, new BootProof(origin))) {
             var tally = sweep(scene, 15, 1, Sample.ALL);
 
-            assertThat(tally.wedges()).as("refusals that only a person can end").isPositive();
+            assertThat(tally.wedges()).as("restores that need manual cleanup").isPositive();
         }
     }
 

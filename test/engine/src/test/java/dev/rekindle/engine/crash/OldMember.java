@@ -9,11 +9,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 
-/** A stopped member with data of its own. */
+/** Creates the data directory of a stopped member. */
 final class OldMember {
     private OldMember() {}
 
-    /** Makes one in a directory that does not exist yet. */
+    /** @param dataDir must not exist */
     static Path make(EtcdVersion version, Path dataDir) throws IOException {
         try (var etcd = EtcdProcess.of(version).dataDir(dataDir).start()) {
             etcd.api().put("from", "before the disaster");
@@ -23,7 +23,10 @@ final class OldMember {
         return dataDir;
     }
 
-    /** etcd reserves 64 MB for each segment, and one segment ahead: hundreds of copies of that would test the disk, not the restore. */
+    /**
+     * Truncates the WAL. etcd preallocates 64 MB per segment plus a spare segment, which is too slow to copy hundreds
+     * of times.
+     */
     private static void cutPreallocation(Path wal) throws IOException {
         List<Path> files;
         try (var names = Files.list(wal)) {

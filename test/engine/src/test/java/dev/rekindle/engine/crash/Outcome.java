@@ -3,13 +3,13 @@ package dev.rekindle.engine.crash;
 import dev.rekindle.testing.CommandResult;
 
 /**
- * One disturbed run and what came after it.
+ * A run with a fault and the rerun after it.
  *
- * @param where a {@link Point}, or the instant of a kill, in words
- * @param disturbed how the disturbed run ended
- * @param left the state that it left
- * @param again how the clean run after it ended
- * @param end the state after that
+ * @param where describes the {@link Point} or the time of the kill
+ * @param disturbed the result of the run with the fault
+ * @param left the state after the fault
+ * @param again the result of the rerun
+ * @param end the state after the rerun
  */
 record Outcome(String where, CommandResult disturbed, Remains left, CommandResult again, Remains end) {
     Recovery recovery() {
@@ -19,12 +19,12 @@ record Outcome(String where, CommandResult disturbed, Remains left, CommandResul
         return end.visible() == Visible.NEW ? Recovery.DONE : Recovery.FALSE_SUCCESS;
     }
 
-    /** Whether the restore can never be had without a person's help. */
+    /** Returns whether the restore is stuck until a user intervenes. */
     boolean isWedge() {
         return recovery() != Recovery.DONE && end.visible() != Visible.NEW;
     }
 
-    /** Whether the disturbed run claimed success for something that is not the restored data. */
+    /** Returns whether the run with the fault reported success without restoring the data. */
     boolean liedAboutSuccess() {
         return disturbed.exit() == 0 && left.visible() != Visible.NEW;
     }

@@ -3,11 +3,11 @@ package dev.rekindle.engine.crash;
 import java.nio.file.Path;
 
 /**
- * One system call of a run, named so that another run of the same program finds it again.
+ * Identifies a system call across runs of the same program.
  *
  * @param syscall as strace prints it, e.g. {@code pwrite64}
- * @param path the first path under the box among its arguments, relative to the box
- * @param ordinal counts the calls of this name on this path from 1
+ * @param path the first path argument in the sandbox, relative to it
+ * @param ordinal the one-based count of this call on this path
  */
 public record Point(String syscall, Path path, int ordinal) {
     @Override

@@ -5,32 +5,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** What must hold of every disturbed restore, whatever disturbed it (reliability.md §3.6, I1 to I3). */
+/** The invariants of a restore under any fault. */
 final class Promises {
     private Promises() {}
 
-    /** Fails, listing the runs concerned, unless every promise was kept in every run. */
+    /** Asserts every invariant for every run, and lists the runs that violate one. */
     static void assertKept(Tally tally, Situation situation) {
         var outcomes = tally.outcomes();
         var before = situation.oldData().isPresent() ? Visible.OLD : Visible.NOTHING;
 
-        assertThat(outcomes).as("runs that were disturbed").isNotEmpty();
-        none(
-                outcomes,
-                "left something half-made at the final path",
-                run -> run.left().visible() == Visible.PARTIAL);
-        none(outcomes, "claimed success for something else than the restored data", Outcome::liedAboutSuccess);
+        assertThat(outcomes).as("runs with a fault").isNotEmpty();
+        none(outcomes, "left partial data at the final path", run -> run.left().visible() == Visible.PARTIAL);
+        none(outcomes, "claimed success without restoring the data", Outcome::liedAboutSuccess);
         none(outcomes, "did not complete when run again", run -> run.recovery() != Recovery.DONE);
-        none(outcomes, "ended in a member that is not proved", run -> run.end().boot() != Boot.PROVED);
         none(
                 outcomes,
-                "left a complete member that is not proved",
+                "ended in a member that fails verification",
+                run -> run.end().boot() != Boot.PROVED);
+        none(
+                outcomes,
+                "left a complete member that fails verification",
                 run -> run.left().visible() == Visible.NEW && run.left().boot() != Boot.PROVED);
         none(outcomes, "left more than one staging directory", run -> run.left().stagings() > 1);
-        none(
-                outcomes,
-                "did not clear its staging directory away",
-                run -> run.end().stagings() > 0);
+        none(outcomes, "did not delete the staging directory", run -> run.end().stagings() > 0);
         if (before == Visible.OLD) {
             none(
                     outcomes,

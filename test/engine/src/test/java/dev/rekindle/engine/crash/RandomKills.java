@@ -21,8 +21,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
 /**
- * Kills runs at random instants between the first change of the disk and the end, with nothing between us and the kernel. An instant is the processor time that
- * the very run has taken since its first change. So whatever else the machine does, the instants are spread over the whole of the work.
+ * Kills runs at random times between the first disk change and the exit, without strace. Times are measured in the
+ * run's own CPU time, so they cover the whole restore regardless of machine load.
  */
 final class RandomKills {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
@@ -33,7 +33,7 @@ final class RandomKills {
     private final Duration usual;
     private final AtomicInteger late = new AtomicInteger();
 
-    /** Measures an undisturbed run. Equal seeds choose equal shares of its work. */
+    /** Measures a fault-free run. The same seed picks the same fractions of its duration. */
     RandomKills(Scene scene, long seed) throws IOException {
         this.scene = scene;
         this.random = new SplittableRandom(seed);
@@ -41,8 +41,8 @@ final class RandomKills {
     }
 
     /**
-     * Disturbs a sample of so many restores, each killed {@code kills} times in a row before the clean run. No two runs take exactly the same time, so that a few
-     * have ended before they are killed; more than a few, and nothing was tried.
+     * Kills each sampled restore {@code kills} times in a row, then reruns it. Durations vary, so a few runs may finish
+     * before the kill; more than a few fail the test.
      */
     List<Outcome> run(int restores, int kills, Sample sample) throws IOException {
         var instants = new ArrayList<List<Duration>>();
@@ -85,7 +85,7 @@ final class RandomKills {
         }
     }
 
-    /** What an undisturbed run does after its first change. */
+    /** Measures the CPU time of a fault-free run after its first change. */
     private static Duration measure(Scene scene) throws IOException {
         var box = scene.fresh();
         var before = state(box);
@@ -104,12 +104,12 @@ final class RandomKills {
         }
     }
 
-    /** Processor time of a run; none once it has ended. */
+    /** Returns the run's CPU time, or zero after it exits. */
     private static Duration work(RunningCommand running) {
         return running.process().info().totalCpuDuration().orElse(Duration.ZERO);
     }
 
-    /** Looks a thousand times a second. */
+    /** Waits up to one millisecond for the exit. */
     private static boolean hasEnded(RunningCommand running) throws IOException {
         try {
             return running.process().waitFor(1, TimeUnit.MILLISECONDS);
@@ -135,7 +135,7 @@ final class RandomKills {
         }
     }
 
-    /** All paths, and when each was changed last: a run may make anew what an earlier one has left. */
+    /** Lists all paths with their modification times, because a run may recreate a path from an earlier run. */
     private static Set<String> state(Box box) throws IOException {
         try (var paths = Files.walk(box.root())) {
             return paths.map(path -> path + " " + path.toFile().lastModified()).collect(Collectors.toSet());

@@ -1,11 +1,11 @@
 package dev.rekindle.engine.crash;
 
-/** How the same command ends when it is simply run again. */
+/** The result of rerunning the same command. */
 enum Recovery {
-    /** Status 0, and the restored data is there. */
+    /** Exit code 0, and the data is restored. */
     DONE,
-    /** Another status, and nobody but a person can help: a wedge, unless the data was already complete. */
+    /** A non-zero exit code. The restore is stuck unless the data was already complete. */
     REFUSED,
-    /** Status 0, but what is there is not the restored data. */
+    /** Exit code 0, but the data is not restored. */
     FALSE_SUCCESS
 }

@@ -1,13 +1,13 @@
 package dev.rekindle.engine.crash;
 
 /**
- * What a run left in its box.
+ * The state of a sandbox after a run.
  *
  * @param visible the state at the final path
- * @param stagings how many staging directories lie around
- * @param archives how many directories hold exactly the old data, the final path included
- * @param digest of the whole data directory, so that distinct states can be counted
- * @param boot how an etcd fares on it
+ * @param stagings the number of staging directories
+ * @param archives the number of exact copies of the old data, including the final path
+ * @param digest a digest of the data directory, for counting distinct states
+ * @param boot the result of starting etcd on it
  */
 record Remains(Visible visible, long stagings, long archives, String digest, Boot boot) {
     @Override

@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The init container's own program.
+ * The init container's program.
  *
- * @param ticket which allows it to move old data aside
- * @param nativeAccess without which it publishes over old data by two renames instead of one
+ * @param ticket a ticket that allows archiving old data
+ * @param nativeAccess if denied, replacing old data takes two renames instead of one
  */
 record RestoreLocalizeSubject(Path ticket, LocalizeCall.NativeAccess nativeAccess) implements Subject {
     /** Writes the ticket into a directory that does not exist yet. */
@@ -21,7 +21,7 @@ record RestoreLocalizeSubject(Path ticket, LocalizeCall.NativeAccess nativeAcces
         return new RestoreLocalizeSubject(written, LocalizeCall.NativeAccess.ALLOWED);
     }
 
-    /** The same where two names cannot be swapped in one step. */
+    /** Returns a variant without the atomic swap. */
     RestoreLocalizeSubject withoutExchange() {
         return new RestoreLocalizeSubject(ticket, LocalizeCall.NativeAccess.DENIED);
     }

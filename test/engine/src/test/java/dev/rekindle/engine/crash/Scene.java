@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A subject before a volume: everything needed to disturb its restore again and again, each time from the same beginning.
+ * A restore program and an initial volume state, for repeated fault injection.
  *
- * <p>Making a scene runs the subject once under strace without a fault. That run's result is what every later one is compared with;
- * it must boot and prove itself, or the scene is refused.
+ * <p>The constructor runs the program once under strace without a fault. That result is the reference for all later
+ * runs, and it must boot and pass verification.
  */
 final class Scene implements AutoCloseable {
     private final Subject subject;
@@ -50,14 +50,14 @@ final class Scene implements AutoCloseable {
         return situation;
     }
 
-    /** What a sweep over this scene is called in the report. */
+    /** Summarizes a sweep and adds it to the report. */
     Tally tally(String faults, int planned, List<Outcome> outcomes) throws IOException {
         var tally = new Tally(subject.name(), situation.name(), faults, planned, outcomes);
         CrashReport.add(tally);
         return tally;
     }
 
-    /** Every call of an undisturbed run that changes the disk. */
+    /** Returns the calls of a fault-free run that change the disk. */
     List<Point> points() {
         return points;
     }
@@ -70,14 +70,14 @@ final class Scene implements AutoCloseable {
         return subject;
     }
 
-    /** A box as it was before the restore. The caller deletes it. */
+    /** Creates a sandbox in the initial state. The caller deletes it. */
     Box fresh() throws IOException {
         var box = new Box(Files.createDirectory(work.resolve("box-" + boxes.incrementAndGet())));
         situation.prepare(box);
         return box;
     }
 
-    /** Looks at what a disturbed run left, runs the same command undisturbed, looks again, and clears the box away. */
+    /** Inspects the state after a fault, reruns the command, inspects again and deletes the sandbox. */
     Outcome recover(String where, CommandResult disturbed, Box box) throws IOException {
         var left = judge.look(box);
         var again = subject.restoreInto(box).run();

@@ -10,12 +10,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Runs a command under strace, which lists its calls and tampers with one of them.
+ * Runs a command under strace to list its system calls or inject a fault.
  *
- * <p>Three facts about strace 6 shape the arguments, each met in practice: its counters are kept per thread, so a count over all
- * files would be ambiguous in a program with several threads, but a count over one file ({@code -P}) is not as long as one thread
- * writes that file; {@code --seccomp-bpf} spares all other calls the detour, but an injected signal is lost with it; and {@code -ff}
- * writes one log per thread, in which no call is split in two lines.
+ * <p>The arguments work around three properties of strace 6:
+ *
+ * <ul>
+ *   <li>Counters are per thread. A count is unambiguous only for one file ({@code -P}) that one thread writes.
+ *   <li>{@code --seccomp-bpf} speeds up untraced calls, but loses injected signals.
+ *   <li>{@code -ff} writes one log per thread, so no call is split across two lines.
+ * </ul>
  */
 final class Strace {
     /** Every call that can change a file system; the question mark is for those that some architectures lack. */
@@ -31,10 +34,10 @@ final class Strace {
 
     private Strace() {}
 
-    /** How a traced run ended, and what it did. */
+    /** The result and system calls of a traced run. */
     record Traced(CommandResult ending, Census census) {}
 
-    /** Fails with a sentence when strace cannot run here: without it nothing of this suite would be proved. */
+    /** Fails with an explanation if strace is not usable. */
     static void require() {
         CommandResult ending;
         try {
@@ -50,12 +53,12 @@ final class Strace {
         }
     }
 
-    /** An undisturbed run. */
+    /** Runs without a fault. */
     static Traced watch(Command command, Box box) throws IOException {
         return run(command, box, List.of("--seccomp-bpf", "-e", "trace=" + CHANGING_CALLS));
     }
 
-    /** A run with a fault at one point. */
+    /** Runs with a fault at one point. */
     static Traced disturb(Command command, Box box, Point point, Fault fault) throws IOException {
         var options = new ArrayList<>(List.of(
                 "-P", box.root().resolve(point.path()).toString(),

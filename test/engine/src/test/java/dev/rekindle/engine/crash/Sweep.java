@@ -12,20 +12,20 @@ import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Disturbs a scene at each of its points, two runs at a time. */
+/** Injects a fault at each point of a fixture, two runs at a time. */
 final class Sweep {
-    /** The machine's other work goes on; two runs keep two cores busy while one of them waits for its fsync. */
+    /** Two runs keep two cores busy during fsync without starving other work. */
     private static final int AT_A_TIME = 2;
 
-    /** Exit codes above this are 128 and the number of the signal that ended the process. */
+    /** Exit codes above this are 128 + the signal number. */
     private static final int FIRST_SIGNAL = 128;
 
     private Sweep() {}
 
     /**
-     * Kills at every point of a sample. strace counts calls per thread, so a call that comes first in its own thread, but not on its file, cannot be named to
-     * it; such a point is reached by a death right after the change before it. A point that was not reached has no outcome: in a Go program calls
-     * hop between threads, and some stay out of reach.
+     * Kills at every sampled point. strace counts per thread and cannot target a call that is first in its thread but
+     * not on its file, so such a point is reached by dying right after the previous change. Unreached points have no
+     * outcome; in Go programs, calls move between threads and some cannot be reached.
      */
     static List<Outcome> kill(Scene scene, Sample sample) throws IOException {
         var points = scene.points();
@@ -43,7 +43,7 @@ final class Sweep {
         return List.copyOf(outcomes.values());
     }
 
-    /** Kills at every n-th point, as far as it is reached at once: a look at what a program leaves, not a proof. */
+    /** Kills at every n-th point and skips those that the first attempt misses. Not exhaustive. */
     static List<Outcome> sample(Scene scene, int n) throws IOException {
         var points = scene.points();
         return all(IntStream.iterate(n - 1, i -> i < points.size(), i -> i + n)
@@ -54,7 +54,7 @@ final class Sweep {
                 .toList();
     }
 
-    /** Fails with one fault at every point of a sample where it can happen. */
+    /** Injects an error at every sampled point at which it is possible. */
     static List<Outcome> fail(Scene scene, Fault fault, Sample sample) throws IOException {
         var possible = scene.points().stream().filter(fault::canHappenAt).toList();
         return all(sample.of(possible).stream().map(point -> (Callable<Outcome>) () -> {

@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What came of one sweep, counted.
+ * The summary of one sweep.
  *
- * @param subject which program
- * @param situation what lay on the volume
- * @param faults what was done to it
- * @param planned how many runs were to be disturbed
- * @param outcomes one for each run that was
+ * @param subject the program
+ * @param situation the initial volume state
+ * @param faults the injected faults
+ * @param planned the number of planned runs
+ * @param outcomes one per actual run
  */
 record Tally(String subject, String situation, String faults, int planned, List<Outcome> outcomes) {
     static final String HEADER = """
@@ -36,7 +36,7 @@ record Tally(String subject, String situation, String faults, int planned, List<
                 .count();
     }
 
-    /** Runs that left something partial on which an etcd fares like this. */
+    /** Counts the runs that left partial data with this boot result. */
     long partial(Boot boot) {
         return outcomes.stream()
                 .filter(outcome -> outcome.left().visible() == Visible.PARTIAL
@@ -67,7 +67,7 @@ record Tally(String subject, String situation, String faults, int planned, List<
                 .orElse(0);
     }
 
-    /** One line of the table under {@link #HEADER}. */
+    /** Formats a row for {@link #HEADER}. */
     String row() {
         var reached = outcomes.size() == planned ? "" : " of " + planned;
         return String.format(

@@ -46,7 +46,7 @@ record TracedCall(String seconds, String syscall, Path path, Effect effect, bool
         return Optional.empty();
     }
 
-    /** Opening changes the disk only when it may create or truncate; every other call that is traced is traced because it changes. */
+    /** Classifies a call. An open changes the disk only if it may create or truncate; all other traced calls do. */
     private static Effect effect(String syscall, String arguments) {
         var opens = syscall.startsWith("open");
         return opens && !arguments.contains("O_CREAT") && !arguments.contains("O_TRUNC")

@@ -24,9 +24,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that a directory holds, by content: equal trees have equal names, kinds, modes and bytes.
+ * The contents of a directory. Equal trees have the same names, file types, modes and bytes.
  *
- * @param entries by path relative to the root, which is itself the empty path; empty when there is no such directory
+ * @param entries by relative path, with the empty path for the root; empty if the directory does not exist
  */
 record Tree(SortedMap<Path, String> entries) {
     /** Reads a directory; a file that {@code varies} counts by its name and mode only. */
@@ -46,7 +46,7 @@ record Tree(SortedMap<Path, String> entries) {
         return entries.isEmpty();
     }
 
-    /** Stands for the whole tree in sets and reports: 64 hexadecimal digits. */
+    /** Returns the SHA-256 of the whole tree in hexadecimal. */
     String digest() {
         var digest = sha256();
         entries.forEach((path, entry) -> digest.update((path + "\0" + entry + "\n").getBytes(StandardCharsets.UTF_8)));
@@ -62,7 +62,7 @@ record Tree(SortedMap<Path, String> entries) {
         }
     }
 
-    /** Deletes a directory with all that is in it; nothing happens where there is none. */
+    /** Deletes a directory recursively, if it exists. */
     static void delete(Path root) throws IOException {
         if (Files.exists(root, LinkOption.NOFOLLOW_LINKS)) {
             Files.walkFileTree(root, new Eraser());

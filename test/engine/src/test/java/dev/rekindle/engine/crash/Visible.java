@@ -8,6 +8,6 @@ enum Visible {
     OLD,
     /** The restored data, equal in every byte to that of a run without a fault. */
     NEW,
-    /** Anything else: what must never be seen. */
+    /** Any other state. This must never occur. */
     PARTIAL
 }

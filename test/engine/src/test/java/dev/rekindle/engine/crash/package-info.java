@@ -1,11 +1,10 @@
 /**
- * Kills a restore at every system call that changes the disk, fails every such call, and looks at what is left.
+ * Kills or fails a restore at every system call that changes the disk, and checks the resulting state.
  *
- * <p>A {@link dev.rekindle.engine.crash.Subject} is any program that turns a snapshot into a data directory, ours or another. Its
- * undisturbed run under strace is the {@link dev.rekindle.engine.crash.Census}: the list of {@link dev.rekindle.engine.crash.Point}s.
- * strace then runs it once more for each point and injects a {@link dev.rekindle.engine.crash.Fault} there, so a point is reached
- * deterministically, not by luck. A {@link dev.rekindle.engine.crash.Judge} names the state that is visible afterwards, runs the same
- * command once more without a fault, and judges the end by booting a real etcd on it.
+ * <p>A {@link dev.rekindle.engine.crash.Subject} is a restore program. Its fault-free run under strace produces a
+ * {@link dev.rekindle.engine.crash.Census} with a list of {@link dev.rekindle.engine.crash.Point}s. strace then injects
+ * a {@link dev.rekindle.engine.crash.Fault} at each point, one per run. A {@link dev.rekindle.engine.crash.Judge}
+ * classifies the state after the fault and after a rerun, and boots a real etcd on it.
  */
 @NullMarked
 package dev.rekindle.engine.crash;

@@ -40,8 +40,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A live etcd, backed up into a directory in every encoding; restored by {@code restore-localize} in a process of its own that has neither Tink
- * nor a private key, from a ticket; booted and compared.
+ * Backs up a live etcd in every encoding, restores it from a ticket with a {@code restore-localize} process that has
+ * neither Tink nor a private key, and compares the data.
  */
 class EncodedRoundTripTest {
     private static final EtcdVersion VERSION = EtcdVersion.V3_6;
@@ -62,7 +62,7 @@ class EncodedRoundTripTest {
 
     @ParameterizedTest
     @MethodSource("encodings")
-    void givesBackEveryKeyAndEveryHash(ObjectEncoding encoding) throws Exception {
+    void restoresEveryKeyAndHash(ObjectEncoding encoding) throws Exception {
         Path store = Files.createDirectory(work.resolve("store"));
         BackupKeys keys = BackupKeys.of(
                         ObjectPrefix.ROOT,
@@ -74,7 +74,7 @@ class EncodedRoundTripTest {
         ExpectedKeyspace expected;
         try (var etcd = EtcdProcess.of(VERSION).start()) {
             Workload.on(etcd.api(), 11).run(300, Workload.Compactions.SOME);
-            // Several segments and members.
+            // Enough data for several encryption segments and gzip members.
             for (int i = 0; i < 6; i++) {
                 etcd.api().put("large" + i, noise(600_000, i));
             }

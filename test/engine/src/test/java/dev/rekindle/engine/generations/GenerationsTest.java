@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A restored etcd is an ordinary one: three times in a row it is written to, compacted, backed up, lost, and restored in every way. */
+/** Writes, compacts, backs up and restores an etcd three times in a row, with every restore method. */
 @Execution(ExecutionMode.CONCURRENT)
 class GenerationsTest {
     private static final int DEPTH = 3;
@@ -24,7 +24,7 @@ class GenerationsTest {
 
     @ParameterizedTest(name = "{0}, members: {1}, {2}")
     @MethodSource("some")
-    void everyKeyComesBack(EtcdVersion version, int members, List<RestoreMethod> methods, @TempDir Path work)
+    void restoresEveryKey(EtcdVersion version, int members, List<RestoreMethod> methods, @TempDir Path work)
             throws Exception {
         restore(version, members, methods, work);
     }
@@ -32,7 +32,7 @@ class GenerationsTest {
     @Tag("soak")
     @ParameterizedTest(name = "{0}, members: {1}, {2}")
     @MethodSource("all")
-    void everyKeyComesBackInEveryOrder(
+    void restoresEveryKeyForEverySequence(
             EtcdVersion version, int members, List<RestoreMethod> methods, @TempDir Path work) throws Exception {
         restore(version, members, methods, work);
     }
@@ -42,7 +42,7 @@ class GenerationsTest {
         TABLE.write();
     }
 
-    /** Each method once. */
+    /** Covers each method once. */
     static Stream<Arguments> some() {
         return Stream.of(
                 arguments(
@@ -55,14 +55,14 @@ class GenerationsTest {
                         List.of(RestoreMethod.ROLLED_BACK, RestoreMethod.IN_PLACE, RestoreMethod.NEW)));
     }
 
-    /** Every order of methods, for one member and for three. */
+    /** Covers every sequence of methods, with one and three members. */
     static Stream<Arguments> all() {
         return Stream.of(1, 3)
                 .flatMap(members ->
                         orders(DEPTH).stream().map(order -> arguments(version(members, order), members, order)));
     }
 
-    /** The versions of etcd take turns, so that each meets every method in every place. */
+    /** Rotates etcd versions so that each gets every method at every position. */
     private static EtcdVersion version(int members, List<RestoreMethod> order) {
         EtcdVersion[] versions = EtcdVersion.values();
         return versions[

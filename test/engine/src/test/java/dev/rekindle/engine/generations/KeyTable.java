@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.ConcurrentSkipListMap;
 
-/** For each way to restore: how often it was tried, how many keys had to be there, and how many were. Filled by several tests at once. */
+/** Counts restores, expected keys and found keys per restore method. Thread-safe. */
 final class KeyTable {
     private final ConcurrentSkipListMap<String, Row> rows = new ConcurrentSkipListMap<>();
 
@@ -19,7 +19,7 @@ final class KeyTable {
         rows.merge(members + " | " + method.cells(), new Row(1, expected, found), Row::plus);
     }
 
-    /** Prints it, and writes it to {@code target/generations.md}. */
+    /** Prints the table and writes it to {@code target/generations.md}. */
     void write() throws IOException {
         var table = new StringBuilder("""
                 | members | restored into | revision raised by | restores | keys expected | keys found |

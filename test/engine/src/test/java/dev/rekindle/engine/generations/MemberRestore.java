@@ -27,7 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Gives the stopped members of a cluster other data by one method. */
+/** Restores the stopped members of a cluster with one method. */
 final class MemberRestore {
     private final EtcdCluster cluster;
     private final ClusterPlan plan;
@@ -36,7 +36,7 @@ final class MemberRestore {
     private final RestoreMethod method;
     private final Etcdutl etcdutl;
 
-    /** @param scratch does not exist yet; its name is the restore's */
+    /** @param scratch must not exist; its name is the restore token */
     MemberRestore(EtcdCluster cluster, Path scratch, SavedSnapshot backup, RestoreMethod method) {
         this.cluster = cluster;
         this.plan = cluster.plan().withToken(scratch.getFileName().toString());
@@ -44,11 +44,11 @@ final class MemberRestore {
         this.backup = backup;
         this.method = method;
         EtcdVersion version = cluster.member(0).version();
-        // The tool of 3.4 can neither raise a revision nor write the new members into the database.
+        // The 3.4 tool can neither bump the revision nor write the new members to the database.
         this.etcdutl = Etcdutl.of(version.atLeast(EtcdVersion.V3_5) ? version : EtcdVersion.V3_5);
     }
 
-    /** Does it; returns what HashKV has to say where the revision is raised. */
+    /** Runs the restore. Returns the expected HashKV if the revision was bumped. */
     Optional<KvHash> run() throws Exception {
         Files.createDirectory(scratch);
         for (EtcdProcess etcd : cluster.members()) {
@@ -89,7 +89,7 @@ final class MemberRestore {
                 .isInstanceOf(RollbackResult.MovedBack.class);
     }
 
-    /** The restored database is what etcdutl makes of the same backup. */
+    /** Asserts that the restored database matches etcdutl's restore of the same backup. */
     private Optional<KvHash> compare(EtcdProcess etcd) throws Exception {
         Path ours = etcd.database();
         Path theirs = scratch.resolve("etcdutl");

@@ -10,14 +10,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A backup is restored into a cluster of another kind than it was taken of: with the next minor version of etcd, or with more or fewer members. */
+/** Restores a backup to a cluster with the next minor etcd version or a different size. */
 class OtherClusterTest {
     private static final List<Change> UPGRADES = List.of(
             new Change(EtcdVersion.V3_4, 1, EtcdVersion.V3_5, 1),
             new Change(EtcdVersion.V3_5, 1, EtcdVersion.V3_6, 1),
             new Change(EtcdVersion.V3_6, 1, EtcdVersion.V3_7, 1));
 
-    /** Who is backed up, and who takes its place. */
+    /** The source and target clusters. */
     record Change(EtcdVersion version, int members, EtcdVersion nextVersion, int nextMembers) {
         @Override
         public String toString() {
@@ -27,18 +27,18 @@ class OtherClusterTest {
 
     @ParameterizedTest
     @MethodSource("some")
-    void everyKeyComesBack(Change change, @TempDir Path work) throws Exception {
+    void restoresEveryKey(Change change, @TempDir Path work) throws Exception {
         restore(change, work);
     }
 
     @Tag("soak")
     @ParameterizedTest
     @MethodSource("all")
-    void everyKeyComesBackInEachOfThem(Change change, @TempDir Path work) throws Exception {
+    void restoresEveryKeyForEveryChange(Change change, @TempDir Path work) throws Exception {
         restore(change, work);
     }
 
-    /** One of each kind. */
+    /** Samples one upgrade and one size change. */
     static Stream<Change> some() {
         return Stream.concat(
                 Sample.oneIn(3).of(UPGRADES).stream(), Sample.oneIn(3, 1).of(sizes(EtcdVersion.V3_6)).stream());

@@ -2,17 +2,17 @@ package dev.rekindle.engine.generations;
 
 import java.util.OptionalLong;
 
-/** How an etcd comes by its next data. */
+/** A way to restore an etcd. */
 enum RestoreMethod {
     NEW("new directory", "–"),
     NEW_RAISED("new directory", "Rekindle"),
     NEW_BY_ETCDUTL("new directory", "etcdutl"),
     IN_PLACE("in place", "–"),
     IN_PLACE_RAISED("in place", "Rekindle"),
-    /** The old data comes back, with what was written after the backup. */
+    /** The old data is rolled back into place, including writes after the backup. */
     ROLLED_BACK("in place, rolled back", "–");
 
-    /** By how much a revision is raised; etcd's documentation advises this. */
+    /** The revision bump that etcd's documentation recommends. */
     static final long BUMP = 1_000_000_000;
 
     private final String way;
@@ -23,19 +23,18 @@ enum RestoreMethod {
         this.raisedBy = raisedBy;
     }
 
-    /** Whether old data is moved aside on the volume. */
+    /** Returns whether the old data is archived on the volume. */
     boolean isInPlace() {
         return this == IN_PLACE || this == IN_PLACE_RAISED || this == ROLLED_BACK;
     }
 
-    /** By how much the revision is raised. */
     OptionalLong bump() {
         return this == NEW_RAISED || this == NEW_BY_ETCDUTL || this == IN_PLACE_RAISED
                 ? OptionalLong.of(BUMP)
                 : OptionalLong.empty();
     }
 
-    /** As two cells of a table: where the data goes, and who raises the revision. */
+    /** Returns two table cells: the target, and the tool that bumps the revision. */
     String cells() {
         return way + " | " + raisedBy;
     }

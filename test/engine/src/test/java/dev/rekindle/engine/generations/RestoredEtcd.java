@@ -31,7 +31,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 
-/** An etcd that is written to, backed up, lost and restored, as often as one likes. */
+/** An etcd that can be repeatedly filled, backed up and restored. */
 final class RestoredEtcd implements AutoCloseable {
     private static final String AFTER_THE_BACKUP = "written after the backup";
     private static final ConnectionOptions PATIENT =
@@ -50,18 +50,18 @@ final class RestoredEtcd implements AutoCloseable {
         this.table = table;
     }
 
-    /** A new one without data. */
+    /** Starts an empty cluster. */
     static RestoredEtcd start(EtcdVersion version, int members, Path directory, long seed, KeyTable table) {
         EtcdCluster cluster = EtcdCluster.start(
                 version,
                 ClusterPlan.loopback(members),
                 directory.resolve("members"),
-                // One that is alone need not wait for others before it leads.
+                // A single member can use a short election timeout.
                 etcd -> members == 1 ? etcd.flags("--heartbeat-interval=20", "--election-timeout=200") : etcd);
         return new RestoredEtcd(directory, cluster, seed, table);
     }
 
-    /** Writes, backs up, loses what is there, restores, and compares every member with what was backed up. */
+    /** Writes, backs up, restores, and compares every member with the backup. */
     void next(RestoreMethod method) throws Exception {
         generation++;
         live();
@@ -85,8 +85,8 @@ final class RestoredEtcd implements AutoCloseable {
     }
 
     /**
-     * Writes, backs up, and restores into another cluster: of this version, and with so many members. They run as users run them, with every write flushed to
-     * the disk and without etcd's checks of itself.
+     * Writes, backs up, and restores to a new cluster of the given version and size. It runs with production settings:
+     * fsync on and self-checks off.
      */
     void moveTo(EtcdVersion version, int members) throws Exception {
         generation++;
@@ -131,7 +131,7 @@ final class RestoredEtcd implements AutoCloseable {
         workload.continueIn(first()).assertHeldBy(first().api());
     }
 
-    /** The history is cut before the revision at which this etcd began, or after it, in turn. */
+    /** Writes and compacts, alternately before and after this generation's first revision. */
     private void live() {
         long began = workload.revision();
         workload.run(80, Compactions.NONE);

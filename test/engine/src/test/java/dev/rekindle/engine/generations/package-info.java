@@ -1,4 +1,4 @@
-/** An etcd that was restored is backed up and restored again, and again. */
+/** Repeated backups and restores of an already restored etcd. */
 @NullMarked
 package dev.rekindle.engine.generations;
 

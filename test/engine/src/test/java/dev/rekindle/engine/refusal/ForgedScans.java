@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Scans forgeries one after the other in a process with a small heap, which ends where one of them takes much, or each of them leaves a little. */
+/** Scans forged snapshots in a process with a small heap, which fails on a large allocation or a leak. */
 final class ForgedScans {
     private static final long ROWS_BUDGET = 1L << 20;
     private static final int MOST_ACCEPTED = 20;
@@ -21,9 +21,9 @@ final class ForgedScans {
     private ForgedScans() {}
 
     /**
-     * Scans so many random forgeries of a snapshot, and writes some of those that were accepted into a directory.
+     * Scans random forgeries of a snapshot and saves some of the accepted ones.
      *
-     * @return the processor time of the slowest scan
+     * @return the CPU time of the slowest scan
      */
     static Duration run(Path snapshot, Path accepted, long seed, int forgeries) {
         String slowest = Command.java()
@@ -36,7 +36,7 @@ final class ForgedScans {
         return Duration.ofNanos(Long.parseLong(slowest.strip()));
     }
 
-    /** Snapshot, directory, seed, number of forgeries. */
+    /** Takes the snapshot, output directory, seed and number of forgeries. */
     public static void main(String[] arguments) throws IOException {
         byte[] snapshot = Files.readAllBytes(Path.of(arguments[0]));
         Path directory = Path.of(arguments[1]);
@@ -66,7 +66,7 @@ final class ForgedScans {
         }
     }
 
-    /** Of this thread: a scan that waits for a busy processor is no slow scan. */
+    /** Returns this thread's CPU time, which does not depend on machine load. */
     private static long processorTime() {
         return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
     }

@@ -9,14 +9,14 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.random.RandomGenerator;
 
-/** Changes to a snapshot after which its own SHA-256 is right again. */
+/** Modifies snapshots and recomputes their trailing SHA-256. */
 final class Forgery {
     private static final int SHA256 = 32;
     private static final int PAGE = 4096;
 
     private Forgery() {}
 
-    /** Every occurrence of a text replaced by another of the same length: the live one, and those in pages that are free. */
+    /** Replaces every occurrence of a text, including those in free pages, with another of the same length. */
     static byte[] replacing(byte[] snapshot, String text, String other) {
         var forged = snapshot.clone();
         var from = text.getBytes(StandardCharsets.US_ASCII);
@@ -34,7 +34,7 @@ final class Forgery {
         return rehashed(forged);
     }
 
-    /** A few bits flipped, a stretch of a page zeroed, or one page copied over another. */
+    /** Flips a few bits, zeroes part of a page, or copies one page over another. */
     static byte[] random(byte[] snapshot, RandomGenerator random) {
         var forged = snapshot.clone();
         int body = forged.length - SHA256;
@@ -55,7 +55,6 @@ final class Forgery {
         return rehashed(forged);
     }
 
-    /** Writes it where a restore can read it. */
     static Path write(byte[] snapshot, Path file) throws IOException {
         return Files.write(file, snapshot);
     }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Snapshots whose own checksum is right, and which are still not the ones that were backed up. */
+/** Tests snapshots that have a valid checksum but differ from the backup. */
 class ForgeryTest {
     private static final long SEED = 20_261_121;
     private static final int KEYS = 100;
@@ -60,15 +60,15 @@ class ForgeryTest {
     }
 
     @Test
-    void acceptsTheGenuineOneByEverythingThatWasRecorded() throws Exception {
+    void acceptsGenuineSnapshot() throws Exception {
         restore(genuine, everything());
 
         assertThat(work.resolve("data/member/snap/db")).exists();
     }
 
-    /** The digest says that something changed, HashKV that a key did: either alone is enough. */
+    /** Either the digest or HashKV alone detects the change. */
     @Test
-    void refusesAnyValueThatWasChanged() throws IOException {
+    void rejectsAnyChangedValue() throws IOException {
         var snapshot = Files.readAllBytes(genuine);
         for (int i = 0; i < KEYS; i++) {
             var forged = Forgery.replacing(snapshot, value(i), value(i).replace("value", "evil!"));
@@ -79,7 +79,7 @@ class ForgeryTest {
     }
 
     @Test
-    void refusesAnOlderSnapshotOfTheSameCluster() throws IOException {
+    void rejectsOlderSnapshotOfSameCluster() throws IOException {
         var swapped = Files.readAllBytes(older);
 
         assertThat(refusal(swapped, everything()))
@@ -89,7 +89,7 @@ class ForgeryTest {
     }
 
     @Test
-    void refusesASnapshotOfAnotherCluster() throws IOException {
+    void rejectsSnapshotOfAnotherCluster() throws IOException {
         var swapped = Files.readAllBytes(foreign);
 
         assertThat(refusal(swapped, digest())).isEqualTo(Reason.DIGEST_MISMATCH);
@@ -97,7 +97,7 @@ class ForgeryTest {
     }
 
     @Test
-    void refusesEveryRandomForgeryWhenTheDigestIsKnown() throws IOException {
+    void rejectsRandomForgeriesByDigest() throws IOException {
         var snapshot = Files.readAllBytes(genuine);
         var random = new SplittableRandom(SEED);
         for (int i = 0; i < 200; i++) {
@@ -111,17 +111,17 @@ class ForgeryTest {
     }
 
     @Test
-    void neitherCrashesNorHangsNorGrowsWhenNothingIsKnown() throws IOException {
+    void scansForgeriesInBoundedTimeAndMemory() throws IOException {
         assertHarmless(2_000);
     }
 
     @Tag("soak")
     @Test
-    void neitherCrashesNorHangsNorGrowsInTenThousandForgeries() throws IOException {
+    void scansTenThousandForgeriesInBoundedTimeAndMemory() throws IOException {
         assertHarmless(10_000);
     }
 
-    /** What the scanner takes without any expectation must at least be a structure that bbolt takes. */
+    /** Asserts that bbolt accepts the structure of every forgery that the scanner accepts. */
     private void assertHarmless(int forgeries) throws IOException {
         Path accepted = Files.createDirectory(work.resolve("accepted"));
 
@@ -136,7 +136,7 @@ class ForgeryTest {
         }
     }
 
-    /** The reason for which a restore of these bytes is refused; fails if it is not, or if it leaves anything behind. */
+    /** Asserts that the restore fails and leaves nothing behind, and returns the reason. */
     private Reason refusal(byte[] forged, Expectations expectations) throws IOException {
         var file = Forgery.write(forged, work.resolve("forged.db"));
         var thrown = catchThrowable(() -> restore(file, expectations));

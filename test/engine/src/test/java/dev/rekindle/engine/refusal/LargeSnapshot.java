@@ -12,7 +12,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Random;
 
-/** A snapshot of about 100 MB: values from a few bytes to some pages, so that damage can hit pages of every kind. Made once per machine. */
+/** A cached snapshot of about 100 MB. Value sizes vary, so that damage can hit every kind of page. */
 final class LargeSnapshot {
     private static final long SEED = 42;
     private static final int TRANSACTIONS = 400;

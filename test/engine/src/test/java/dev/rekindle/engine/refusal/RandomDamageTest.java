@@ -15,7 +15,7 @@ import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** One bit of a 100 MB snapshot flips, anywhere. */
+/** Flips single random bits in a 100 MB snapshot. */
 class RandomDamageTest {
     private static final long SEED = 20_261_121;
     private static final int FLIPS = 10_000;
@@ -23,13 +23,13 @@ class RandomDamageTest {
     private static final int AT_A_TIME = 2;
 
     @Test
-    void refusesAnyBit() throws Exception {
+    void rejectsSampledBitFlips() throws Exception {
         assertRefused(Sample.oneIn(200));
     }
 
     @Tag("soak")
     @Test
-    void refusesAnyBitOfThousands() throws Exception {
+    void rejectsTenThousandBitFlips() throws Exception {
         assertRefused(Sample.ALL);
     }
 
@@ -39,10 +39,10 @@ class RandomDamageTest {
                 .isEmpty();
     }
 
-    /** The numbers of the bits that can flip without being noticed. */
+    /** Returns the positions of bit flips that were not detected. */
     private static List<Long> accepted(Sample sample) throws Exception {
         var snapshot = LargeSnapshot.bytes();
-        scan(snapshot, 0, 0); // sound, as long as no bit is flipped
+        scan(snapshot, 0, 0); // the unmodified snapshot must pass
         var bits = sample.of(new SplittableRandom(SEED)
                 .longs(FLIPS, 0, snapshot.length * (long) Byte.SIZE)
                 .boxed()

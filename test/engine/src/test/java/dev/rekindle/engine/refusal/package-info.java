@@ -1,4 +1,4 @@
-/** Damaged and forged snapshots, in numbers. */
+/** Bulk tests with damaged and forged snapshots. */
 @NullMarked
 package dev.rekindle.engine.refusal;
 

@@ -23,9 +23,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Where cron or a service starts programs, nothing is set in the environment, and hosts are called as Docker Compose calls them. */
+/** Tests an empty environment, as under cron or systemd, and Docker Compose host names with underscores. */
 class BareHostTest {
-    /** Java reads arguments by the locale, so that without one it cannot know what stands there. */
+    /** Without a locale, Java cannot decode non-ASCII arguments. */
     private static final String UNREADABLE = "Malformed input or input contains unmappable characters";
 
     private static final String HOST = "http://project_etcd_1:";
@@ -65,7 +65,7 @@ class BareHostTest {
     }
 
     @Test
-    void refusesNamesOfFilesThatItCannotReadAndWritesNothing() throws IOException {
+    void rejectsUndecodableFileNamesAndWritesNothing() throws IOException {
         Path snapshot = SnapshotShape.ONE_KEY.of(EtcdVersion.V3_6).file();
 
         CommandResult byHand = intoUmlaut(rekindle("snapshot", "restore", snapshot));
@@ -81,7 +81,7 @@ class BareHostTest {
         }
     }
 
-    /** With a last argument that only a shell can give it, as the tests themselves may run without a locale. */
+    /** Appends a non-ASCII argument through a shell, because the test JVM may have no locale either. */
     private CommandResult intoUmlaut(Command command) {
         String script = "exec env -i \"$@\" \"--data-dir=$0/$(printf 'gr\\303\\266\\303\\237e')\"";
         return command.under(List.of("sh", "-c", script, work.toString())).run();

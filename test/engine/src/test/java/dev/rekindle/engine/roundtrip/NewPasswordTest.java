@@ -22,11 +22,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Nobody knows the password of root from the time of the backup: the restored members take the one that the ticket brings, and root's alone. */
+/** Tests resetting root's password from the ticket, without changing other users. */
 class NewPasswordTest {
     private static final String OLD = "the old password";
     private static final String NEW = "the new password";
-    /** Of {@link #NEW}, as crypt(3) makes it. */
+    /** The crypt(3) hash of {@link #NEW}. */
     private static final String HASH = "$2a$04$abcdefghijklmnopqrstuuUPO2FeC5J5MFtuQt0HJoNsN7Vs8OLxq";
 
     @TempDir
@@ -34,7 +34,7 @@ class NewPasswordTest {
 
     @ParameterizedTest
     @EnumSource(names = {"V3_4", "V3_6", "V3_7"})
-    void letsRootInOnEveryMemberAndLeavesTheOthersAsTheyWere(EtcdVersion version) throws Exception {
+    void resetsOnlyRootPasswordOnEveryMember(EtcdVersion version) throws Exception {
         Path snapshot = work.resolve("snapshot.db");
         String users;
         try (var etcd = EtcdProcess.of(version).start()) {
@@ -83,7 +83,7 @@ class NewPasswordTest {
 
     @ParameterizedTest
     @EnumSource(names = "V3_6")
-    void refusesAUserWhomTheSnapshotDoesNotHaveAndLeavesNothing(EtcdVersion version) throws Exception {
+    void rejectsUnknownUserAndWritesNothing(EtcdVersion version) throws Exception {
         Path snapshot = work.resolve("snapshot.db");
         try (var etcd = EtcdProcess.of(version).start()) {
             etcd.api().put("key", "value");
@@ -121,7 +121,7 @@ class NewPasswordTest {
         return work.resolve("members").resolve(member.name()).resolve("member/snap/db");
     }
 
-    /** Every user with its roles, and the roles' permissions. */
+    /** Lists the users, their roles and the roles' permissions. */
     private static String users(EtcdProcess etcd, String password) {
         var etcdctl = etcd.etcdctl().user("root", password);
         return etcdctl.run("user", "list").orFail().out()

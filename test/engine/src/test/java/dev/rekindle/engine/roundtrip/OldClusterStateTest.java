@@ -22,17 +22,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What was going on in the old cluster does not go on in the restored one, and restore-localize says so. */
+/** Tests that a restore clears and reports the old cluster's downgrade state and alarms. */
 class OldClusterStateTest {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     @TempDir
     private Path work;
 
-    /** Older ones have no {@code etcdctl downgrade}. */
+    /** Older versions have no {@code etcdctl downgrade}. */
     @ParameterizedTest
     @CsvSource({"V3_6, 3.5", "V3_7, 3.6"})
-    void aDowngradeThatWasUnderWayDoesNotGoOn(EtcdVersion version, String to) throws Exception {
+    void clearsDowngradeInProgress(EtcdVersion version, String to) throws Exception {
         String from = version.minor();
         Path snapshot = work.resolve("snapshot.db");
         long revision;
@@ -59,10 +59,10 @@ class OldClusterStateTest {
         }
     }
 
-    /** A full etcd is restored with a larger quota; the old alarm would keep it from writing all the same. */
+    /** An old NOSPACE alarm would block writes even after a restore with a larger quota. */
     @ParameterizedTest
     @EnumSource
-    void anAlarmOfTheOldMembersKeepsNobodyFromWriting(EtcdVersion version) throws Exception {
+    void clearsOldAlarms(EtcdVersion version) throws Exception {
         Path snapshot = work.resolve("snapshot.db");
         try (var etcd = EtcdProcess.of(version).start()) {
             etcd.api().put("before", "1");

@@ -20,8 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A seeded life of puts, deletes, transactions, leases and compactions; then snapshot, restore, boot. The seed is the name of the test; run one
- * again with {@code -Drekindle.seed=SEED}, from which both lists below count.
+ * Runs a seeded workload of puts, deletes, transactions, leases and compactions, then snapshots, restores and boots.
+ * Each test is named after its seed. To reproduce one, set the first seed with {@code -Drekindle.seed=SEED}.
  */
 @Execution(ExecutionMode.CONCURRENT)
 class RoundTripTest {
@@ -29,24 +29,24 @@ class RoundTripTest {
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("someSeeds")
-    void givesBackEveryKeyAndEveryHash(long seed, @TempDir Path work) throws Exception {
+    void restoresEveryKeyAndHash(long seed, @TempDir Path work) throws Exception {
         roundTrip(seed, work);
     }
 
     @Tag("soak")
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("manySeeds")
-    void givesBackEveryKeyAndEveryHashEveryTime(long seed, @TempDir Path work) throws Exception {
+    void restoresEveryKeyAndHashForManySeeds(long seed, @TempDir Path work) throws Exception {
         roundTrip(seed, work);
     }
 
-    /** The same with every change, so that a failure is that change's. */
+    /** Returns fixed seeds, so that a new failure points to a code change. */
     static LongStream someSeeds() {
         long first = Long.getLong("rekindle.seed", 1000);
         return LongStream.range(first, first + 10);
     }
 
-    /** New ones each time. */
+    /** Returns different seeds on each run. */
     static LongStream manySeeds() {
         long first = Long.getLong("rekindle.seed", new SplittableRandom().nextLong(1L << 40));
         return LongStream.range(first, first + 500);
