@@ -16,7 +16,7 @@ public final class KeyOptions {
     @Option(
             names = "--decrypt-key",
             paramLabel = "FILE",
-            description = "Decrypt with this private key, which belongs to a --recipient. Can be repeated.")
+            description = "Decrypt: the private key of a recipient (the other half of a --recipient). Can be repeated.")
     private List<Path> files = List.of();
 
     /** Returns whether any key was specified. */
