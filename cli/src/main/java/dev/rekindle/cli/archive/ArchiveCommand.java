@@ -3,16 +3,16 @@ package dev.rekindle.cli.archive;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** {@code rekindle archive}, which needs a verb. */
+/** The {@code rekindle archive} command group. */
 @Command(
         name = "archive",
-        synopsisSubcommandLabel = "VERB",
-        header = "Lists and deletes old data that restores have moved aside.",
+        synopsisSubcommandLabel = "COMMAND",
+        header = "Lists and deletes old data that restores have archived.",
         description = {
-            "A restore into a data directory that holds data moves it to .rekindle/archive-… there, and a rollback moves what it takes back to"
-                    + " .rekindle/rolled-back-…. Both stay until a person deletes them.",
+            "A restore archives existing data in .rekindle/archive-… inside the data directory. A rollback moves the restored data to"
+                    + " .rekindle/rolled-back-…. Both are kept until you delete them.",
             "",
-            "To look into one, name its db: rekindle snapshot ls DIR/.rekindle/archive-…/member/snap/db"
+            "To inspect an archive: rekindle snapshot ls DIR/.rekindle/archive-…/member/snap/db"
         },
         footer = {
             "  rekindle archive list /var/lib/etcd",
@@ -21,7 +21,7 @@ import picocli.CommandLine.Command;
 public final class ArchiveCommand {
     private ArchiveCommand() {}
 
-    /** Adds it and its verbs to the root command. */
+    /** Adds this group to the root command. */
     public static void addTo(CommandLine root) {
         var archive = new CommandLine(new ArchiveCommand());
         root.addSubcommand(archive);

@@ -7,13 +7,16 @@ import java.nio.file.Path;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** A path as people write it. An empty one is refused: it means the working directory to Java, and a variable that is not set to everybody else. */
+/**
+ * Parses a path. Rejects an empty one, which Java treats as the working directory but usually comes from an unset
+ * variable.
+ */
 public final class PathConverter implements ITypeConverter<Path> {
     @Override
     public Path convert(String typed) {
         String text = TypedText.withoutLineEnd(typed);
         if (text.isEmpty()) {
-            throw new TypeConversionException("the path is empty; is a variable not set?");
+            throw new TypeConversionException("the path is empty; check for an unset variable");
         }
         if (StoreUrl.isOne(text)) {
             return ofFile(text);
@@ -21,11 +24,11 @@ public final class PathConverter implements ITypeConverter<Path> {
         try {
             return Path.of(text);
         } catch (InvalidPathException e) {
-            throw new TypeConversionException("is no path: " + e.getReason());
+            throw new TypeConversionException("invalid path: " + e.getReason());
         }
     }
 
-    /** A file's URL names it as well as its path. */
+    /** Converts a file URL to a path. */
     private static Path ofFile(String url) {
         try {
             StoreUrl parsed = StoreUrl.parse(url);
@@ -35,6 +38,6 @@ public final class PathConverter implements ITypeConverter<Path> {
         } catch (IllegalArgumentException e) {
             throw new TypeConversionException(String.valueOf(e.getMessage()));
         }
-        throw new TypeConversionException("a store's URL, and a file is expected");
+        throw new TypeConversionException("expected a file, not a store URL");
     }
 }

@@ -3,7 +3,7 @@ package dev.rekindle.cli.console;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads the formats of etcdctl and etcdutl, of which all that are for people are our text. */
+/** Parses the output formats of etcdctl and etcdutl. All human-readable ones map to text. */
 public final class WriteOutConverter implements ITypeConverter<Format> {
     @Override
     public Format convert(String text) {
@@ -11,7 +11,7 @@ public final class WriteOutConverter implements ITypeConverter<Format> {
             case "json" -> Format.JSON;
             case "simple", "table", "fields", "text" -> Format.TEXT;
             default ->
-                throw new TypeConversionException("'" + text + "' is not printed here; write -o text or -o json");
+                throw new TypeConversionException("'" + text + "' is not a supported format; use -o text or -o json");
         };
     }
 }

@@ -9,8 +9,8 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * Makes every kind of damage that the drill shows to be refused. Each is something that has reached people's restores: a transfer that broke
- * off, a disk that forgot, a store that answered with an error page, a forger, the wrong object (reliability.md, table E1 to E10).
+ * Creates damaged snapshot files. They model real failures: an interrupted transfer, disk corruption, an error page
+ * from the store, tampering and the wrong object.
  */
 final class DamageKit implements AutoCloseable {
     private static final String ALONE = "the snapshot alone";
@@ -26,11 +26,11 @@ final class DamageKit implements AutoCloseable {
     private final Path foreignSnapshot;
 
     /**
-     * @param dir for the copies; must exist
+     * @param dir an existing directory for the copies
      * @param manifest everything that the manifest records
-     * @param clusterId the cluster's id alone
-     * @param otherSnapshot a sound snapshot that is not the one the manifest speaks of
-     * @param foreignSnapshot a sound snapshot of another cluster
+     * @param clusterId only the cluster ID
+     * @param otherSnapshot a valid snapshot that does not match the manifest
+     * @param foreignSnapshot a valid snapshot of another cluster
      */
     DamageKit(
             Path snapshot,
@@ -49,7 +49,6 @@ final class DamageKit implements AutoCloseable {
         this.foreignSnapshot = foreignSnapshot;
     }
 
-    /** Every kind, in the order in which a person would think of them. */
     List<Damage.Maker> all() {
         return List.of(
                 this::empty,
@@ -73,13 +72,13 @@ final class DamageKit implements AutoCloseable {
     private Damage errorPage() throws IOException {
         String page =
                 "<?xml version=\"1.0\"?><Error><Code>AccessDenied</Code><Message>Access Denied</Message></Error>\n";
-        return small("a store's error page in the place of the object", page.getBytes(StandardCharsets.UTF_8));
+        return small("a store's error page instead of the object", page.getBytes(StandardCharsets.UTF_8));
     }
 
     private Damage emptyStoreWithADigest() throws IOException {
         byte[] sha256OfNothing =
                 HexFormat.of().parseHex("e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855");
-        return small("32 bytes that are the right digest of nothing", sha256OfNothing);
+        return small("only the 32-byte digest of an empty database", sha256OfNothing);
     }
 
     private Damage bitFlip() throws IOException {
@@ -121,11 +120,11 @@ final class DamageKit implements AutoCloseable {
     }
 
     private Damage swapped() {
-        return Damage.file("another sound snapshot in its place", MANIFEST, otherSnapshot, manifest);
+        return Damage.file("a different valid snapshot", MANIFEST, otherSnapshot, manifest);
     }
 
     private Damage foreign() {
-        return Damage.file("a sound snapshot of another cluster", CLUSTER, foreignSnapshot, clusterId);
+        return Damage.file("a valid snapshot of another cluster", CLUSTER, foreignSnapshot, clusterId);
     }
 
     private WorkingCopy fresh() throws IOException {

@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** A backup in a store, which is read and never written to; a plain copy of it lies in the drill's own directory while the drill runs. */
+/** A user's backup in a store, which is only read. The drill keeps a decoded copy in its working directory. */
 final class OwnBackup implements OwnSnapshot {
     private final StoreUrl place;
     private final Access access;
@@ -24,12 +24,12 @@ final class OwnBackup implements OwnSnapshot {
     private Optional<Backups.Found> found = Optional.empty();
     private Optional<DataKey> key = Optional.empty();
 
-    /** Who may vouch for a backup, and what opens it. */
+    /** The keys for verifying and decrypting the backup. */
     record Access(TrustOptions trust, KeyOptions keys) {}
 
     /**
-     * @param place one backup, or a directory, of which the newest is taken
-     * @param dir the drill's own directory
+     * @param place a backup, or a directory whose newest backup is used
+     * @param dir the drill's working directory
      */
     OwnBackup(StoreUrl place, Access access, Path dir, Console console) {
         this.place = place;
@@ -46,8 +46,8 @@ final class OwnBackup implements OwnSnapshot {
     @Override
     public List<Scene> finding() {
         String claim = place.isDirectory()
-                ? "the newest backup that a restore would trust is found"
-                : "the backup is found, and a manifest vouches for it";
+                ? "the newest verified backup is found"
+                : "the backup is found and has a valid manifest";
         return List.of(new Scene(claim, this::find));
     }
 
@@ -62,7 +62,7 @@ final class OwnBackup implements OwnSnapshot {
 
     @Override
     public String proof() {
-        return "every byte of it is read and proved, and is what its manifest says";
+        return "every byte is read, verified and compared with the manifest";
     }
 
     @Override
@@ -77,7 +77,7 @@ final class OwnBackup implements OwnSnapshot {
 
     @Override
     public String restoring() {
-        return "it is restored straight from the store, by ranges, with a ticket for it alone";
+        return "it is restored directly from the store, with range requests and a ticket";
     }
 
     @Override

@@ -3,11 +3,11 @@ package dev.rekindle.cli.drill;
 import java.io.IOException;
 import java.util.List;
 
-/** Offers every kind of damage and keeps what became of each. */
+/** Tries to restore each damaged snapshot and records the results. */
 final class Refusals {
     private Refusals() {}
 
-    /** @throws ClaimFailedException when one was accepted, or was refused but left something behind */
+    /** @throws ClaimFailedException if one was accepted or left data behind */
     static List<Fact> offerAll(List<Damage.Maker> kinds, Rehearsal rehearsal, List<Refusal> refusals)
             throws IOException, InterruptedException, ClaimFailedException {
         for (Damage.Maker maker : kinds) {
@@ -21,7 +21,8 @@ final class Refusals {
                     .filter(refusal -> refusal.verdict() != Verdict.PROVED)
                     .findFirst()
                     .orElseThrow();
-            throw new ClaimFailedException(first.damage() + " (known: " + first.knows() + "): " + first.message());
+            throw new ClaimFailedException(
+                    first.damage() + " (checked against: " + first.knows() + "): " + first.message());
         }
         return List.of(new Fact("refused", refused + " of " + refusals.size()));
     }

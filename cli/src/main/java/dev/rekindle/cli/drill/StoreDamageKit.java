@@ -14,8 +14,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Makes every kind of damage that can befall a backup in a store, each in a directory of its own on the drill's shelf, by putting there what a
- * broken upload, a careless copy, a forger or a failing store would have left. The backup itself stays as it is.
+ * Creates damaged backups in subdirectories of the drill's store directory. They model broken uploads, bad copies,
+ * tampering and store failures. The original backup is unchanged.
  */
 final class StoreDamageKit implements AutoCloseable {
     private static final String MANIFEST = "the manifest";
@@ -27,12 +27,11 @@ final class StoreDamageKit implements AutoCloseable {
     private int made;
 
     /**
-     * What damage is made of.
+     * The valid backups from which damaged ones are derived.
      *
-     * @param backup the sound backup
-     * @param snapshot its bytes in a file
-     * @param earlier a sound backup of the same cluster, which is another one
-     * @param earlierSnapshot its bytes in a file
+     * @param snapshot {@code backup} as a file
+     * @param earlier an earlier backup of the same cluster
+     * @param earlierSnapshot {@code earlier} as a file
      */
     record Stock(BackupResult backup, Path snapshot, BackupResult earlier, Path earlierSnapshot) {}
 
@@ -44,7 +43,6 @@ final class StoreDamageKit implements AutoCloseable {
         this.copy = WorkingCopy.of(stock.snapshot(), dir.resolve("damaged.db"));
     }
 
-    /** Every kind, in the order in which a person would think of them. */
     List<Damage.Maker> all() {
         return List.of(
                 this::withoutManifest,
@@ -62,14 +60,14 @@ final class StoreDamageKit implements AutoCloseable {
     private Damage withoutManifest() throws IOException {
         Damaged at = next();
         shelf.put(at.object(), stock.snapshot());
-        return damage("a sound object whose manifest was never written", "no manifest", at);
+        return damage("a valid object without a manifest", "no manifest", at);
     }
 
     private Damage withoutObject() throws IOException {
         Damaged at = next();
         shelf.put(at.manifest(), honest());
         return new Damage(
-                "a manifest whose object is gone",
+                "a manifest whose object is missing",
                 MANIFEST,
                 () -> shelf.named(at.object()),
                 Damage.Due.UNSOUND_OR_GONE);
@@ -80,18 +78,18 @@ final class StoreDamageKit implements AutoCloseable {
         byte[] whole = honest();
         shelf.put(at.object(), stock.snapshot());
         shelf.put(at.manifest(), Arrays.copyOf(whole, whole.length / 2));
-        return damage("a manifest that was cut off", "half a manifest", at);
+        return damage("a truncated manifest", "half a manifest", at);
     }
 
     private Damage manifestOfAnother() throws IOException {
         Damaged at = next();
         shelf.put(at.object(), stock.snapshot());
         shelf.put(at.manifest(), ManifestJson.write(stock.earlier().manifest()));
-        return damage("the manifest of another backup beside it", "another manifest", at);
+        return damage("the manifest of another backup", "another manifest", at);
     }
 
     private Damage anotherInItsPlace() throws IOException {
-        return underTheHonestManifest("another sound snapshot in its place", stock.earlierSnapshot());
+        return underTheHonestManifest("a different valid snapshot", stock.earlierSnapshot());
     }
 
     private Damage errorPage() throws IOException {
@@ -100,7 +98,7 @@ final class StoreDamageKit implements AutoCloseable {
                 "<?xml version=\"1.0\"?><Error><Code>AccessDenied</Code><Message>Access Denied</Message></Error>\n";
         shelf.put(at.object(), page.getBytes(StandardCharsets.UTF_8));
         shelf.put(at.manifest(), honest());
-        return damage("a store's error page in the place of the object", MANIFEST, at);
+        return damage("a store's error page instead of the object", MANIFEST, at);
     }
 
     private Damage truncated() throws IOException {
@@ -118,14 +116,14 @@ final class StoreDamageKit implements AutoCloseable {
         return underTheHonestManifest("one bit of a value changed, digest recomputed", copy.path());
     }
 
-    /** The ticket is already in the restore's hands when other bytes take the object's key. */
+    /** Replaces the object after the restore has received its ticket. */
     private Damage exchanged() throws IOException {
         Damaged at = next();
         StoredObject sound = shelf.put(at.object(), stock.snapshot());
         shelf.put(at.manifest(), honest());
         forge();
         return new Damage(
-                "the object exchanged after it was found",
+                "the object replaced after the lookup",
                 MANIFEST + " and a ticket",
                 () -> {
                     Restorable found = shelf.named(at.object());
@@ -136,10 +134,10 @@ final class StoreDamageKit implements AutoCloseable {
                 Damage.Due.UNSOUND_OR_GONE);
     }
 
-    /** Where one damaged backup lies. */
+    /** The keys of one damaged backup. */
     private record Damaged(ObjectKey object, ObjectKey manifest) {}
 
-    /** Only one lies on the shelf at a time: an interrupted drill then has little to take away. */
+    /** Deletes the previous damaged backup first, so that an interrupted drill has little to clean up. */
     private Damaged next() throws IOException {
         clear();
         made++;
@@ -184,7 +182,7 @@ final class StoreDamageKit implements AutoCloseable {
         shelf.store().remove(directory());
     }
 
-    /** Takes the last damage off the shelf. */
+    /** Deletes the last damaged backup. */
     @Override
     public void close() throws IOException {
         try (copy) {

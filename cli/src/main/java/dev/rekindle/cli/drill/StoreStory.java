@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 
-/** The whole story over a store: as {@link ThrowAwayStory}, with the backup in somebody's store and the restore straight from there. */
+/** Like {@link ThrowAwayStory}, but backs up to the user's store and restores directly from it. */
 final class StoreStory implements Story {
     private final StoreUrl place;
     private final Path dir;
@@ -40,10 +40,10 @@ final class StoreStory implements Story {
     private Optional<BackupResult> backup = Optional.empty();
 
     /**
-     * @param place the store, or a directory in it; the drill makes a directory of its own there
+     * @param place the store location in which the drill creates its directory
      * @param binary the etcd executable
-     * @param dir the drill's own directory on this machine; removed at the end
-     * @param toolVersion for manifests
+     * @param dir the local working directory; deleted on close
+     * @param toolVersion recorded in manifests
      */
     StoreStory(StoreUrl place, Path binary, Path dir, Protagonist.Life life, String toolVersion, Console console)
             throws IOException {
@@ -58,37 +58,36 @@ final class StoreStory implements Story {
 
     @Override
     public String subject() {
-        return "a throw-away etcd with " + Figures.count(life.keys()) + " keys, over " + place;
+        return "a temporary etcd with " + Figures.count(life.keys()) + " keys, using " + place;
     }
 
     @Override
     public List<Scene> scenes() {
         List<Scene> scenes = new ArrayList<>(List.of(
-                new Scene("the store takes an object, never replaces it, and lets it go", this::probe),
+                new Scene("the store creates an object, refuses to overwrite it, and deletes it", this::probe),
                 new Scene("a real etcd runs", etcd::boot),
                 new Scene(
                         "keys are written, with history, deletions, transactions, leases and a compaction",
                         etcd::write),
-                new Scene("a snapshot streams into the store, proved on the way; its manifest is last", this::backUp),
-                new Scene("the store lists it as the newest that a restore would trust", this::list),
-                new Scene("every byte of it is read back and proved, and is what its manifest says", this::verify),
-                new Scene("damage in the store is refused, and leaves nothing behind", this::refuseDamage),
-                new Scene("etcd is killed and its data directory is gone", etcd::lose),
                 new Scene(
-                        "it is restored straight from the store, by ranges, with a ticket for it alone", this::restore),
+                        "a snapshot is verified while it streams to the store; the manifest comes last", this::backUp),
+                new Scene("the store lists it as the newest verified backup", this::list),
+                new Scene("every byte is read back, verified and compared with the manifest", this::verify),
+                new Scene("damaged backups in the store are refused, and leave nothing behind", this::refuseDamage),
+                new Scene("etcd is killed and its data directory is deleted", etcd::lose),
+                new Scene("it is restored directly from the store, with range requests and a ticket", this::restore),
                 new Scene("etcd boots from it", etcd::reboot),
-                new Scene("it takes writes", etcd::takesWrites),
+                new Scene("it accepts writes", etcd::takesWrites),
                 new Scene("every key is equal: value, revisions, version and lease", etcd::everyKey),
                 new Scene("HashKV is equal", () -> etcd.hashKv(copyOf("backup"))),
                 new Scene(
                         "a second run changes nothing, and another restore is refused",
                         () -> etcd.restoreAgain(newest())),
                 new Scene(
-                        "with a revision bump, watchers of old revisions are told to start over",
-                        () -> etcd.bump(newest()))));
+                        "a revision bump forces watchers of old revisions to start over", () -> etcd.bump(newest()))));
         scenes.addAll(SecondDisaster.scenes(etcd, this::backUpAgain, this::newest, copyOf("second")));
         scenes.add(new Scene(
-                "exactly what the drill put into the store is removed again", this::clear, Scene.When.ALWAYS));
+                "the drill's objects, and no others, are deleted from the store", this::clear, Scene.When.ALWAYS));
         return scenes;
     }
 
@@ -117,7 +116,7 @@ final class StoreStory implements Story {
         return outcome.identify(saved.report());
     }
 
-    /** From now on it is the newest. */
+    /** Takes the second backup, which becomes the newest. */
     private List<Fact> backUpAgain() throws Exception {
         BackupResult saved = etcd.backUpAgain(this::save);
         requireNewest(saved);
@@ -155,7 +154,7 @@ final class StoreStory implements Story {
         }
     }
 
-    /** Both backups: the earlier one is what damage is made of. */
+    /** Verifies and copies both backups. The damage checks need the earlier one. */
     private List<Fact> verify() throws Exception {
         StoredCopy.make(shelf().store(), earlier.orElseThrow(), copyOf("earlier"));
         long before = System.nanoTime();
@@ -217,7 +216,10 @@ final class StoreStory implements Story {
         return dir.resolve(name + ".db");
     }
 
-    /** Here and in the store at once: there is little time after an interruption, and a store that does not answer uses it up. */
+    /**
+     * Cleans up locally and in the store in parallel, so that an unresponsive store cannot use up the grace period
+     * after an interrupt.
+     */
     @Override
     public void close() {
         try (var here = Executors.newVirtualThreadPerTaskExecutor()) {

@@ -7,11 +7,11 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
-/** Directory trees that the drill made itself. */
+/** Deletes the drill's local directories. */
 final class Trees {
     private Trees() {}
 
-    /** Deletes a tree; one that does not exist is as good. */
+    /** Deletes a directory tree if it exists. */
     static void delete(Path root) {
         if (Files.notExists(root)) {
             return;
@@ -21,7 +21,7 @@ final class Trees {
                 Files.delete(path);
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("the drill could not remove its own " + root, e);
+            throw new UncheckedIOException("the drill could not delete its directory " + root, e);
         }
     }
 }

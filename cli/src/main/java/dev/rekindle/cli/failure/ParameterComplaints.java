@@ -9,18 +9,20 @@ import picocli.CommandLine.OverwrittenOptionException;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Turns what picocli refuses on a command line into a complaint that names the mistake and the likely remedy. */
+/** Translates picocli's parse errors to error reports with a suggested fix. */
 public final class ParameterComplaints {
     private ParameterComplaints() {}
 
-    /** What to say; an argument is quoted without what may be a signature or a password in it. */
+    /**
+     * Translates a parse error. Unmatched arguments are quoted without parts that may contain a signature or password.
+     */
     public static Complaint of(ParameterException e) {
         String help = "see " + e.getCommandLine().getCommandSpec().qualifiedName() + " --help";
         return switch (e) {
             case UnmatchedArgumentException unmatched -> ofUnmatched(unmatched, help);
             case MissingParameterException missing -> Complaint.usage(lowerFirst(missing.getMessage()), help);
             case OverwrittenOptionException twice ->
-                Complaint.usage(lowerFirst(twice.getMessage()), "give it once; " + help);
+                Complaint.usage(lowerFirst(twice.getMessage()), "pass it only once; " + help);
             default ->
                 Complaint.usage(
                         lowerFirst(e.getMessage()),
@@ -37,7 +39,7 @@ public final class ParameterComplaints {
                 (e.isUnknownOption() ? "unknown option " : "unexpected argument ") + quoted(first, e.isUnknownOption());
         boolean verbExpected = !e.getCommandLine().getSubcommands().isEmpty();
         if (!e.isUnknownOption() && verbExpected) {
-            what = "unknown verb " + quoted(first, false);
+            what = "unknown command " + quoted(first, false);
         }
         Optional<String> advice = e.isUnknownOption()
                 ? ForeignOptions.advice(first)
@@ -45,11 +47,13 @@ public final class ParameterComplaints {
         if (advice.isPresent()) {
             return Complaint.usage(what, advice.get());
         }
-        // Of one letter nothing can be guessed.
+        // A single letter gives no useful suggestions.
         List<String> suggestions = e.isUnknownOption() && !first.startsWith("--") ? List.of() : e.getSuggestions();
         return Complaint.usage(
                 what,
-                suggestions.isEmpty() ? help : "did you mean " + String.join(" or ", suggestions) + "? Else " + help);
+                suggestions.isEmpty()
+                        ? help
+                        : "did you mean " + String.join(" or ", suggestions) + "? Otherwise " + help);
     }
 
     private static String quoted(String argument, boolean option) {
@@ -62,11 +66,11 @@ public final class ParameterComplaints {
         return message.isEmpty() ? message : Character.toLowerCase(message.charAt(0)) + message.substring(1);
     }
 
-    /** No verb was given where one must be. */
+    /** Reports a missing subcommand. */
     public static Complaint missingVerb(CommandLine command) {
         String name = command.getCommandSpec().qualifiedName();
         return Complaint.usage(
-                "no verb given: " + name + " "
+                "missing command: " + name + " "
                         + String.join("|", command.getSubcommands().keySet()),
                 "see " + name + " --help");
     }

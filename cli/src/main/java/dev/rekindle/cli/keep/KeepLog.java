@@ -19,7 +19,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 
-/** What happened, one line each on stdout, so that a log tells the whole story. */
+/** Logs the events of {@code rekindle keep} to stdout, one per line. */
 final class KeepLog {
     private final Console console;
     private final InstantSource clock;
@@ -29,15 +29,13 @@ final class KeepLog {
         this.clock = clock;
     }
 
-    /** Nothing is to do before then. */
     void waiting(Instant until) throws IOException {
         say(
                 "Waiting",
-                "the next backup begins at " + seconds(until),
+                "the next backup starts at " + seconds(until),
                 json -> json.writeStringField("until", until.toString()));
     }
 
-    /** A backup is complete. */
     void backedUp(String place, BackupResult result) throws IOException {
         Manifest manifest = result.manifest();
         Duration took = Duration.ofMillis(manifest.time().durationMillis());
@@ -54,16 +52,16 @@ final class KeepLog {
                 });
     }
 
-    /** A pass of retention is over; silent where nothing was to go, and nothing is to be said. */
+    /** Logs the notes and deletions of a retention pass, if any. */
     void tidied(Housekeeping.Pass pass) throws IOException {
         for (String note : pass.notes()) {
-            say("RetentionNote", "of old backups: " + note, json -> json.writeStringField("note", note));
+            say("RetentionNote", "retention: " + note, json -> json.writeStringField("note", note));
         }
         for (Pruned pruned : pass.report().pruned()) {
             String key = pruned.entry().key().value();
             switch (pruned.outcome()) {
                 case PruneOutcome.Deleted _ ->
-                    say("Removed", "removed " + key + ", which no rule keeps", json -> {
+                    say("Removed", "removed " + key + ", which is past retention", json -> {
                         json.writeStringField("key", key);
                         json.writeNumberField("size", pruned.entry().bytes());
                     });
@@ -75,31 +73,30 @@ final class KeepLog {
     }
 
     private void stays(String key, String reason) throws IOException {
-        say("NotRemoved", key + " was to go and stays: " + reason, json -> {
+        say("NotRemoved", key + " could not be removed: " + reason, json -> {
             json.writeStringField("key", key);
             json.writeStringField("reason", reason);
         });
     }
 
-    /** No backup was taken. */
+    /** Logs a failed backup. */
     void failed(Complaint complaint, Instant again) throws IOException {
-        say("Failed", sentence(complaint) + "; the next try is at " + seconds(again), json -> {
+        say("Failed", sentence(complaint) + "; retrying at " + seconds(again), json -> {
             details(complaint, json);
             json.writeStringField("again", again.toString());
         });
     }
 
-    /** Old backups could not be looked through, or not all of them. */
     void retentionFailed(Complaint complaint) throws IOException {
         say(
                 "RetentionFailed",
-                "nothing more was removed: " + sentence(complaint) + "; the next pass follows the next backup",
+                "retention stopped: " + sentence(complaint) + "; it runs again after the next backup",
                 json -> details(complaint, json));
     }
 
-    /** The figures are those of before. */
+    /** Logs that the metrics file still has its old values. */
     void metricsFailed(Complaint complaint) throws IOException {
-        say("MetricsFailed", "no figures were written: " + sentence(complaint), json -> details(complaint, json));
+        say("MetricsFailed", "cannot write metrics: " + sentence(complaint), json -> details(complaint, json));
     }
 
     private static String sentence(Complaint complaint) {

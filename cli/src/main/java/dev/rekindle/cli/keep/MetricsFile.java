@@ -10,31 +10,35 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Figures for the textfile collector of Prometheus' node exporter, replaced as a whole. A file still says when a backup was due after the process that wrote
- * it is dead, which no port does.
+ * Metrics for the textfile collector of the Prometheus node exporter. Unlike an HTTP endpoint, a file still shows an
+ * overdue backup after the process has died.
  */
 record MetricsFile(Path file, String store) {
     private static final String PREFIX = "rekindle_keep_";
 
-    /** Writes them anew. */
+    /** Replaces the file atomically. */
     void write(Instant due, Optional<Manifest> newest) throws IOException {
         var text = new StringBuilder();
-        add(text, "due_timestamp_seconds", "When the next backup is due. In the past: it is missing.", seconds(due));
+        add(
+                text,
+                "due_timestamp_seconds",
+                "When the next backup is due. A past time means it is overdue.",
+                seconds(due));
         newest.ifPresent(manifest -> {
             add(
                     text,
                     "last_success_timestamp_seconds",
-                    "When the newest backup was complete.",
+                    "When the newest backup completed.",
                     seconds(manifest.time().finished()));
             add(
                     text,
                     "last_size_bytes",
-                    "Size of its snapshot, as etcd sent it.",
+                    "Snapshot size of the newest backup, before compression and encryption.",
                     String.valueOf(manifest.plain().size()));
             add(
                     text,
                     "last_revision",
-                    "Its revision.",
+                    "Revision of the newest backup.",
                     String.valueOf(manifest.snapshot().revision()));
         });
         Path temporary = file.resolveSibling(file.getFileName() + ".new");

@@ -6,16 +6,13 @@ import dev.rekindle.cli.failure.Complaint;
 import java.util.Base64;
 import java.util.HexFormat;
 
-/** How keys and values are written, in both directions. */
+/** The encoding of keys and values in arguments and output. */
 enum KeyText {
-    /** As text, with escapes for what a terminal cannot show. */
+    /** Text with unprintable bytes escaped. */
     TEXT,
-    /** In hexadecimal. */
     HEX,
-    /** In base64. */
     BASE64;
 
-    /** The bytes as they are printed. */
     String show(byte[] bytes) {
         return switch (this) {
             case TEXT -> Printable.escape(bytes);
@@ -24,7 +21,7 @@ enum KeyText {
         };
     }
 
-    /** The bytes that somebody typed as {@code what}. */
+    /** Decodes an argument. {@code what} is its name in error messages. */
     byte[] parse(String what, String text) throws CommandFailedException {
         try {
             return switch (this) {
@@ -35,7 +32,7 @@ enum KeyText {
         } catch (IllegalArgumentException e) {
             throw Complaint.usage(
                             what + " '" + text + "' is not " + form(),
-                            this == TEXT ? String.valueOf(e.getMessage()) : "leave the flag out to give it as text")
+                            this == TEXT ? String.valueOf(e.getMessage()) : "omit the flag to pass it as text")
                     .asException();
         }
     }
@@ -43,8 +40,8 @@ enum KeyText {
     private String form() {
         return switch (this) {
             case TEXT -> "text with escapes";
-            case HEX -> "hexadecimal, though --hex says so";
-            case BASE64 -> "base64, though --base64 says so";
+            case HEX -> "hexadecimal, as --hex requires";
+            case BASE64 -> "base64, as --base64 requires";
         };
     }
 }

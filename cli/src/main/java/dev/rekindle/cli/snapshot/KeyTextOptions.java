@@ -4,21 +4,21 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Option;
 
-/** How keys and values are typed and printed. */
+/** Options for the encoding of keys and values. */
 final class KeyTextOptions {
     @ArgGroup
     private @Nullable Choice choice;
 
-    /** At most one of them. */
+    /** Mutually exclusive options. */
     static final class Choice {
-        @Option(names = "--hex", description = "Keys and values in hexadecimal, typed and printed.")
+        @Option(names = "--hex", description = "Read and print keys and values in hexadecimal.")
         private boolean hex;
 
-        @Option(names = "--base64", description = "Keys and values in base64, typed and printed.")
+        @Option(names = "--base64", description = "Read and print keys and values in base64.")
         private boolean base64;
     }
 
-    /** What was chosen; text by default. */
+    /** Returns the selected encoding; text by default. */
     KeyText get() {
         if (choice == null) {
             return KeyText.TEXT;

@@ -18,20 +18,20 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** A snapshot in a file that a person named: whatever is wrong with it is told with the file's name in front. */
+/** Opens a snapshot file and prefixes errors with its name. */
 final class LocalSnapshot {
     private static final String HOW_TO_TAKE_A_COPY =
-            "if this is the db of a stopped member, which has no SHA-256 at its end, give --allow-missing-hash";
+            "if this is the db file of a stopped member, which has no trailing SHA-256, pass --allow-missing-hash";
 
     private LocalSnapshot() {}
 
-    /** Something to do with an open snapshot. */
+    /** An action on an open snapshot. */
     interface Task<T> {
-        /** Does it; may write to stdout. */
+        /** Runs the action, which may write to stdout. */
         T run(SnapshotFile file) throws Exception;
     }
 
-    /** Opens the file, does the task, closes the file. */
+    /** Opens the file, runs the task and closes the file. */
     static <T> T read(Path path, Task<T> task) throws Exception {
         requireFile(path);
         requireUnpacked(path);
@@ -45,7 +45,7 @@ final class LocalSnapshot {
         }
     }
 
-    /** These commands read pages here and there, which a packed file does not have. */
+    /** Rejects compressed files, because these commands need random access to pages. */
     private static void requireUnpacked(Path path) throws CommandFailedException {
         Optional<FileKind> kind;
         try (InputStream file = Files.newInputStream(path)) {
@@ -67,7 +67,7 @@ final class LocalSnapshot {
 
     private static void requireFile(Path path) throws CommandFailedException, NoSuchFileException {
         if (path.toString().isEmpty()) {
-            throw Complaint.usage("the name of the snapshot file is empty", "name a file")
+            throw Complaint.usage("the name of the snapshot file is empty", "specify a file")
                     .asException();
         }
         requireNoDirectory(path, "rekindle verify");
@@ -75,10 +75,10 @@ final class LocalSnapshot {
             throw new Complaint(
                             ExitCode.ENVIRONMENT,
                             Reason.SOURCE_NOT_FOUND.toString(),
-                            path + ": is a symbolic link to something that does not exist",
+                            path + ": is a broken symbolic link",
                             "",
                             "",
-                            "check where it leads")
+                            "check the link's target")
                     .asException();
         }
         if (!Files.exists(path)) {
@@ -96,7 +96,7 @@ final class LocalSnapshot {
         }
     }
 
-    /** Fails for a directory, and names the command that takes one. */
+    /** Rejects a directory and suggests the command that accepts one. */
     static void requireNoDirectory(Path path, String command) throws CommandFailedException {
         if (Files.isDirectory(path)) {
             throw new Complaint(
@@ -105,7 +105,7 @@ final class LocalSnapshot {
                             path + ": is a directory",
                             "a file",
                             "a directory",
-                            "name the snapshot file itself, or give the directory to " + command + " "
+                            "specify the snapshot file, or pass the directory to " + command + " "
                                     + OtherCommand.url(path))
                     .asException();
         }

@@ -10,11 +10,11 @@ import dev.rekindle.cli.console.TextOutput;
 import java.io.IOException;
 import java.time.Duration;
 
-/** What a manifest tells about a backup that was just made. */
+/** Prints the manifest of a new backup. */
 public final class ManifestFacts {
     private ManifestFacts() {}
 
-    /** For people, indented. */
+    /** Prints an indented summary. */
     public static void print(Manifest manifest, TextOutput out) throws IOException {
         Manifest.Source source = manifest.source();
         var facts = new Facts()
@@ -37,7 +37,7 @@ public final class ManifestFacts {
         }
     }
 
-    /** For machines: fields of the object that is being written. */
+    /** Writes fields into the current JSON object. */
     public static void write(Manifest manifest, JsonGenerator json) throws IOException {
         Manifest.Source source = manifest.source();
         json.writeNumberField("size", manifest.object().size());
@@ -69,10 +69,9 @@ public final class ManifestFacts {
                 .filter(member -> member.verdict().equals("equal"))
                 .count();
         return switch (source.comparison()) {
-            case "agreed" -> equal + " of " + source.members().size() + " hold the same keys (HashKV), none differs";
-            case "others-differ" -> "others than the source differ; the snapshot is good, they need repair";
-            default ->
-                source.isOfSurvivor() ? "NO QUORUM: nobody could confirm that this data is the newest" : "not compared";
+            case "agreed" -> equal + " of " + source.members().size() + " have the same keys (HashKV), none differs";
+            case "others-differ" -> "other members differ from the source and need repair; the snapshot is valid";
+            default -> source.isOfSurvivor() ? "NO QUORUM: this data may not be the newest" : "not compared";
         };
     }
 }

@@ -18,21 +18,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Where a restore reads from, and what it must find there. */
+/** Creates the source and expectations of a restore. */
 public final class RestoreSource {
     private RestoreSource() {}
 
-    /** Whether this names an object behind HTTP and not a file. */
+    /** Returns whether the source is an HTTP or HTTPS URL. */
     static boolean isUrl(String source) {
         String lower = source.toLowerCase(Locale.ROOT);
         return lower.startsWith("http://") || lower.startsWith("https://");
     }
 
-    /** A file or a URL; no message repeats a URL, which may be signed. */
+    /** Creates a source for a file or URL. Errors omit the URL, which may be signed. */
     static SnapshotSource of(String source) throws UsageException {
         if (!isUrl(source)) {
             if (source.isEmpty()) {
-                throw new UsageException("the name of the snapshot is empty; name a file or a URL");
+                throw new UsageException("the name of the snapshot is empty; specify a file or a URL");
             }
             return UnpackedSource.of(new FileSource(Path.of(source)));
         }
@@ -40,14 +40,14 @@ public final class RestoreSource {
             return UnpackedSource.of(HttpSource.of(new URI(source), Map.of()));
         } catch (URISyntaxException | IllegalArgumentException _) {
             throw new UsageException(
-                    "the URL of the snapshot is malformed; give https://host/path, quoted against the shell, without user and password");
+                    "the snapshot URL is malformed; use https://host/path, in shell quotes and without user or password");
         }
     }
 
     /**
-     * What a manifest says that a restore can compare.
+     * Extracts the values that a restore checks from a manifest.
      *
-     * @throws CommandFailedException when it contradicts itself: the hash of the keys is taken at the snapshot's own revision
+     * @throws CommandFailedException if the manifest's HashKV revision differs from its snapshot revision
      */
     public static Expectations expectations(Manifest manifest) throws CommandFailedException {
         Manifest.Content content = manifest.snapshot();
@@ -57,9 +57,9 @@ public final class RestoreSource {
                             ExitCode.SNAPSHOT,
                             "BackupNotVerified",
                             "the manifest of " + manifest.object().key() + " contradicts itself",
-                            "revision " + content.revision() + " in its hash of the keys, too",
+                            "revision " + content.revision() + " in its HashKV as well",
                             "revision " + hash.get().revision(),
-                            "somebody changed it; restore from another backup, and find out who")
+                            "the manifest was modified; restore from another backup and find out who changed it")
                     .asException();
         }
         return new Expectations(

@@ -7,19 +7,19 @@ import dev.rekindle.cli.failure.Complaint;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/** For the night when most members are gone: saves what the last one has. */
+/** The option to save a surviving member after quorum loss. */
 public final class SurvivorOption {
     @Option(
             names = "--without-quorum",
             description =
-                    "Save the one member that --endpoints names, though the cluster has lost its quorum and nobody can confirm that its data is"
-                            + " the newest. The manifest says so, and no command takes such a backup by itself.")
+                    "Save the single member in --endpoints even though the cluster has lost quorum. Its data may not be"
+                            + " the newest. The manifest records this, and such a backup is never selected automatically.")
     private boolean withoutQuorum;
 
     /**
-     * The options for what is asked for.
+     * Applies the option.
      *
-     * @throws CommandFailedException where several members are named
+     * @throws CommandFailedException if it is set and there are several endpoints
      */
     public BackupOptions applied(BackupOptions options, List<Endpoint> endpoints) throws CommandFailedException {
         if (!withoutQuorum) {
@@ -27,8 +27,8 @@ public final class SurvivorOption {
         }
         if (endpoints.size() != 1) {
             throw Complaint.usage(
-                            "--without-quorum saves one member, and --endpoints names " + endpoints.size(),
-                            "name the one with the highest revision; without the option the command says which that is")
+                            "--without-quorum saves one member, but --endpoints lists " + endpoints.size(),
+                            "pass only the member with the highest revision; run without --without-quorum to find it")
                     .asException();
         }
         return options.ofSurvivor();

@@ -5,18 +5,19 @@ import java.time.Duration;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads how long something may take: {@code 500ms}, {@code 90s}, {@code 1h30m}, {@code 2d}. */
+/** Parses a positive duration: {@code 500ms}, {@code 90s}, {@code 1h30m}, {@code 2d}. */
 public final class TimeConverter implements ITypeConverter<Duration> {
     @Override
     public Duration convert(String text) {
         Duration time = any(text);
         if (!time.isPositive()) {
-            throw new TypeConversionException("'" + text + "' is no time at all; write 90s, 10m or 2h");
+            throw new TypeConversionException(
+                    "'" + text + "' is not a positive duration; use a value such as 90s, 10m or 2h");
         }
         return time;
     }
 
-    /** The same where no time at all makes sense, too. */
+    /** Parses a duration that may be zero. */
     static Duration any(String text) {
         try {
             return TimeText.parse(text);

@@ -19,23 +19,22 @@ import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Consent to a snapshot in a store that another tool has taken, of which no manifest says what it must be. */
+/** Options for using another tool's stored snapshot, which has no manifest. */
 public final class OtherToolOptions {
     @Option(
             names = "--without-manifest",
             description =
-                    "Take a snapshot that another tool has stored, packed or not, which has no manifest. It is proved in itself (etcd's SHA-256, every page,"
-                            + " the order of all keys); nobody can say which etcd it is of.")
+                    "Accept a snapshot from another tool, compressed or not, that has no manifest. Its integrity is verified (etcd's SHA-256, every page,"
+                            + " key order), but not which cluster it came from.")
     private boolean withoutManifest;
 
     @Mixin
     private final IncrementsOption increments = new IncrementsOption();
 
     /**
-     * The snapshot at a place, if this is the way to take it: a person has agreed, and there is no manifest that would prove more.
+     * Returns the snapshot if {@code --without-manifest} is set and the object really has no manifest.
      *
-     * @param trust keys that manifests must be signed with
-     * @throws CommandFailedException where it cannot be taken like this
+     * @throws CommandFailedException if the URL is a directory, a signature is required or later delta snapshots exist
      */
     public Optional<SnapshotSource> find(StoreUrl place, TrustOptions trust, Console console)
             throws CommandFailedException, IOException {
@@ -44,8 +43,8 @@ public final class OtherToolOptions {
         }
         if (place.isDirectory()) {
             throw Complaint.usage(
-                            "--without-manifest takes one object, and " + place + " is a directory",
-                            "name the object: rekindle list shows what is there")
+                            "--without-manifest requires a single object, but " + place + " is a directory",
+                            "specify the object; rekindle list shows the directory's contents")
                     .asException();
         }
         StoreUrl.Opened opened = Place.object(place, console);
@@ -59,8 +58,8 @@ public final class OtherToolOptions {
             }
             if (trust.given()) {
                 throw Complaint.usage(
-                                place + " has no manifest, and so no signature that --verify-key could check",
-                                "leave --verify-key out if you trust whoever could write there")
+                                place + " has no manifest, so there is no signature for --verify-key to check",
+                                "omit --verify-key if you trust everyone with write access to the store")
                         .asException();
             }
             increments.requireNone(opened.key().name(), beside(store, opened.key()));
@@ -68,7 +67,9 @@ public final class OtherToolOptions {
         }
     }
 
-    /** Only a full snapshot of etcd-druid has something beside it that matters; a directory may hold millions of objects. */
+    /**
+     * Lists sibling objects only for an etcd-druid full snapshot, because a directory may contain millions of objects.
+     */
     private static List<String> beside(ObjectStore store, ObjectKey key) throws IOException {
         return key.name().startsWith("Full-") ? Increments.in(store, ObjectPrefix.ROOT) : List.of();
     }

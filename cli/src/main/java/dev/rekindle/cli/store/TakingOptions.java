@@ -29,19 +29,19 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** How a backup is taken and where it is stored: for verbs that take one, and for those that take many. */
+/** The options that {@code backup} and {@code keep} share. */
 public final class TakingOptions {
     @Option(
             names = "--to",
             paramLabel = "URL",
             required = true,
-            description = "The directory of the backups: s3://…, gs://… or file:///….")
+            description = "The backup directory: s3://…, gs://… or file:///….")
     private String to = "";
 
     @Option(
             names = "--name",
             paramLabel = "NAME",
-            description = "Begins the name of the object; lower-case letters, digits, '-' and '.' (default: backup).")
+            description = "Prefix of the object name: lower-case letters, digits, '-' and '.' (default: backup).")
     private String name = "backup";
 
     @Option(
@@ -49,22 +49,22 @@ public final class TakingOptions {
             paramLabel = "TIME",
             converter = TimeConverter.class,
             description =
-                    "How long the stream may take, during which etcd keeps old pages: 90s, 10m, 2h (default: 1h).")
+                    "Timeout for the snapshot stream, during which etcd cannot reuse old pages: 90s, 10m, 2h (default: 1h).")
     private Duration deadline = StreamLimits.DEFAULTS.deadline();
 
     @Option(
             names = "--no-compare",
-            description = "Do not ask every member for its HashKV, which makes each read its whole database.")
+            description = "Skip the HashKV comparison, which makes every member read its whole database.")
     private boolean notCompared;
 
-    @Option(names = "--compress", description = "Store it as gzip; the name then ends with .gz.")
+    @Option(names = "--compress", description = "Compress the backup with gzip and add .gz to its name.")
     private boolean compressed;
 
     @Option(
             names = "--recipient",
             paramLabel = "FILE",
             description =
-                    "Encrypt it for the holder of this public key (rekindle key generate); at least two, one of them kept offline.")
+                    "Encrypt the backup for this public key (rekindle key generate). Pass at least two, and keep one private key offline.")
     private List<Path> recipients = List.of();
 
     @Option(
@@ -73,17 +73,17 @@ public final class TakingOptions {
             description = "Sign the manifest with this private key (rekindle key generate --signing).")
     private @Nullable Path signKey;
 
-    /** Where the backups go. */
+    /** Returns the backup directory. */
     public StoreUrl place() throws CommandFailedException {
         return Place.parse(to);
     }
 
-    /** Who signs the manifests, if anybody does; reads the key. */
+    /** Reads the signing key, if one was specified. */
     public Optional<ManifestSigner> signer() throws IOException {
         return signKey == null ? Optional.empty() : Optional.of(ManifestSigner.of(signKey));
     }
 
-    /** A backup that begins now; reads the keys that it is encrypted for. */
+    /** Creates a request for a backup that starts now. Reads the recipients' keys. */
     public BackupRequest request(List<Endpoint> endpoints, ConnectionOptions connection, Instant now)
             throws CommandFailedException, IOException {
         ObjectEncoding encoding = encoding();
@@ -111,7 +111,7 @@ public final class TakingOptions {
                     compressed ? Compression.GZIP : Compression.NONE,
                     keys.isEmpty() ? Optional.empty() : Optional.of(new Recipients(keys)));
         } catch (IllegalArgumentException e) {
-            throw Complaint.usage("--recipient: " + e.getMessage(), "give --recipient twice or more")
+            throw Complaint.usage("--recipient: " + e.getMessage(), "pass --recipient at least twice")
                     .asException();
         }
     }
@@ -120,7 +120,7 @@ public final class TakingOptions {
         try {
             return BackupKeys.named(ObjectPrefix.ROOT, name, now);
         } catch (IllegalArgumentException e) {
-            throw Complaint.usage("--name: " + e.getMessage(), "write --name nightly")
+            throw Complaint.usage("--name: " + e.getMessage(), "for example, use --name nightly")
                     .asException();
         }
     }

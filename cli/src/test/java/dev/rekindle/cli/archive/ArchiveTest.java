@@ -15,13 +15,13 @@ import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Old data that two restores have left on a volume. */
+/** Tests {@code rekindle archive} on archives from real restores. */
 class ArchiveTest {
     @TempDir
     private Path volume;
 
     @Test
-    void listsLooksIntoAndDeletesOldData() throws IOException {
+    void listsInspectsAndDeletesArchives() throws IOException {
         Path dataDir = volume.resolve("data/default.etcd");
         restore(SnapshotShape.MANY_KEYS, dataDir);
         restore(SnapshotShape.ONE_KEY, dataDir);
@@ -42,7 +42,7 @@ class ArchiveTest {
 
         CommandLineRun young = CommandLineRun.of("archive", "delete", oldest);
         assertThat(young.exit()).isEqualTo(30);
-        assertThat(young.err()).contains("may bring it back", "--restore-ended");
+        assertThat(young.err()).contains("may still need it for a rollback", "--restore-ended");
         assertThat(oldest).exists();
         CommandLineRun.of("archive", "delete", "--restore-ended", oldest).orFail();
         assertThat(oldest).doesNotExist();
@@ -50,20 +50,19 @@ class ArchiveTest {
         Files.setLastModifiedTime(other, FileTime.from(Instant.now().minus(Duration.ofHours(25))));
         CommandLineRun.of("archive", "delete", other).orFail();
 
-        assertThat(CommandLineRun.of("archive", "list", volume).orFail().out())
-                .contains("no restore has moved anything");
+        assertThat(CommandLineRun.of("archive", "list", volume).orFail().out()).contains("no archives found");
         assertThat(dataDir.resolve("member/snap/db")).exists();
     }
 
     @Test
-    void deletesNothingElse() throws IOException {
+    void deletesOnlyArchives() throws IOException {
         Path dataDir = volume.resolve("etcd");
         restore(SnapshotShape.ONE_KEY, dataDir);
 
         for (Path other : new Path[] {dataDir, dataDir.resolve("member"), volume.resolve("nothing"), Path.of("/")}) {
             CommandLineRun refused = CommandLineRun.of("archive", "delete", "--restore-ended", other);
             assertThat(refused.exit()).isEqualTo(10);
-            assertThat(refused.err()).contains("nothing that a restore has moved aside");
+            assertThat(refused.err()).contains("not an archive created by a restore");
         }
         assertThat(dataDir.resolve("member/snap/db")).exists();
     }

@@ -27,7 +27,7 @@ class ShelfTest {
     private Path directory = Path.of("");
 
     @Test
-    void isGoneOnceItIsCleared() throws Exception {
+    void clearDeletesDirectory() throws Exception {
         try (Shelf shelf = open()) {
             shelf.put(shelf.own().key("a.db"), CONTENT);
             shelf.put(shelf.own().key("damaged-1/a.db"), CONTENT);
@@ -40,7 +40,7 @@ class ShelfTest {
     }
 
     @Test
-    void isClearedAndSaysSoWhenItIsClosedByAThreadThatIsInterrupted() throws Exception {
+    void closeCleansUpWhenInterrupted() throws Exception {
         try (Shelf shelf = open()) {
             shelf.put(shelf.own().key("a.db"), CONTENT);
             Thread.currentThread().interrupt();
@@ -49,11 +49,11 @@ class ShelfTest {
         assertThat(Thread.interrupted()).isTrue();
         assertThat(directory).isEmptyDirectory();
         assertThat(err.toString(StandardCharsets.UTF_8))
-                .startsWith("removed 1 objects that the drill had put below file:");
+                .startsWith("removed 1 objects that the drill had written to file:");
     }
 
     @Test
-    void leavesWhatSomebodyElsePutThereAndSaysSo() throws Exception {
+    void keepsAndReportsForeignObjects() throws Exception {
         try (Shelf shelf = open()) {
             shelf.put(shelf.own().key("a.db"), CONTENT);
             Path theirs = directory.resolve(shelf.own().value()).resolve("theirs.db");
@@ -63,7 +63,7 @@ class ShelfTest {
                     .isInstanceOfSatisfying(
                             CommandFailedException.class,
                             e -> assertThat(e.complaint().what())
-                                    .contains("did not put there", "theirs.db", "not touched"));
+                                    .contains("did not write", "theirs.db", "not changed"));
 
             assertThat(theirs).hasContent("theirs");
             assertThat(directory.resolve(shelf.own().value() + "a.db")).doesNotExist();
@@ -71,7 +71,7 @@ class ShelfTest {
     }
 
     @Test
-    void namesWhatItCouldNotRemove() throws Exception {
+    void reportsUndeletedObjects() throws Exception {
         try (Shelf shelf = open()) {
             shelf.put(shelf.own().key("a.db"), CONTENT);
             Path taken = directory.resolve(shelf.own().value() + "a.db");

@@ -76,7 +76,7 @@ class StoreVerbsTest {
 
     @ParameterizedTest
     @CsvSource({"false, true", "true, false", "true, true"})
-    void restoresWhatItCompressedAndEncrypted(boolean compressed, boolean encrypted) throws IOException {
+    void restoresCompressedAndEncryptedBackups(boolean compressed, boolean encrypted) throws IOException {
         Path keys = Files.createTempDirectory(directory, "keys");
         for (String name : List.of("operator", "escrow")) {
             run("key", "generate", "--private", keys.resolve(name + ".key"), "--public", keys.resolve(name + ".pub"))
@@ -116,7 +116,7 @@ class StoreVerbsTest {
     }
 
     @Test
-    void refusesABackupThatWasChangedInItsStore() throws IOException {
+    void rejectsModifiedBackup() throws IOException {
         JsonNode backup = backUp();
         flipABit(Path.of(java.net.URI.create(backup.path("object").asText())));
 
@@ -130,7 +130,7 @@ class StoreVerbsTest {
     }
 
     @Test
-    void provesThePlainOnesBesideOneThatItCannotDecrypt() throws IOException {
+    void verifiesPlainBackupsWithoutDecryptionKey() throws IOException {
         Path keys = Files.createTempDirectory(directory, "keys");
         for (String name : List.of("a", "b")) {
             run("key", "generate", "--private", keys.resolve(name + ".key"), "--public", keys.resolve(name + ".pub"))
@@ -148,7 +148,7 @@ class StoreVerbsTest {
     }
 
     @Test
-    void saysWhichNewerBackupItPassedOver() throws IOException {
+    void reportsSkippedNewerBackup() throws IOException {
         JsonNode good = backUp();
         Path place = Path.of(java.net.URI.create(store));
         Files.writeString(place.resolve("backup-29990101T000000Z.db"), "an upload that was cut off");
@@ -157,20 +157,20 @@ class StoreVerbsTest {
 
         assertThat(latest.exit()).as(latest.err()).isZero();
         assertThat(latest.err())
-                .contains("passed over backup-29990101T000000Z.db")
+                .contains("skipped backup-29990101T000000Z.db")
                 .contains("restoring " + good.path("object").asText());
     }
 
     @Test
-    void doesNotCallAnEmptyDirectorySound() {
+    void verifyFailsOnEmptyDirectory() {
         CommandLineRun verify = run("verify", "--deep", store);
 
         assertThat(verify.exit()).isEqualTo(10);
-        assertThat(verify.err()).contains("holds no backup");
+        assertThat(verify.err()).contains("contains no backup");
     }
 
     @Test
-    void namesWhatIsNoBackup() throws IOException {
+    void listsObjectsThatAreNotBackups() throws IOException {
         Path place = Path.of(java.net.URI.create(store));
         Files.writeString(place.resolve("orphan-20260101T000000Z.db"), "no manifest");
         Files.writeString(place.resolve("notes.txt"), "foreign");
@@ -182,7 +182,7 @@ class StoreVerbsTest {
         assertThat(list.path("entries").findValuesAsText("state"))
                 .containsExactlyInAnyOrder("ObjectWithoutManifest", "Foreign");
         assertThat(latest.exit()).isEqualTo(10);
-        assertThat(latest.err()).contains("holds no verified backup");
+        assertThat(latest.err()).contains("contains no verified backup");
     }
 
     @Test
@@ -211,9 +211,9 @@ class StoreVerbsTest {
                 .isEqualTo(1);
     }
 
-    /** Else a newest one that somebody has overwritten would be the reason to remove the only one that is sound. */
+    /** Otherwise an overwritten newest backup would cause the only valid one to be deleted. */
     @Test
-    void prunesNothingForTheSakeOfABackupThatWasWrittenAnew() throws IOException {
+    void prunesNothingWhenNewestWasOverwritten() throws IOException {
         JsonNode sound = backUp("--name", "older");
         JsonNode newest = backUp("--name", "newer");
         Path overwritten = Path.of(java.net.URI.create(newest.path("object").asText()));
@@ -231,7 +231,7 @@ class StoreVerbsTest {
     }
 
     @Test
-    void asksWhichBackupIsMeantWhereTwoClustersTakeTurns() throws IOException {
+    void latestIsAmbiguousWithTwoClusters() throws IOException {
         JsonNode first = backUp("--name", "first");
         try (EtcdProcess other = EtcdProcess.of(EtcdVersion.V3_6).start()) {
             run("backup", "--endpoints", other.clientUrl(), "--to", store, "--name", "of-another")
@@ -245,16 +245,16 @@ class StoreVerbsTest {
                 .json();
 
         assertThat(latest.exit()).isEqualTo(40);
-        assertThat(latest.err()).contains("which backup", "two etcd clusters take turns: second-", " and of-another-");
+        assertThat(latest.err()).contains("is ambiguous", "two etcd clusters take turns: second-", " and of-another-");
         assertThat(directory.resolve("whose.etcd")).doesNotExist();
         assertThat(pruned.path("backups").findValuesAsText("outcome")).isEmpty();
         assertThat(pruned.path("notes").toString()).contains("give each cluster a directory of its own");
         restore("--from", first.path("object").asText(), "of-the-first.etcd");
     }
 
-    /** As where the disk of a static pod was replaced: a backup of the empty etcd is the newest, and of the same cluster by its id. */
+    /** Simulates replacing a static pod's disk: the newest backup is of an empty etcd with the same cluster ID. */
     @Test
-    void asksWhichBackupIsMeantWhereEtcdHasBegunAnew() throws IOException {
+    void latestIsAmbiguousAfterRevisionRegression() throws IOException {
         String before;
         String after;
         try (EtcdProcess lost = EtcdProcess.of(EtcdVersion.V3_6).start()) {
@@ -278,7 +278,7 @@ class StoreVerbsTest {
                 .json();
 
         assertThat(latest.exit()).as(latest.toString()).isEqualTo(40);
-        assertThat(latest.err()).contains("which backup", "after-", " is at revision 0, and before-", " at 2: ");
+        assertThat(latest.err()).contains("is ambiguous", "after-", " is at revision 0, and before-", " at 2: ");
         assertThat(directory.resolve("which.etcd")).doesNotExist();
         assertThat(pruned.path("backups").findValuesAsText("outcome")).isEmpty();
         restore("--from", before, "of-before.etcd");
@@ -296,9 +296,9 @@ class StoreVerbsTest {
                 .asText();
     }
 
-    /** The old disk was full: size and digest tell that the copies are the same backups. */
+    /** Simulates a move to a larger disk. Size and digest identify the copies as the same backups. */
     @Test
-    void goesOnWhereTheDirectoryWasCopiedTo() throws IOException {
+    void prunesAndRestoresCopiedDirectory() throws IOException {
         for (String name : List.of("one", "two", "three")) {
             backUp("--name", name);
         }
@@ -319,7 +319,7 @@ class StoreVerbsTest {
     }
 
     @Test
-    void prunesBesideAManifestThatNamesNoVersion() throws IOException {
+    void prunesWhenManifestHasNoVersion() throws IOException {
         backUp("--name", "older");
         JsonNode backup = backUp("--name", "newer");
         Path manifest =
@@ -335,7 +335,7 @@ class StoreVerbsTest {
     }
 
     @Test
-    void sweepsWhatADeadUploadHasLeft() throws IOException {
+    void deletesAbandonedUploads() throws IOException {
         backUp();
         Path other = Files.createDirectory(Path.of(java.net.URI.create(store)).resolve("other"));
         Path part = other.resolve(".rekindle-upload-dead.part");
@@ -349,7 +349,7 @@ class StoreVerbsTest {
     }
 
     @Test
-    void refusesAManifestThatContradictsItself() throws IOException {
+    void rejectsInconsistentManifest() throws IOException {
         JsonNode backup = backUp();
         Path manifest =
                 Path.of(java.net.URI.create(backup.path("object").asText().replaceAll("\\.db$", ".manifest.json")));
@@ -368,7 +368,7 @@ class StoreVerbsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"x.manifest.json", "x.db.gz", "x.db.enc", "x", ".rekindle-upload-x.part"})
-    void refusesANameThatNoCopyCanHave(String name) throws IOException {
+    void rejectsInvalidCopyName(String name) throws IOException {
         JsonNode backup = backUp();
 
         CommandLineRun copy = run("copy", backup.path("object").asText(), store + name);
@@ -379,13 +379,13 @@ class StoreVerbsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "list backup.db,                             40, names no store",
+        "list backup.db,                             40, expected a store URL",
         "list file:///does/not/exist/,               10, does not exist",
         "list s3://,                                 40, bucket is missing",
         "list file:///tmp/?colour=red,               40, unknown parameter 'colour'",
         "restore --data-dir d,                       40, either --from or --latest",
         "backup --to file:///tmp/ --name UPPER,      40, lower-case",
-        "backup --to file:///tmp/ --spool-below 5MB/s,                            40, but not where",
+        "backup --to file:///tmp/ --spool-below 5MB/s,                            40, requires --spool",
         "backup --to file:///tmp/ --spool /does/not/exist,                        40, is not a directory",
         "backup --to file:///tmp/ --spool /tmp --spool-below fast,                40, is not a rate such as",
         "probe file:///does/not/exist/,              10, does not exist",
@@ -393,7 +393,7 @@ class StoreVerbsTest {
         "restore --latest file:///tmp/ --data-dir=,  40, the path is empty",
         "restore --latest file:///tmp/ --data-dir d --wal-dir=,                   40, the path is empty"
     })
-    void saysWhatIsWrong(String command, int exit, String says) {
+    void reportsInvalidArguments(String command, int exit, String says) {
         CommandLineRun run = CommandLineRun.of((Object[]) command.split(" ", -1));
 
         assertThat(run.exit()).as(run.err()).isEqualTo(exit);
