@@ -116,6 +116,7 @@ older_than() { # FILE MODULE...
   [ -e "$file" ] || return 1
   for module in "$@"; do
     paths+=("$REKINDLE_ROOT/$module/pom.xml" "$REKINDLE_ROOT/$module/src/main")
+    [ "$module" != controller ] || paths+=("$REKINDLE_ROOT"/config/{policy,final-backup,upgrade-backup})
   done
   [ -z "$(find "${paths[@]}" -newer "$file" -print -quit)" ]
 }

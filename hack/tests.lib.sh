@@ -19,7 +19,7 @@ compile_tests() {
   local module log=$REKINDLE_ROOT/target/compile.log started=$SECONDS
   mkdir -p "$REKINDLE_ROOT/target"
   # shellcheck disable=SC2046 # modules are words
-  if [ -e "$COMPILED" ] && (cd "$REKINDLE_ROOT" && [ -z "$(find pom.xml $(modules | sed 's|.*|&/pom.xml &/src|') -newer "$COMPILED" -print -quit)" ]); then
+  if [ -e "$COMPILED" ] && (cd "$REKINDLE_ROOT" && [ -z "$(find pom.xml config/policy config/*-backup $(modules | sed 's|.*|&/pom.xml &/src|') -newer "$COMPILED" -print -quit)" ]); then
     return
   fi
   for module in $(modules); do rm -f "$REKINDLE_ROOT/$module/target/test.classpath"; done
@@ -64,9 +64,8 @@ asked_for() { # [WORD...]
       name=${word%%#*}
       # shellcheck disable=SC2053 # a name is a pattern
       if [ "$name" = "$module" ] || [[ ${class##*.} == $name ]] || [[ $class == $name ]]; then
-        case $word in *'#'*) class=$class#${word#*#} ;; esac
-        echo "$seconds $module $class"
-        break
+        echo "$seconds $module $class${word#"$name"}"
+        [ "$word" != "$name" ] || break # another word may name another method
       fi
     done
   done
