@@ -94,7 +94,7 @@ public final class SnapshotSources {
                         chosen.object().destination(), restore.getMetadata().getNamespace());
                 var _ = destinations.enter(open)) {
             Optional<Manifest> manifest = new ChosenManifest(open, chosen.object(), chosen.snapshot()).read();
-            return users.find(open, chosen.object(), manifest, name);
+            return users.find(restore, open, chosen.object(), manifest, name);
         } catch (IOException e) {
             ProblemException problem = Problems.of(e, Reason.OBJECT_NOT_FOUND);
             throw new ProblemException(

@@ -4,6 +4,7 @@ import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.StoredObjectReport;
+import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.bbolt.BboltFile;
 import dev.rekindle.bbolt.SnapshotCorruptException;
@@ -15,11 +16,13 @@ import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectVersion;
 import dev.rekindle.snapshot.AuthUser;
+import dev.rekindle.snapshot.packed.FileKind;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Looks up etcd users in stored snapshots. Results are cached, because a waiting restore asks every few seconds and
@@ -37,7 +40,7 @@ final class SnapshotUsers {
             .expireAfterWrite(KEPT)
             .build();
 
-    private final Semaphore streams = new Semaphore(STREAMS_AT_ONCE);
+    private final Set<String> streaming = ConcurrentHashMap.newKeySet();
 
     private record Question(StoredObjectReport object, String user) {}
 
@@ -50,34 +53,55 @@ final class SnapshotUsers {
      *
      * @throws ProblemException {@link Reason#QUEUED} if too many objects are being streamed; retry soon
      */
-    SnapshotUser find(OpenDestination open, StoredObjectReport object, Optional<Manifest> manifest, String user)
-            throws ProblemException, IOException {
-        boolean stream = SnapshotBytes.isStream(manifest);
-        if (stream && !streams.tryAcquire()) {
-            throw new ProblemException(
-                    Reason.QUEUED,
-                    "waiting to check the login: the compressed snapshots of other restores are being read");
-        }
-        try {
-            SnapshotUser answer = read(open, object, manifest, user);
-            answers.put(new Question(object, user), answer);
-            return answer;
-        } finally {
-            if (stream) {
-                streams.release();
-            }
-        }
-    }
-
-    private static SnapshotUser read(
-            OpenDestination open, StoredObjectReport object, Optional<Manifest> manifest, String user)
+    SnapshotUser find(
+            EtcdRestore restore,
+            OpenDestination open,
+            StoredObjectReport object,
+            Optional<Manifest> manifest,
+            String user)
             throws ProblemException, IOException {
         var bytes = new ObjectRanges(
                 open.store(),
                 new ObjectKey(object.key()),
                 new ObjectVersion(Objects.requireNonNull(object.version())),
                 object.size());
-        try (BboltFile snapshot = BboltFile.open(SnapshotBytes.open(open, bytes, manifest))) {
+        Optional<FileKind> packed = manifest.isPresent()
+                ? Optional.empty()
+                : FileKind.of(bytes.read(0, FileKind.BYTES)).filter(FileKind::isUnpacked);
+        boolean stream = packed.isPresent() || SnapshotBytes.isStream(manifest);
+        String namespace = restore.getMetadata().getNamespace();
+        if (stream && !startStream(namespace)) {
+            throw new ProblemException(
+                    Reason.QUEUED,
+                    "waiting to check the login: the compressed snapshots of other restores are being read");
+        }
+        try {
+            SnapshotUser answer = read(open, bytes, packed, manifest, user);
+            answers.put(new Question(object, user), answer);
+            return answer;
+        } finally {
+            if (stream) {
+                streaming.remove(namespace);
+            }
+        }
+    }
+
+    /** Allows one stream for each namespace, so that none takes them all. */
+    private synchronized boolean startStream(String namespace) {
+        return streaming.size() < STREAMS_AT_ONCE && streaming.add(namespace);
+    }
+
+    private static SnapshotUser read(
+            OpenDestination open,
+            ObjectRanges bytes,
+            Optional<FileKind> packed,
+            Optional<Manifest> manifest,
+            String user)
+            throws ProblemException, IOException {
+        try (BboltFile snapshot = BboltFile.open(
+                packed.isPresent()
+                        ? SnapshotBytes.openPacked(bytes, packed.get())
+                        : SnapshotBytes.open(open, bytes, manifest))) {
             Optional<AuthUser> found = AuthUser.find(snapshot, user);
             return found.isPresent() ? new SnapshotUser.Known(found.get()) : new SnapshotUser.Missing();
         } catch (ReadLimit.ExceededException e) {

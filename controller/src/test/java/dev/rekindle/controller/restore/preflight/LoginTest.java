@@ -19,6 +19,7 @@ import dev.rekindle.testing.store.S3Bucket;
 import dev.rekindle.testing.store.StoreServer;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.UnaryOperator;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -48,9 +50,11 @@ class LoginTest {
             """;
 
     private RestoreScene scene;
+    private S3Bucket bucket;
 
     @BeforeEach
     void install(KubernetesApi api, TestNamespace namespace, @ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
+        this.bucket = bucket;
         scene = RestoreScene.of(api, namespace, bucket);
     }
 
@@ -104,6 +108,26 @@ class LoginTest {
         assertThat(scene.sources().ticket(pinned, Duration.ofMinutes(5)).files())
                 .containsEntry("login-hash", first.get("login-hash"));
         assertThat(((Verdict.Clear) verdict).report().toString()).doesNotContain(NOW, "$2a$");
+    }
+
+    @Test
+    void checksPasswordInGzipOfAnotherTool() throws IOException {
+        var packed = new ByteArrayOutputStream();
+        try (var gzip = new GZIPOutputStream(packed)) {
+            Files.copy(SnapshotShape.AUTH.of(EtcdVersion.V3_6).file(), gzip);
+        }
+        bucket.server().requests().put(bucket.name(), "other/snapshot.db.gz", packed.toByteArray());
+        scene.create(Manifests.statefulSet());
+        EtcdRestore restore = scene.restore("packed", """
+    source: {object: {destination: {name: %s}, key: other/snapshot.db.gz, manifest: Optional}}
+    target: {statefulSet: {name: etcd}, auth: {secret: {name: etcd-root}}}
+    foreignCluster: Allow
+    """.formatted(scene.namespace()));
+
+        login("etcd-root", "root", NOW);
+        assertThat(only(scene.look(restore)).reason()).isEqualTo(Reason.LOGIN_NEEDED.toString());
+        login("etcd-root", "root", THEN);
+        assertThat(scene.look(restore)).isInstanceOf(Verdict.Clear.class);
     }
 
     @Test
