@@ -4,7 +4,6 @@ import dev.rekindle.controller.etcd.EtcdContainer;
 import dev.rekindle.snapshot.EtcdFlags;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
-import java.net.URI;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -14,53 +13,28 @@ import java.util.OptionalLong;
  * The settings of a member's etcd container. A value is empty if the pod spec does not show it.
  *
  * @param dataDir absolute
- * @param walDir absolute
  * @param initialCluster with variables expanded
  * @param quota the maximum database size in bytes; empty if unknown or unlimited
  * @param unreadable why {@code restore-localize} would reject these settings, and what to do
  */
 public record EtcdSettings(
-        Optional<String> dataDir,
-        Optional<String> walDir,
-        Optional<String> peerScheme,
-        Optional<String> initialCluster,
-        Optional<String> initialClusterState,
-        ClientPort client,
-        OptionalLong quota,
-        Optional<String> unreadable) {
+        Optional<String> dataDir, Optional<String> initialCluster, OptionalLong quota, Optional<String> unreadable) {
 
     /** Applies if the flag is absent or 0 (etcd server/storage/quota.go, {@code DefaultQuotaBytes}). */
     private static final long USUAL_QUOTA = 2L << 30;
 
     /** Nothing is known. */
-    public static final EtcdSettings UNKNOWN = new EtcdSettings(
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            ClientPort.USUAL,
-            OptionalLong.empty(),
-            Optional.empty());
+    public static final EtcdSettings UNKNOWN =
+            new EtcdSettings(Optional.empty(), Optional.empty(), OptionalLong.empty(), Optional.empty());
 
     static EtcdSettings of(EtcdContainer etcd) {
         Container container = etcd.container();
         EtcdFlags flags = etcd.flags();
         return new EtcdSettings(
                 dataDir(etcd).flatMap(directory -> absolute(directory, container)),
-                flags.get("wal-dir").flatMap(directory -> absolute(directory, container)),
-                flags.get("initial-advertise-peer-urls")
-                        .flatMap(urls -> first(urls).map(URI::getScheme)),
                 flags.get("initial-cluster").filter(EtcdSettings::isResolved),
-                flags.get("initial-cluster-state"),
-                client(flags),
                 flags.whyUnreliable().isPresent() ? OptionalLong.empty() : quota(etcd),
                 flags.whyUnreliable());
-    }
-
-    EtcdSettings served(ClientPort port) {
-        return new EtcdSettings(
-                dataDir, walDir, peerScheme, initialCluster, initialClusterState, port, quota, unreadable);
     }
 
     /** Returns the mount of the data directory in a pod. */
@@ -106,36 +80,6 @@ public record EtcdSettings(
         return Optional.of(whole)
                 .filter(text -> text.startsWith("/") && isResolved(text))
                 .map(text -> text.replaceAll("/+", "/"));
-    }
-
-    /** Prefers the first listen URL that is reachable from outside the pod. */
-    private static ClientPort client(EtcdFlags flags) {
-        return flags.get("listen-client-urls").stream()
-                .flatMap(urls -> Arrays.stream(urls.split(",", -1)))
-                .flatMap(url -> first(url).stream())
-                .filter(url -> url.getPort() > 0 && !isLoopback(url))
-                .map(url -> new ClientPort(url.getScheme(), url.getPort()))
-                .findFirst()
-                .or(() -> flags.get("advertise-client-urls")
-                        .flatMap(EtcdSettings::first)
-                        .filter(url -> url.getPort() > 0)
-                        .map(url -> new ClientPort(url.getScheme(), url.getPort())))
-                .orElse(ClientPort.USUAL);
-    }
-
-    private static boolean isLoopback(URI url) {
-        String host = url.getHost();
-        return host != null && (host.startsWith("127.") || host.equals("localhost") || host.equals("[::1]"));
-    }
-
-    /** Parses the first URL of a list, with a placeholder for unresolved variables. */
-    private static Optional<URI> first(String urls) {
-        String url = urls.split(",", 2)[0].strip().replaceAll("\\$\\([^)]*\\)", "x");
-        try {
-            return Optional.of(URI.create(url)).filter(parsed -> parsed.getScheme() != null);
-        } catch (IllegalArgumentException notAUrl) {
-            return Optional.empty();
-        }
     }
 
     /** Returns false if the text refers to a variable that is known only inside the pod. */

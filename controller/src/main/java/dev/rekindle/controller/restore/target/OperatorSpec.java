@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param registry the image without its tag
  * @param storage the bytes requested for each volume
  */
-record OperatorSpec(int size, Optional<String> version, Optional<String> registry, OptionalLong storage, boolean tls) {
+record OperatorSpec(int size, Optional<String> version, Optional<String> registry, OptionalLong storage) {
     /** Both layouts name a claim {@code etcd-data-POD}. */
     static final String CLAIM_PREFIX = "etcd-data-";
 
@@ -41,8 +41,7 @@ record OperatorSpec(int size, Optional<String> version, Optional<String> registr
                 spec.get("size") instanceof Number size ? Math.max(0, size.intValue()) : 0,
                 text(spec.get("version")),
                 text(spec.get("imageRegistry")),
-                DataVolume.bytes(storage),
-                spec.get("tls") != null);
+                DataVolume.bytes(storage));
     }
 
     private static Optional<String> text(@Nullable Object value) {
@@ -84,14 +83,13 @@ record OperatorSpec(int size, Optional<String> version, Optional<String> registr
         return Set.copyOf(members.isEmpty() ? Surroundings.ordinals(cluster, 0, replicas) : members);
     }
 
-    /** Returns the container's settings, or the operator's known defaults if no pod exists yet. */
-    EtcdSettings settings(Pod shape, String container, Surroundings around, OwnerLayout layout) {
+    /** Returns the container's settings; unknown if no pod exists yet. */
+    static EtcdSettings settings(Pod shape, String container, Surroundings around) {
         Optional<Container> etcd = DataMount.container(shape, container);
         if (etcd.isPresent() && !PodShape.isPlaceholder(etcd.get())) {
             return around.settings(shape, container);
         }
-        boolean secured = tls && layout == OwnerLayout.OPERATOR_BARE_PODS;
-        return EtcdSettings.UNKNOWN.served(new ClientPort(secured ? "https" : "http", ClientPort.USUAL.port()));
+        return EtcdSettings.UNKNOWN;
     }
 
     /** Returns the image for a pod that does not exist yet. */

@@ -115,7 +115,7 @@ record OperatorTarget(TargetReads reads, TargetReference reference, EtcdClusterT
         PodOwner owner = podOwner(cluster, set, layout);
         List<Pod> pods = around.members(names, this::isMember);
         Pod shape = shape(set, pods, names.getFirst(), owner, spec);
-        EtcdSettings etcd = spec.settings(shape, CONTAINER, around, layout);
+        EtcdSettings etcd = OperatorSpec.settings(shape, CONTAINER, around);
         OptionalLong requested = set.flatMap(found ->
                         found.getSpec().getVolumeClaimTemplates().stream().findFirst())
                 .map(DataVolume::requested)

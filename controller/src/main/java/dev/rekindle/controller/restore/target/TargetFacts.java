@@ -94,9 +94,4 @@ public record TargetFacts(
                         .filter(probe -> QuorumProbe.in(found, probe).isEmpty()))
                 .toList();
     }
-
-    /** Returns the port on which members serve clients. */
-    public ClientPort client() {
-        return etcd.client();
-    }
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.EtcdRestore;
-import dev.rekindle.controller.restore.target.ClientPort;
 import dev.rekindle.controller.restore.target.DataVolume;
 import dev.rekindle.controller.restore.target.Evidence;
 import dev.rekindle.controller.restore.target.OwnerLayout;
@@ -104,7 +103,6 @@ class TargetsTest {
         assertThat(facts.shape().getSpec().getInitContainers())
                 .extracting(Container::getName)
                 .isEmpty();
-        assertThat(facts.client()).isEqualTo(new ClientPort("https", 2379));
     }
 
     @Test

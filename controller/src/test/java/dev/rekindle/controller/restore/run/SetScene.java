@@ -26,7 +26,6 @@ import dev.rekindle.backup.etcd.Endpoint;
 import dev.rekindle.backup.etcd.EtcdConnection;
 import dev.rekindle.backup.etcd.EtcdException;
 import dev.rekindle.controller.restore.source.IssuedTicket;
-import dev.rekindle.controller.restore.target.ClientPort;
 import dev.rekindle.controller.restore.target.DataVolume;
 import dev.rekindle.controller.restore.target.EtcdSettings;
 import dev.rekindle.controller.restore.target.Evidence;
@@ -69,14 +68,8 @@ final class SetScene {
     static final String TOKEN = "7f3k2m9q-etcd";
     private static final int KEYS = 7;
     private static final EtcdSettings SETTINGS = new EtcdSettings(
-            Optional.of("/var/lib/etcd/data"),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            ClientPort.USUAL,
-            OptionalLong.empty(),
-            Optional.empty());
+            Optional.of("/var/lib/etcd/data"), Optional.empty(), OptionalLong.empty(), Optional.empty());
+
     private static final Duration SOON = Duration.ofMinutes(1);
 
     private final InstalledApi installed;

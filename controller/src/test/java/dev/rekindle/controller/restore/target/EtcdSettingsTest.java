@@ -104,19 +104,6 @@ class EtcdSettingsTest {
     }
 
     @Test
-    void prefersNonLoopbackClientUrl() {
-        assertThat(read(etcd().build()).client()).isEqualTo(new ClientPort("http", 2379));
-        assertThat(read(etcd("--listen-client-urls=http://127.0.0.1:2379,https://0.0.0.0:12379")
-                                .build())
-                        .client())
-                .isEqualTo(new ClientPort("https", 12379));
-        assertThat(read(etcd("--advertise-client-urls=https://$(POD).prod.$(NAMESPACE).svc:2379")
-                                .build())
-                        .client())
-                .isEqualTo(new ClientPort("https", 2379));
-    }
-
-    @Test
     void reportsWhySettingsAreUnreliable() {
         Container shell = new ContainerBuilder()
                 .withName("etcd")
