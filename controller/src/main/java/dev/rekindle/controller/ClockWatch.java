@@ -6,11 +6,11 @@ import java.time.InstantSource;
 import java.util.function.LongSupplier;
 
 /**
- * Sees a clock that is put back. The framework looks at resources again by {@link java.util.Timer}, which waits for a time of day: for as long as the clock was
- * ahead it then looks at nothing, and nothing but a new process takes that from it. Belongs to one thread.
+ * Detects that the system clock was set back. The framework requeues with {@link java.util.Timer}, which waits for a
+ * wall-clock time, so it would stall for as long as the clock was ahead. Only a restart fixes that. Not thread-safe.
  */
 final class ClockWatch {
-    /** Less than this is slept over. */
+    /** A shorter stall is acceptable. */
     private static final Duration TOLERANCE = Duration.ofMinutes(1);
 
     private final InstantSource clock;
@@ -18,7 +18,7 @@ final class ClockWatch {
     private Instant time;
     private long nanos;
 
-    /** Begins to watch a clock beside one that only ever goes on, in nanoseconds. */
+    /** Compares a wall clock with a monotonic one. */
     ClockWatch(InstantSource clock, LongSupplier nanoTime) {
         this.clock = clock;
         this.nanoTime = nanoTime;
@@ -26,7 +26,7 @@ final class ClockWatch {
         this.nanos = nanoTime.getAsLong();
     }
 
-    /** Whether it was put back since it was asked last, by more than a minute. */
+    /** Returns whether the clock was set back by more than a minute since the last call. */
     boolean isPutBack() {
         Instant now = clock.instant();
         long nanosNow = nanoTime.getAsLong();

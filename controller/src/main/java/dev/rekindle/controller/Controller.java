@@ -39,10 +39,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The operator, once it runs. What runs when it is closed is interrupted, so that nothing half-done stays.
+ * The running operator. Closing it interrupts running work, which then cleans up.
  *
- * <p>There is one process and no election of a leader: a Deployment with {@code replicas: 1} and {@code strategy: Recreate}. That two of them overlap for a
- * while does no harm, since statuses are written on top of what was read, and objects are created once.
+ * <p>There is no leader election: the Deployment has {@code replicas: 1} and {@code strategy: Recreate}. Two processes
+ * may overlap safely, because status updates use optimistic locking and objects are created only once.
  */
 public final class Controller implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Controller.class);
@@ -55,20 +55,19 @@ public final class Controller implements AutoCloseable {
     private final Told told;
 
     /**
-     * What nobody can set who installs it, and tests set for themselves.
+     * Settings that only tests change.
      *
-     * @param reconcilers how many resources are led at the same time
-     * @param finalBackups between two looks for EtcdClusters that wait for a final backup
-     * @param clock by which it works
+     * @param reconcilers how many resources are reconciled concurrently
+     * @param finalBackups the polling interval for EtcdClusters that wait for a final backup
      */
     record Tuning(int reconcilers, Duration finalBackups, InstantSource clock) {
         static final Tuning USUAL = new Tuning(64, Duration.ofSeconds(3), InstantSource.system());
     }
 
-    /** What does more than to answer when it is called, and has to be closed. */
+    /** Components that run background work and must be closed. */
     private record Work(BackupReconciler backups, Restores restores, FinalBackups finalBackups) {}
 
-    /** How others hear of what it does, beside statuses and the log. */
+    /** Components that report on the controller, in addition to statuses and the log. */
     private record Told(
             Probes probes,
             Measurements measurements,
@@ -82,12 +81,11 @@ public final class Controller implements AutoCloseable {
         this.told = told;
     }
 
-    /** Starts everything and returns once it hears of every change. The client is the controller's from now on. */
+    /** Starts the controller and returns once its informers have synced. Takes ownership of the client. */
     static Controller start(KubernetesClient client, Settings settings) throws IOException {
         return start(client, settings, Tuning.USUAL);
     }
 
-    /** The same, tuned otherwise. */
     static Controller start(KubernetesClient client, Settings settings, Tuning tuning) throws IOException {
         PrivateFiles.sweep(settings.install().directories().work());
         var watches = Watches.create();
@@ -112,14 +110,14 @@ public final class Controller implements AutoCloseable {
         LOG.atInfo()
                 .addKeyValue("version", settings.backups().version())
                 .addKeyValue("namespace", settings.install().namespace())
-                .log("the controller runs");
+                .log("controller started");
         var lists =
                 DestinationLists.start(client, new Destinations(client, settings.install()), watches.destinations());
         var admission = new AdmissionMonitor(client, watches.destinations(), measurements::setPolicies, tuning.clock());
         return new Controller(operator, work, new Told(probes, measurements, events, lists, admission));
     }
 
-    /** Every reconciler of this program is made and registered here. */
+    /** Creates and registers all reconcilers. */
     private static Work register(
             Operator operator,
             KubernetesClient client,
@@ -197,7 +195,7 @@ public final class Controller implements AutoCloseable {
         controller.withRetry(retry()).withReconciliationMaxInterval(LOOK_AGAIN).watchingAllNamespaces();
     }
 
-    /** Never gives up: five attempts and then silence, as the framework has it, would leave a resource to nobody. */
+    /** Retries without limit. The framework's default abandons a resource after five attempts. */
     private static Retry retry() {
         return new GenericRetry()
                 .withoutMaxAttempts()
@@ -211,15 +209,14 @@ public final class Controller implements AutoCloseable {
                 && operator.getRuntimeInfo().allEventSourcesAreHealthy();
     }
 
-    /** Port of the probes. */
     int probePort() {
         return told.probes().port();
     }
 
-    /** Interrupts what runs, waits until it has cleaned up, and lets go of everything. */
+    /** Interrupts running work, waits for its cleanup, and releases all resources. */
     @Override
     public void close() {
-        LOG.info("the controller ends");
+        LOG.info("controller stopping");
         told.lists().close();
         told.admission().close();
         work.finalBackups().close();

@@ -18,9 +18,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the controller's image runs: without an argument the operator; with {@code keep-volume} what serves a volume ({@link KeeperProcess}); with {@code
- * take-backup} what a backup's Job does ({@link BackupProcess}). Each ends with 40 where the environment is wrong, and with 10 where it cannot begin, the
- * operator also where it has to begin anew since the clock was put back; a signal ends it within 20 s.
+ * The entry point of the controller image. It runs the operator (no argument), a volume server ({@code keep-volume},
+ * {@link KeeperProcess}) or a backup Job ({@code take-backup}, {@link BackupProcess}).
+ *
+ * <p>It exits with 40 for invalid settings, and with 10 if it cannot start or if the operator must restart because the
+ * clock was set back. A signal stops it within 20 s.
  */
 public final class Main {
     private static final Logger LOG = LoggerFactory.getLogger(Main.class);
@@ -32,7 +34,7 @@ public final class Main {
 
     private Main() {}
 
-    /** Runs what the argument says, until it is over or ended by a signal. */
+    /** Runs the selected process until it finishes or receives a signal. */
     public static void main(String[] arguments) throws InterruptedException {
         // The JDK reads these limits when its first server starts.
         StoreServer.PROPERTIES.forEach(System::setProperty);
@@ -43,14 +45,14 @@ public final class Main {
                 case KeeperProcess.ARGUMENT -> keepVolume();
                 case BackupProcess.ARGUMENT -> takeBackup(System.getenv());
                 default ->
-                    throw new IllegalArgumentException("it takes no argument, " + KeeperProcess.ARGUMENT + " or "
+                    throw new IllegalArgumentException("expected no argument, " + KeeperProcess.ARGUMENT + " or "
                             + BackupProcess.ARGUMENT + ", not '" + what + "'");
             }
         } catch (IllegalArgumentException e) {
-            LOG.error("the settings are wrong: {}", e.getMessage());
+            LOG.error("invalid settings: {}", e.getMessage());
             System.exit(WRONG_SETTINGS);
         } catch (IOException | OperatorException | KubernetesClientException e) {
-            LOG.error("cannot begin", e);
+            LOG.error("failed to start", e);
             System.exit(CANNOT_BEGIN);
         }
     }
@@ -62,7 +64,7 @@ public final class Main {
         CountDownLatch ended = closedByASignal(controller::close);
         while (!ended.await(CLOCK_LOOK.toSeconds(), TimeUnit.SECONDS)) {
             if (watch.isPutBack()) {
-                LOG.warn("the clock was put back, which timers sleep over: ends, to be started again");
+                LOG.warn("the clock was set back, which stalls timers; exiting to be restarted");
                 System.exit(BEGIN_ANEW);
             }
         }
@@ -73,7 +75,7 @@ public final class Main {
         closedByASignal(keeper::close).await();
     }
 
-    /** Counts down once it is closed. */
+    /** Installs a shutdown hook and returns a latch that opens when the hook has finished. */
     private static CountDownLatch closedByASignal(Runnable closing) {
         var ended = new CountDownLatch(1);
         Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().name("end").unstarted(() -> {

@@ -16,18 +16,15 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Answers the kubelet: {@code /livez} as long as this process can answer at all, {@code /readyz} while it hears of every change; and Prometheus:
- * {@code /metrics}.
- */
+/** Serves {@code /livez} (always OK), {@code /readyz} (OK while the informers are healthy) and {@code /metrics}. */
 final class Probes implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Probes.class);
     private static final int NO_BODY = -1;
 
-    /** Each answer of metrics is held, some megabytes of it, until the one who asked has read it. */
+    /** Each metrics response holds several megabytes until the client has read it. */
     static final int METRICS_AT_ONCE = 4;
 
-    /** Prometheus itself gives up after 10 s, unless it is told otherwise. */
+    /** The default scrape timeout of Prometheus is 10 s. */
     private static final Duration READ_WITHIN = Duration.ofSeconds(30);
 
     private final HttpServer server;
@@ -39,12 +36,12 @@ final class Probes implements AutoCloseable {
         this.requests = requests;
     }
 
-    /** Listens on all addresses; port 0 is any that is free. Fails where the port is taken. */
+    /** Listens on all addresses; port 0 selects a free port. Fails if the port is in use. */
     static Probes listen(int port, BooleanSupplier ready, Supplier<String> metrics) throws IOException {
         return listen(port, ready, metrics, READ_WITHIN);
     }
 
-    /** As above; who has not read the metrics within this time is cut off. */
+    /** Listens, and disconnects clients that do not read the metrics within the timeout. */
     static Probes listen(int port, BooleanSupplier ready, Supplier<String> metrics, Duration readWithin)
             throws IOException {
         HttpServer server = HttpServer.create(new InetSocketAddress(port), 0);
@@ -57,7 +54,6 @@ final class Probes implements AutoCloseable {
         return probes;
     }
 
-    /** Where it listens. */
     int port() {
         return server.getAddress().getPort();
     }
@@ -91,14 +87,14 @@ final class Probes implements AutoCloseable {
             try {
                 text = metrics.get().getBytes(StandardCharsets.UTF_8);
             } catch (RuntimeException e) {
-                LOG.error("the metrics cannot be made", e);
+                LOG.error("failed to collect metrics", e);
                 exchange.sendResponseHeaders(HttpURLConnection.HTTP_INTERNAL_ERROR, NO_BODY);
                 return;
             }
             exchange.getResponseHeaders().set("Content-Type", PrometheusTextFormatWriter.CONTENT_TYPE);
 
             exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, text.length);
-            // In pieces: the server keeps twice the largest write for as long as a connection is open.
+            // Write in chunks: the server keeps a buffer of twice the largest write while a connection is open.
             new ByteArrayInputStream(text).transferTo(exchange.getResponseBody());
         }
     }

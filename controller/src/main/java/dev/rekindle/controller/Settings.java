@@ -17,22 +17,26 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * What the environment says; nothing needs to be set in a cluster.
+ * The controller's environment variables. All are optional.
  *
  * <ul>
- *   <li>{@code REKINDLE_NAMESPACE}: where this controller is installed. Left out: the pod's own, else {@code rekindle-system}.
- *   <li>{@code REKINDLE_WORK_DIRECTORY}: for keys and certificates while they are used. Left out: {@code java.io.tmpdir}.
- *   <li>{@code REKINDLE_IMAGE}: of this controller, for the pods that serve volumes and those of backups with {@code execution: Job}. Left out: there are none.
- *   <li>{@code REKINDLE_PULL_SECRET}: the Secret that those pods pull it with. Left out: none.
- *   <li>{@code REKINDLE_SPOOL_DIRECTORY}: a disk with room for backups, where bytes wait for a slow store. Left out, and in the pods of backups with {@code execution: Job}: etcd waits.
- *   <li>{@code REKINDLE_CONCURRENT_BACKUPS}: from 1 to 64. Left out: 4.
- *   <li>{@code REKINDLE_DENIED_NETWORKS}: ranges such as {@code 10.96.0.0/16,10.244.0.0/16} where no store and no URL of {@code source.endpoints} may lead. Left out: none.
- *   <li>{@code REKINDLE_LOOPBACK}: {@code Refused} or {@code Allowed}; whether a store may be on this machine itself, for trials. Left out: {@code Refused}.
- *   <li>{@code REKINDLE_LOCALIZE_IMAGE} and {@code REKINDLE_LOCALIZE_ROOT_IMAGE}: of the init container, as in {@code config/policy/values.yaml}, for the
- *       templates of StatefulSets where the API server acts on no mutating policy, and to try it on the nodes of members that run. Left out: such restores are
- *       refused, and others go on untried, with a warning.
- *   <li>{@code REKINDLE_PROBE_PORT}: of {@code /livez} and {@code /readyz}. Left out: 8080.
- *   <li>{@code AWS_WEB_IDENTITY_TOKEN_FILE}: as the SDK of Amazon knows it, for {@code credentials.from: WebIdentity}.
+ *   <li>{@code REKINDLE_NAMESPACE}: the controller's namespace. Default: the pod's, else {@code rekindle-system}.
+ *   <li>{@code REKINDLE_WORK_DIRECTORY}: holds keys and certificates in use. Default: {@code java.io.tmpdir}.
+ *   <li>{@code REKINDLE_IMAGE}: the controller's image. Volume servers and {@code execution: Job} require it.
+ *   <li>{@code REKINDLE_PULL_SECRET}: the image pull Secret for those pods.
+ *   <li>{@code REKINDLE_SPOOL_DIRECTORY}: buffers snapshots for a slow store. If unset, and in backup Jobs, etcd waits
+ *       for the store.
+ *   <li>{@code REKINDLE_CONCURRENT_BACKUPS}: from 1 to 64. Default: 4.
+ *   <li>{@code REKINDLE_DENIED_NETWORKS}: CIDRs that are denied for stores and {@code source.endpoints}, such as {@code
+ *       10.96.0.0/16,10.244.0.0/16}.
+ *   <li>{@code REKINDLE_LOOPBACK}: {@code Allowed} permits stores on loopback addresses, for testing. Default: {@code
+ *       Refused}.
+ *   <li>{@code REKINDLE_LOCALIZE_IMAGE} and {@code REKINDLE_LOCALIZE_ROOT_IMAGE}: the init container images, as in
+ *       {@code config/policy/values.yaml}. They are used for trial pods, and for StatefulSet templates if the API
+ *       server has no mutating policies. If unset, restores by template are refused, and other restores skip the trial
+ *       pods with a warning.
+ *   <li>{@code REKINDLE_PROBE_PORT}: the port of {@code /livez} and {@code /readyz}. Default: 8080.
+ *   <li>{@code AWS_WEB_IDENTITY_TOKEN_FILE}: as in the AWS SDK, for {@code credentials.from: WebIdentity}.
  * </ul>
  */
 record Settings(Install install, BackupSettings backups, Optional<LocalizeImages> localize, int probePort) {
@@ -47,7 +51,7 @@ record Settings(Install install, BackupSettings backups, Optional<LocalizeImages
     private static final int MOST_BACKUPS = 64;
     private static final int LAST_PORT = 65535;
 
-    /** Reads; fails with {@link IllegalArgumentException}, one sentence for people, where a value makes no sense. */
+    /** Parses the settings. Throws {@link IllegalArgumentException} with a user-facing message for an invalid value. */
     static Settings from(Map<String, String> environment) {
         var values = new Values(environment);
         String usualVersion = "development";
@@ -83,14 +87,14 @@ record Settings(Install install, BackupSettings backups, Optional<LocalizeImages
         }
     }
 
-    /** Variables by name; a blank one counts as left out. */
+    /** Environment variables. A blank value counts as unset. */
     private record Values(Map<String, String> environment) {
 
         Optional<String> text(String name) {
             return Optional.ofNullable(environment.get(name)).map(String::strip).filter(value -> !value.isEmpty());
         }
 
-        /** Settings that do not speak of one pod's own directories and ports. */
+        /** Returns the settings that pods created by the controller inherit. */
         Map<String, String> shared() {
             return SHARED.stream()
                     .filter(name -> text(name).isPresent())
@@ -101,8 +105,7 @@ record Settings(Install install, BackupSettings backups, Optional<LocalizeImages
         Path directory(String name, String usual) {
             Path directory = Path.of(text(name).orElse(usual));
             if (!Files.isDirectory(directory) || !Files.isWritable(directory)) {
-                throw new IllegalArgumentException(
-                        name + ": " + directory + " is not a directory that can be written to");
+                throw new IllegalArgumentException(name + ": " + directory + " is not a writable directory");
             }
             return directory;
         }
@@ -111,7 +114,7 @@ record Settings(Install install, BackupSettings backups, Optional<LocalizeImages
             String text = text(name).orElse(String.valueOf(usual));
             if (!text.matches("[0-9]{1,6}") || Integer.parseInt(text) < least || Integer.parseInt(text) > most) {
                 throw new IllegalArgumentException(
-                        name + " is a number from " + least + " to " + most + ", not '" + text + "'");
+                        name + " must be a number from " + least + " to " + most + ", not '" + text + "'");
             }
             return Integer.parseInt(text);
         }
@@ -121,7 +124,7 @@ record Settings(Install install, BackupSettings backups, Optional<LocalizeImages
             Optional<String> root = text("REKINDLE_LOCALIZE_ROOT_IMAGE");
             if (usual.isPresent() != root.isPresent()) {
                 throw new IllegalArgumentException(
-                        "REKINDLE_LOCALIZE_IMAGE and REKINDLE_LOCALIZE_ROOT_IMAGE belong together; set both or none");
+                        "REKINDLE_LOCALIZE_IMAGE and REKINDLE_LOCALIZE_ROOT_IMAGE must be set together; set both or none");
             }
             return usual.flatMap(image -> root.map(other -> new LocalizeImages(image, other)));
         }
@@ -130,7 +133,7 @@ record Settings(Install install, BackupSettings backups, Optional<LocalizeImages
             return switch (text(name).orElse("Refused")) {
                 case "Refused" -> AddressPolicy.Loopback.REFUSED;
                 case "Allowed" -> AddressPolicy.Loopback.ALLOWED;
-                default -> throw new IllegalArgumentException(name + " is Refused or Allowed");
+                default -> throw new IllegalArgumentException(name + " must be Refused or Allowed");
             };
         }
 

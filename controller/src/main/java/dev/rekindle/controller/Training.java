@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts the controller where no API server, no store and no etcd answers, so that Java can record what a start loads (JEP 483) and every later start
- * is faster for it. That all of it fails does not matter: it loads much of the same. The build of the image runs it once.
+ * The training run for the AOT cache (JEP 483), which speeds up later starts. The image build runs it once. No API
+ * server, store or etcd is reachable, but the failing calls load most of the same classes.
  */
 public final class Training {
     private static final Logger LOG = LoggerFactory.getLogger(Training.class);
@@ -24,7 +24,7 @@ public final class Training {
 
     private Training() {}
 
-    /** Takes one URL at which nobody answers, e.g. {@code http://127.0.0.1:9}. */
+    /** Takes one unreachable URL, such as {@code http://127.0.0.1:9}. */
     public static void main(String[] arguments) {
         String nobody = arguments[0];
         tried("a controller", () -> {
@@ -45,7 +45,7 @@ public final class Training {
                 return etcd.maintenance().members();
             }
         });
-        // What failed half-way has left threads behind.
+        // The failed starts leave threads running.
         System.exit(0);
     }
 
@@ -53,7 +53,7 @@ public final class Training {
         try {
             LOG.info("{} answered: {}", what, attempt.call());
         } catch (Exception e) {
-            LOG.info("{} did not answer, as was to be expected: {}", what, e.getClass());
+            LOG.info("{} is unreachable, as expected: {}", what, e.getClass());
         }
     }
 }

@@ -1,4 +1,4 @@
-/** The operator: its wiring and its settings; what it does lies in the packages below. */
+/** The operator's entry point, wiring and settings. The reconcilers are in the subpackages. */
 @NullMarked
 package dev.rekindle.controller;
 

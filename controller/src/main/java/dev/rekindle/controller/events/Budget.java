@@ -8,7 +8,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Ten Events for one resource in an hour at most, the last of them only for an end: who flaps is told of by its status. Safe for any thread. */
+/**
+ * Allows ten Events per resource and hour, and reserves the last for Ready or Stalled. A flapping resource still shows
+ * its state in its status. Thread-safe.
+ */
 final class Budget {
     private static final int MOST = 10;
     private static final Duration WINDOW = Duration.ofHours(1);
@@ -18,7 +21,7 @@ final class Budget {
 
     private record Spent(Instant since, int events) {}
 
-    /** Whether one more may be written, which is taken off then. */
+    /** Returns whether another Event may be written, and counts it if so. */
     synchronized boolean allows(String uid, List<Condition> conditions, Instant now) {
         Spent before = spent.getOrDefault(uid, new Spent(now, 0));
         Spent current = before.since().plus(WINDOW).isAfter(now) ? before : new Spent(now, 0);

@@ -35,14 +35,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes an Event for each thing that happens to a resource. Its name follows from the resource and its version, so of two controllers that tell of the
- * same the second meets what the first has written. It is news and no record: where it cannot be written it is left out, nothing waits for it, and what
- * happened while no controller ran has none.
+ * Writes an Event for each condition change of a resource. The name derives from the resource and its version, so two
+ * controllers write a single Event. Delivery is asynchronous and best effort: failed writes are dropped, and changes
+ * while no controller runs get no Event.
  */
 public final class Events implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Events.class);
 
-    /** More than a restart of the API server lets pile up; what comes then is left out. */
+    /** Enough to outlast an API server restart. Further Events are dropped. */
     private static final int MOST_WAITING = 1_000;
 
     private static final List<Condition> NONE = List.of();
@@ -58,7 +58,7 @@ public final class Events implements AutoCloseable {
     private final Budget budget = new Budget();
     private final ThreadPoolExecutor writer;
 
-    /** Writes with this client, which stays the caller's. */
+    /** Creates the writer. The caller keeps ownership of the client. */
     public Events(KubernetesClient client, InstantSource clock) {
         this.client = client;
         this.clock = clock;
@@ -71,7 +71,7 @@ public final class Events implements AutoCloseable {
                 Thread.ofVirtual().name("events").factory());
     }
 
-    /** Tells of all that happens to these from now on. */
+    /** Starts to report changes of the cached resources. */
     public void tellOf(Watches watches) {
         watches.schedules()
                 .listen(of(
@@ -97,7 +97,7 @@ public final class Events implements AutoCloseable {
                         now -> now.getStatus() == null ? NONE : now.getStatus().conditions()));
     }
 
-    /** When one run fails after the other, the condition keeps its reason, which is no change. */
+    /** Reports consecutive failed runs, which do not change the condition's reason. */
     private void tellOfFurtherFailure(EtcdBackupSchedule before, EtcdBackupSchedule now) {
         Optional<String> known = failed(before);
         failed(now)
@@ -111,7 +111,7 @@ public final class Events implements AutoCloseable {
                         String.valueOf(now.getStatus().message())));
     }
 
-    /** The backup of the last run, if it failed. */
+    /** Returns the name of the last run's backup, if it failed. */
     private static Optional<String> failed(EtcdBackupSchedule schedule) {
         return Optional.ofNullable(schedule.getStatus())
                 .filter(status -> Conditions.holding(status.conditions())
@@ -121,7 +121,7 @@ public final class Events implements AutoCloseable {
                 .map(ScheduledRun::backup);
     }
 
-    /** How its copies stand, in the words of what happens to resources; nothing as long as there is no news of them. */
+    /** Maps the Copied condition to kstatus conditions. Returns none while copies are in progress. */
     private static List<Condition> copies(EtcdBackup backup) {
         return Optional.ofNullable(backup.getStatus()).stream()
                 .flatMap(status -> status.conditions().stream())
@@ -141,7 +141,9 @@ public final class Events implements AutoCloseable {
                 .ifPresent(happening -> enqueue(event(action, now, happening, Happening.identity(now))));
     }
 
-    /** Tells of something that no condition says. The same of one resource is written once, until Kubernetes forgets it. */
+    /**
+     * Writes an Event that has no condition. The same message is written once per resource, until the Event expires.
+     */
     public void tell(HasMetadata about, String action, Reason reason, String sentence) {
         Happening.of(NONE, new Conditions(NONE, 0, clock.instant()).by(reason, sentence))
                 .ifPresent(happening -> enqueue(
@@ -185,7 +187,7 @@ public final class Events implements AutoCloseable {
             byte[] digest = MessageDigest.getInstance("SHA-256").digest(identity.getBytes(StandardCharsets.UTF_8));
             return HexFormat.of().formatHex(digest).substring(0, HASH_CHARACTERS);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 
@@ -193,7 +195,7 @@ public final class Events implements AutoCloseable {
         try {
             writer.execute(() -> write(event));
         } catch (RejectedExecutionException e) {
-            LOG.debug("an Event is left out: {} wait", MOST_WAITING);
+            LOG.debug("dropped an Event: {} are already queued", MOST_WAITING);
         }
     }
 
@@ -204,14 +206,14 @@ public final class Events implements AutoCloseable {
             if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
                 LOG.atWarn()
                         .addKeyValue("event", event.getMetadata().getName())
-                        .log("an Event could not be written: {}", e.getMessage());
+                        .log("failed to write an Event: {}", e.getMessage());
             }
         } catch (RuntimeException e) {
-            LOG.atWarn().setCause(e).log("an Event could not be written");
+            LOG.atWarn().setCause(e).log("failed to write an Event");
         }
     }
 
-    /** Leaves out what waits. */
+    /** Drops the queued Events. */
     @Override
     public void close() {
         writer.shutdownNow();

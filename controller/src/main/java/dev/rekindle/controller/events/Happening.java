@@ -9,16 +9,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Something that happened to a resource: another reason holds than before. A function of what was before and what is now.
+ * A change in the type or reason of the condition that is true.
  *
  * @param reason the text of a {@link Reason}
- * @param note the sentence of the condition
+ * @param note the condition's message
  */
 record Happening(Kind kind, String reason, String note) {
-    /** A place in a queue is no news; it is in the status. */
+    /** Queueing is not worth an Event; the status shows it. */
     private static final Set<String> NO_NEWS = Set.of(Reason.PENDING.toString(), Reason.QUEUED.toString());
 
-    /** What Kubernetes has: everything that a person should look at is a warning. */
+    /** The Event type. Anything that needs attention is a warning. */
     enum Kind {
         NORMAL,
         WARNING
@@ -46,7 +46,7 @@ record Happening(Kind kind, String reason, String note) {
         return bad ? Kind.WARNING : Kind.NORMAL;
     }
 
-    /** The identity of a change, so that two controllers that see it write one Event: the resource and the version in which it first was so. */
+    /** Identifies a change by UID and resource version, so that two controllers write a single Event. */
     static String identity(HasMetadata now) {
         return now.getMetadata().getUid() + "/" + now.getMetadata().getResourceVersion();
     }

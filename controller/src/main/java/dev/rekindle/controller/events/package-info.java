@@ -1,4 +1,4 @@
-/** One {@code events.k8s.io/v1} Event for each thing that happened to a resource. */
+/** Reports condition changes as {@code events.k8s.io/v1} Events. */
 @NullMarked
 package dev.rekindle.controller.events;
 

@@ -12,29 +12,29 @@ import okhttp3.EventListener;
 import okhttp3.OkHttpClient;
 
 /**
- * Makes clients that notice when the other end has gone without a word, as that of a machine without power has: a watch that hears nothing looks like one
- * to which nothing happens (docs/decisions/0015). They also read what a later release has written ({@link UnknownValues}).
+ * Creates Kubernetes clients that detect dead connections, for example after a power loss. A dead watch otherwise looks
+ * like an idle one (docs/decisions/0015). The clients also tolerate resources written by a later release ({@link
+ * UnknownValues}).
  */
 public final class ApiClients {
     /**
-     * How long a client waits for the other end.
+     * The timeouts of a client.
      *
-     * @param ping over each connection; without an answer until the next one it is given up, and work goes on over another
-     * @param answer for a whole answer, its body included, which fabric8 itself waits for without end; not for watches
+     * @param ping the ping interval; a connection is replaced if it does not respond before the next ping
+     * @param answer the limit for a response including its body, for which fabric8 has none; watches are exempt
      */
     public record Patience(Duration ping, Duration answer) {
-        /** 10 s and a minute. */
         public static final Patience USUAL = new Patience(Duration.ofSeconds(10), Duration.ofMinutes(1));
     }
 
     private ApiClients() {}
 
-    /** A client as this configuration says; the caller closes it. */
+    /** Creates a client, which the caller must close. */
     public static KubernetesClient of(Config config) {
         return of(config, Patience.USUAL);
     }
 
-    /** The same with another patience. */
+    /** Creates a client with custom timeouts. */
     public static KubernetesClient of(Config config, Patience patience) {
         return new KubernetesClientBuilder()
                 .withKubernetesSerialization(UnknownValues.serialization())
@@ -50,7 +50,7 @@ public final class ApiClients {
                 .build();
     }
 
-    /** Behind a proxy without WebSockets a watch is one long answer. Informers end theirs within ten minutes. */
+    /** Behind a proxy without WebSockets, a watch is one long response. Informers end theirs within ten minutes. */
     private static final class LongWatches extends EventListener {
         private static final long MINUTES = 11;
 

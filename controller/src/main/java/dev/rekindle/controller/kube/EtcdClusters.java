@@ -6,15 +6,13 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import java.net.HttpURLConnection;
 
-/** The kind EtcdCluster of etcd-operator, which need not be installed. */
+/** The EtcdCluster CRD of etcd-operator, which may not be installed. */
 public final class EtcdClusters {
-    /** Its name. */
     public static final String KIND = "EtcdCluster";
 
-    /** Its group and version. */
     public static final String API_VERSION = "operator.etcd.io/v1alpha1";
 
-    /** With the plural, so that the client does not have to ask for it: if the kind is not installed, that fails like a lost connection. */
+    /** Includes the plural to avoid API discovery, which fails like a lost connection if the CRD is missing. */
     public static final ResourceDefinitionContext CONTEXT = new ResourceDefinitionContext.Builder()
             .withGroup("operator.etcd.io")
             .withVersion("v1alpha1")
@@ -25,7 +23,7 @@ public final class EtcdClusters {
 
     private EtcdClusters() {}
 
-    /** Whether the API server knows the kind. It is asked in a namespace, since the controller may have no rights in others. */
+    /** Returns whether the CRD is served. Queries one namespace, because the controller may lack access to others. */
     public static boolean areServed(KubernetesClient client, String namespace) {
         try {
             client.genericKubernetesResources(CONTEXT)

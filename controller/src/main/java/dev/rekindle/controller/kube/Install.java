@@ -16,31 +16,29 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Where this controller is installed, what its pod has, and what it may reach.
+ * Describes the controller's installation.
  *
- * @param namespace of the controller; what a destination names is looked for there and nowhere else
- * @param directories that its pod has
- * @param pods what the pods that it makes are made of
- * @param loopback whether a store may be on this machine itself, as for trials without a cluster
- * @param denied ranges of addresses where no store is, such as those of the cluster's Services and pods
+ * @param namespace the controller's namespace, the only one in which a destination's references are resolved
+ * @param loopback whether a store may have a loopback address, for testing without a cluster
+ * @param denied address ranges that stores may not use, such as the cluster's Service and pod CIDRs
  */
 public record Install(
         String namespace, Directories directories, Pods pods, AddressPolicy.Loopback loopback, List<Cidr> denied) {
 
     /**
-     * The directories of the controller's pod.
+     * Paths in the controller's pod.
      *
-     * @param work private, in memory if possible, for keys and certificates while they are used
-     * @param webIdentityToken file with the pod's token, for {@code credentials.from: WebIdentity} of S3
+     * @param work a private directory, preferably in memory, for keys and certificates in use
+     * @param webIdentityToken the pod's token file, for S3's {@code credentials.from: WebIdentity}
      */
     public record Directories(Path work, Path webIdentityToken) {}
 
     /**
-     * What the pods that the controller makes in its namespace are made of: those that serve volumes, and those of backups.
+     * Settings for volume server pods and backup Job pods.
      *
-     * @param image this controller's own; empty where the install does not say
-     * @param environment settings that they share with the controller, by the names of variables
-     * @param addresses where a Service of theirs is reached
+     * @param image the controller's own image, if configured
+     * @param environment the variables that they inherit from the controller
+     * @param addresses resolves one of their Services to a URL
      */
     public record Pods(Optional<String> image, Map<String, String> environment, Function<Service, URI> addresses) {
 
@@ -48,27 +46,27 @@ public record Install(
             environment = new TreeMap<>(environment);
         }
 
-        /** The image; fails with {@code DestinationNotReady} and how to say it. */
+        /** Returns the image, or fails with {@code DestinationNotReady} if it is not configured. */
         public String requiredImage() throws ProblemException {
             return image.orElseThrow(
                     () -> new ProblemException(
                             Reason.DESTINATION_NOT_READY,
-                            "it takes a pod of this controller's image, and REKINDLE_IMAGE does not say which that is; set it in the Deployment"));
+                            "cannot start a pod with the controller's image because REKINDLE_IMAGE is not set; set it in the Deployment"));
         }
 
-        /** What the image is pulled with. */
+        /** Returns the image pull Secrets. */
         public List<LocalObjectReference> pullSecrets() {
             return Stream.ofNullable(environment.get("REKINDLE_PULL_SECRET"))
                     .map(LocalObjectReference::new)
                     .toList();
         }
 
-        /** At the addresses that the cluster gives to Services: names would not be resolved when the cluster's own name server is what is lost. */
+        /** Addresses Services by cluster IP, because cluster DNS may be down during a recovery. */
         public static Pods ofCluster(Optional<String> image, Map<String, String> environment) {
             return new Pods(image, environment, Pods::clusterAddress);
         }
 
-        /** Where this Service is reached. */
+        /** Returns the URL of a Service. */
         public URI at(Service service) {
             return addresses.apply(service);
         }

@@ -13,25 +13,25 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an informer holds, without {@code metadata.managedFields}: of an EtcdBackup these are 12 of 17 KB, and nobody here reads them. What comes from here
- * is never written back; who writes reads the object anew.
+ * An informer store that drops {@code metadata.managedFields}, which is unused and takes 12 of an EtcdBackup's 17 KB.
+ * Never write a cached object back; read it from the API server first.
  */
 public final class LeanStore<R extends HasMetadata> extends BasicItemStore<R> {
-    /** An informer begins with a list of all that there are. In one piece that takes more memory than holding them does. */
+    /** The page size of the initial list. An unpaged response takes more memory than the cache itself. */
     private static final long PAGE = 200;
 
     /** Kubernetes lets one resource have more than a megabyte of labels and annotations. */
     private static final int MAX_METADATA_CHARS = 4096;
 
-    /** What an entry of a map takes beside its text. */
+    /** The memory that a map entry takes in addition to its text. */
     private static final int ENTRY_OVERHEAD = 100;
 
-    /** A store by {@code namespace/name}. */
+    /** Creates a store keyed by {@code namespace/name}. */
     public LeanStore() {
         super(Cache::metaNamespaceKeyFunc);
     }
 
-    /** Lets a controller keep its resources here; for one alone. */
+    /** Makes this the store of one controller. */
     public void configure(ControllerConfigurationOverrider<R> controller) {
         controller.withItemStore(this).withInformerListLimit(PAGE);
     }

@@ -8,13 +8,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Lists that are read page by page, so that hundreds of restores at once may each look through thousands of backups. */
+/** Lists resources page by page, so that hundreds of concurrent restores can each scan thousands of backups. */
 public final class Pages {
     private static final long SIZE = 50;
 
     private Pages() {}
 
-    /** All objects, as they were when the first page was asked for, which is now. The others are asked for when they are needed; none is kept. */
+    /** Streams a consistent list. Fetches the first page now and the others lazily, and retains none. */
     public static <T extends HasMetadata, L extends KubernetesResourceList<T>> Stream<T> of(Listable<L> resources) {
         return Stream.iterate(
                         Optional.of(page(resources, null)),

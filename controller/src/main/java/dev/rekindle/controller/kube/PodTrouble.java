@@ -14,9 +14,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What keeps a pod from starting, as Kubernetes tells it.
+ * The reason why a pod does not start.
  *
- * @param message the same for people, with Kubernetes' own words
+ * @param message a user-facing message that quotes Kubernetes
  */
 public record PodTrouble(Reason reason, String message) {
     private static final Set<String> IMAGE =
@@ -24,9 +24,10 @@ public record PodTrouble(Reason reason, String message) {
     private static final Set<String> CONFIGURATION = Set.of("CreateContainerConfigError", "CreateContainerError");
 
     /**
-     * The first thing that is in the way; empty where nothing is, or nobody has looked yet.
+     * Returns the first problem in the pod's status, if any.
      *
-     * @param restarting a container whose every end is told elsewhere, so that no more is said of it when it is started again and again; may be none of the pod's
+     * @param restarting a container whose crash loop is ignored because its exits are reported elsewhere; it need not
+     *     exist
      */
     public static Optional<PodTrouble> of(Pod pod, String restarting) {
         if (pod.getStatus() == null) {
@@ -35,10 +36,10 @@ public record PodTrouble(Reason reason, String message) {
         return unscheduled(pod).or(() -> waiting(pod, restarting));
     }
 
-    /** How a container of the pod ended, or ended last before it was started again, with what it said itself; empty where it never did. */
+    /** Describes the latest exit of a container with its termination message, if it ever exited. */
     public static Optional<String> end(Pod pod, String container) {
         return terminated(pod, container)
-                .map(end -> "it ended with " + end.getExitCode()
+                .map(end -> "it exited with code " + end.getExitCode()
                         + Stream.of(end.getMessage(), end.getReason())
                                 .filter(text -> text != null && !text.isBlank())
                                 .findFirst()
@@ -46,7 +47,7 @@ public record PodTrouble(Reason reason, String message) {
                                 .orElse(""));
     }
 
-    /** The same as Kubernetes has it. */
+    /** Returns the latest terminated state of a container. */
     public static Optional<ContainerStateTerminated> terminated(Pod pod, String container) {
         return Stream.ofNullable(pod.getStatus())
                 .flatMap(status -> Stream.ofNullable(status.getContainerStatuses()))
@@ -70,7 +71,7 @@ public record PodTrouble(Reason reason, String message) {
                         message.toLowerCase(Locale.ROOT).contains("volume")
                                 ? Reason.VOLUME_NOT_BOUND
                                 : Reason.POD_UNSCHEDULABLE,
-                        "no node takes it: " + message))
+                        "cannot be scheduled: " + message))
                 .findFirst();
     }
 

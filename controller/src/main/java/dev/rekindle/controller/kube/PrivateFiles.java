@@ -11,8 +11,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Keys and certificates as files, for the time that they are used: a directory that only this process may enter, removed when it is closed. What a
- * killed process left is removed by {@link #sweep} at the next start.
+ * A private temporary directory for keys and certificates, deleted on close. {@link #sweep} deletes the leftovers of a
+ * killed process at the next start.
  */
 public final class PrivateFiles implements AutoCloseable {
     private static final String PREFIX = "rekindle-keys-";
@@ -24,18 +24,18 @@ public final class PrivateFiles implements AutoCloseable {
         this.directory = directory;
     }
 
-    /** A new directory below this one, which exists. Fails with {@link UncheckedIOException} where nothing can be written. */
+    /** Creates the directory in an existing one. Throws {@link UncheckedIOException} if that is not writable. */
     public static PrivateFiles below(Path work) {
         try {
             return new PrivateFiles(Files.createTempDirectory(
                     work, PREFIX, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"))));
         } catch (IOException e) {
             throw new UncheckedIOException(
-                    "no file can be written below " + work + ", which is needed for keys and certificates", e);
+                    "cannot write to " + work + ", which is needed for keys and certificates", e);
         }
     }
 
-    /** Removes what earlier processes left. To be called before anything else uses the directory. */
+    /** Deletes the leftovers of earlier processes. Call it before the directory is used. */
     public static void sweep(Path work) throws IOException {
         try (DirectoryStream<Path> left = Files.newDirectoryStream(work, PREFIX + "*")) {
             for (Path directory : left) {
@@ -49,11 +49,7 @@ public final class PrivateFiles implements AutoCloseable {
         }
     }
 
-    /**
-     * A file that only this process may read.
-     *
-     * @param name a plain name, which messages may show
-     */
+    /** Writes a file that only its owner can read. The name must be a plain one, and may appear in messages. */
     public Path write(String name, byte[] content) {
         Path file = directory.resolve(name);
         try {
@@ -61,7 +57,7 @@ public final class PrivateFiles implements AutoCloseable {
             files.push(file);
             return Files.write(file, content, StandardOpenOption.TRUNCATE_EXISTING);
         } catch (IOException e) {
-            throw new UncheckedIOException("the file " + name + " cannot be written below " + directory.getParent(), e);
+            throw new UncheckedIOException("cannot write the file " + name + " in " + directory.getParent(), e);
         }
     }
 
@@ -73,11 +69,10 @@ public final class PrivateFiles implements AutoCloseable {
             }
             Files.deleteIfExists(directory);
         } catch (IOException e) {
-            throw new UncheckedIOException("keys and certificates cannot be removed from " + directory, e);
+            throw new UncheckedIOException("cannot delete keys and certificates from " + directory, e);
         }
     }
 
-    /** The directory alone. */
     @Override
     public String toString() {
         return directory.toString();

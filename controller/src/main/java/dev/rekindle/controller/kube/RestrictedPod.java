@@ -11,13 +11,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What every pod that the controller makes has in common: what Pod Security Admission calls restricted. The user is the image's, or the one that the platform assigns. */
+/**
+ * Settings for all pods that the controller creates. They meet the restricted Pod Security Standard. The user comes
+ * from the image or from the platform.
+ */
 public final class RestrictedPod {
     private static final long GROUP_OF_THE_IMAGE = 65532;
 
     private RestrictedPod() {}
 
-    /** Of the pod. */
+    /** Returns the pod's security context. */
     public static PodSecurityContext pod() {
         return new PodSecurityContextBuilder()
                 .withRunAsNonRoot(true)
@@ -27,7 +30,9 @@ public final class RestrictedPod {
                 .build();
     }
 
-    /** Of a pod that writes to a volume, which is given to its group. A platform that assigns users also assigns that group. */
+    /**
+     * Returns the security context with an fsGroup for a volume. A platform that assigns users also assigns that group.
+     */
     public static PodSecurityContext podWithVolume(boolean usersAreAssigned) {
         return pod().edit()
                 .withFsGroup(usersAreAssigned ? null : GROUP_OF_THE_IMAGE)
@@ -35,7 +40,7 @@ public final class RestrictedPod {
                 .build();
     }
 
-    /** Whether pods of this namespace get their user from the platform. OpenShift marks each namespace with its range. */
+    /** Returns whether the platform assigns pod users. OpenShift annotates each namespace with its UID range. */
     public static boolean usersAreAssigned(KubernetesClient client, String namespace) {
         return Optional.ofNullable(client.namespaces().withName(namespace).get())
                 .map(found -> found.getMetadata().getAnnotations())
@@ -43,7 +48,7 @@ public final class RestrictedPod {
                 .isPresent();
     }
 
-    /** Of each container. */
+    /** Returns a container's security context. */
     public static SecurityContext container() {
         return new SecurityContextBuilder()
                 .withAllowPrivilegeEscalation(false)
@@ -54,7 +59,7 @@ public final class RestrictedPod {
                 .build();
     }
 
-    /** As Kubernetes has them. */
+    /** Converts tolerations to the Kubernetes model. */
     public static List<io.fabric8.kubernetes.api.model.Toleration> tolerations(List<Toleration> tolerations) {
         return tolerations.stream()
                 .map(one -> new TolerationBuilder()
@@ -68,7 +73,7 @@ public final class RestrictedPod {
                 .toList();
     }
 
-    /** {@code NO_SCHEDULE} as {@code NoSchedule}. */
+    /** Converts {@code NO_SCHEDULE} to {@code NoSchedule}. */
     private static String spelled(String name) {
         var text = new StringBuilder();
         for (String word : name.split("_", -1)) {

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The values of a Secret or ConfigMap. No message and no text of it shows one. */
+/** The values of a Secret or ConfigMap. Messages and {@link #toString} never show a value. */
 public final class SecretValues {
     private final String place;
     private final Map<String, byte[]> values;
@@ -20,7 +20,7 @@ public final class SecretValues {
         this.values = new TreeMap<>(values);
     }
 
-    /** Those of a Secret that was read. */
+    /** Decodes the values of a Secret. */
     public static SecretValues of(Secret secret) {
         var values = new TreeMap<String, byte[]>();
         for (Map.Entry<String, String> value :
@@ -33,7 +33,7 @@ public final class SecretValues {
                 values);
     }
 
-    /** A value that has to be there and not be empty; fails with {@code SecretNotFound} that names the key. */
+    /** Returns a required value. Fails with {@code SecretNotFound} if it is missing or empty. */
     public byte[] bytes(String key) throws ProblemException {
         return optional(key)
                 .orElseThrow(() -> new ProblemException(
@@ -42,12 +42,12 @@ public final class SecretValues {
                                 + (values.isEmpty() ? "none" : String.join(", ", values.keySet())) + "; add it"));
     }
 
-    /** The same as text, without white space around it, which editors and shells like to add. */
+    /** Returns a required value as text, without the surrounding white space that editors and shells add. */
     public String text(String key) throws ProblemException {
         return present(key, TypedText.value(TypedText.decode(bytes(key))));
     }
 
-    /** A password: white space is a part of it, but for a line end behind it. */
+    /** Returns a password. Keeps all white space except a trailing line break. */
     public String password(String key) throws ProblemException {
         return present(key, TypedText.withoutLineEnd(TypedText.decode(bytes(key))));
     }
@@ -59,23 +59,22 @@ public final class SecretValues {
         return text;
     }
 
-    /** A value that may be missing; an empty one counts as missing. */
+    /** Returns an optional value. An empty value counts as missing. */
     public Optional<byte[]> optional(String key) {
         byte[] value = values.get(key);
         return value == null || value.length == 0 ? Optional.empty() : Optional.of(Arrays.copyOf(value, value.length));
     }
 
-    /** A problem with a value that is there; {@code what} goes on after its name, such as "is not a PEM file". */
+    /** Returns the error for an invalid value. {@code what} completes the message, as in "is not a PEM file". */
     public ProblemException unusable(String key, String what) {
         return new ProblemException(Reason.SECRET_NOT_FOUND, "the value " + key + " of " + place + " " + what);
     }
 
-    /** Where it is, for people: {@code Secret team-a/prod-client-tls}. */
+    /** Returns the kind and name for messages, such as {@code Secret team-a/prod-client-tls}. */
     public String place() {
         return place;
     }
 
-    /** Names alone. */
     @Override
     public String toString() {
         return place + values.keySet();

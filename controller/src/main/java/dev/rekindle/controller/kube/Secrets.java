@@ -11,18 +11,18 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** Reads Secrets and ConfigMaps by name. They are never listed, watched or kept. */
+/** Reads Secrets and ConfigMaps by name. They are never listed, watched or cached. */
 public final class Secrets {
     private static final Pattern NAME = Pattern.compile("[a-z0-9][-a-z0-9.]{0,252}");
 
     private final KubernetesClient client;
 
-    /** Reads by this client, which stays the caller's. */
+    /** Creates a reader. The caller keeps ownership of the client. */
     public Secrets(KubernetesClient client) {
         this.client = client;
     }
 
-    /** A Secret that has to be there; fails with {@code SecretNotFound}. */
+    /** Reads a Secret, or fails with {@code SecretNotFound}. */
     public SecretValues secret(String namespace, String name) throws ProblemException {
         String place = "Secret " + namespace + "/" + name;
         // Kubernetes does not check the name in a pod's volume, and it becomes part of a URL here.
@@ -36,7 +36,7 @@ public final class Secrets {
         return SecretValues.of(found);
     }
 
-    /** A ConfigMap that has to be there; fails with {@code SecretNotFound}. */
+    /** Reads a ConfigMap, or fails with {@code SecretNotFound}. */
     public SecretValues configMap(String namespace, String name) throws ProblemException {
         String place = "ConfigMap " + namespace + "/" + name;
         ConfigMap found =
@@ -52,6 +52,6 @@ public final class Secrets {
     }
 
     private static ProblemException missing(String place) {
-        return new ProblemException(Reason.SECRET_NOT_FOUND, place + " does not exist; create it, or name another");
+        return new ProblemException(Reason.SECRET_NOT_FOUND, place + " does not exist; create it, or correct the name");
     }
 }

@@ -12,27 +12,23 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads enum values that only a later release knows as absent. After a downgrade, one such value would else fail the list or watch that it is in, and no
- * controller would start.
+ * Reads enum values of a later release as absent. Otherwise one such value would fail its list or watch after a
+ * downgrade, and the controller would not start.
  *
- * <p>What a spec asks for by such a value must not be done in another way instead. An EtcdBackup and an EtcdBackupSchedule have careful defaults for all of
- * theirs, such as to keep what is stored. Who acts by the spec of another kind calls {@link #refuseIn} first.
+ * <p>A default must not silently replace what a spec requests. EtcdBackup and EtcdBackupSchedule have safe defaults,
+ * such as retaining stored objects. For other kinds, call {@link #refuseIn} before acting on the spec.
  */
 public final class UnknownValues extends DeserializationProblemHandler {
     private static final String OURS = "dev.rekindle.api.";
 
     private UnknownValues() {}
 
-    /** For clients: fabric8's own, but for these values. */
+    /** Returns fabric8's serialization with this handler. */
     static KubernetesSerialization serialization() {
         return new KubernetesSerialization(new ObjectMapper().addHandler(new UnknownValues()), true);
     }
 
-    /**
-     * To be asked before a spec is acted on that has fields without a careful default.
-     *
-     * @throws ProblemException for people, where it has a value that this release does not know
-     */
+    /** Throws if the spec has a value that this release does not know. */
     public static void refuseIn(RekindleResource<?, ?> resource) throws ProblemException {
         if (!resource.unknownInSpec().isEmpty()) {
             throw new ProblemException(

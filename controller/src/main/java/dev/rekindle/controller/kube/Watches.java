@@ -6,7 +6,7 @@ import dev.rekindle.api.policy.EtcdBackupPolicy;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
 
-/** Of each of our kinds what its controller's informer holds: who measures or tells of what happens asks the API server for nothing. */
+/** The informer caches of Rekindle's resources. Metrics and Events read them instead of the API server. */
 public record Watches(
         Watched<EtcdBackupSchedule> schedules,
         Watched<EtcdBackup> backups,
@@ -14,7 +14,7 @@ public record Watches(
         Watched<EtcdBackupDestination> destinations,
         Watched<EtcdBackupPolicy> policies) {
 
-    /** Of nothing, until controllers are configured with them. */
+    /** Creates caches that stay empty until controllers are configured with them. */
     public static Watches create() {
         return new Watches(new Watched<>(), new Watched<>(), new Watched<>(), new Watched<>(), new Watched<>());
     }

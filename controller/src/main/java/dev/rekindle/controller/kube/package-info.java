@@ -1,4 +1,4 @@
-/** Small reads of the Kubernetes API that the reconcilers share, and what an install is. */
+/** Kubernetes API helpers and installation settings that the reconcilers share. */
 @NullMarked
 package dev.rekindle.controller.kube;
 

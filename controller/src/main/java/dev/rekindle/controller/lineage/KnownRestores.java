@@ -11,16 +11,16 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Reads from EtcdRestores which clusters they have made. */
+/** Collects the IDs of the clusters that EtcdRestores have created. */
 public final class KnownRestores {
     private KnownRestores() {}
 
-    /** Those of a namespace, as they are now. */
+    /** Reads the restored clusters of a namespace from the API server. */
     public static RestoredClusters in(KubernetesClient client, String namespace) {
         return of(Pages.of(client.resources(EtcdRestore.class).inNamespace(namespace)));
     }
 
-    /** Of a restore that ended in another way nobody knows what serves now, so it tells nothing. */
+    /** Counts only completed and rolled-back restores. After any other outcome, the serving cluster is unknown. */
     static RestoredClusters of(Stream<EtcdRestore> restores) {
         var inService = new HashSet<String>();
         var rolledBack = new HashSet<String>();

@@ -1,4 +1,4 @@
-/** What the restores of a namespace tell about the backups there: a restored etcd has another cluster id, and may be at a lower revision on purpose. */
+/** Relates backups to restores: a restored etcd has a new cluster ID, and may intentionally have a lower revision. */
 @NullMarked
 package dev.rekindle.controller.lineage;
 

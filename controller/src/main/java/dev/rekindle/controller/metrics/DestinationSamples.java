@@ -21,12 +21,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What is measured of destinations: what their last trial found, and what EtcdBackups say that lies in them. No store is asked. */
+/** Destination metrics, from the last probe and from EtcdBackup statuses. No store is contacted. */
 final class DestinationSamples {
     private static final double MILLIS = 1000;
     private static final double WARNED = 0.5;
 
-    /** Those that a copy goes through. */
     private static final Set<BackupPhase> COPY_PHASES = Collections.unmodifiableSet(EnumSet.of(
             BackupPhase.PENDING, BackupPhase.RUNNING, BackupPhase.RETRYING, BackupPhase.COMPLETED, BackupPhase.FAILED));
 
@@ -53,7 +52,7 @@ final class DestinationSamples {
         });
     }
 
-    /** An object and when the backup was complete that it is or is a copy of. */
+    /** A stored backup or copy, with the completion time of the backup. */
     private record Stored(String namespace, StoredObjectReport object, Optional<Instant> time) {
         static Stream<Stored> of(EtcdBackup backup) {
             EtcdBackupStatus status = backup.getStatus();

@@ -3,9 +3,9 @@ package dev.rekindle.controller.metrics;
 import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
 import java.util.Arrays;
 
-/** How long something took, again and again, as a histogram. Safe for any thread. */
+/** A histogram of durations. Thread-safe. */
 final class Durations {
-    /** Seconds; the last bucket, without an end, is behind them. */
+    /** Upper bounds in seconds, without the final +Inf bucket. */
     private static final double[] BOUNDS = {0.5, 1, 2, 5, 10, 30, 60, 120, 300, 600, 1800, 3600};
 
     private static final double MILLIS = 1000;
@@ -13,7 +13,6 @@ final class Durations {
     private final long[] counts = new long[BOUNDS.length + 1];
     private double seconds;
 
-    /** What was seen so far. */
     record Seen(ClassicHistogramBuckets buckets, double seconds) {}
 
     synchronized void saw(long millis) {

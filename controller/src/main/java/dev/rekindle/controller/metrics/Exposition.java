@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Samples and histograms as the registry of Prometheus wants them. A metric without a sample is left out. */
+/** Passes samples and histograms to the Prometheus registry. Omits metrics that have no sample. */
 final class Exposition implements MultiCollector {
     private static final String TOTAL = "_total";
 

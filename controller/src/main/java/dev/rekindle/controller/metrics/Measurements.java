@@ -23,11 +23,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * All that {@code /metrics} says. Our own metrics are made at each scrape from what the informers of the running controllers hold, so a scrape asks
- * neither the API server nor a store. Safe for any thread.
+ * Produces {@code /metrics}. Rekindle's metrics are computed from the informer caches at each scrape, which contacts
+ * neither the API server nor a store. Thread-safe.
  */
 public final class Measurements implements AutoCloseable {
-    /** The framework asks for seventy buckets of each of its times. */
+    /** The framework requests seventy buckets for each timer. */
     private static final MeterFilter FEW_BUCKETS = new MeterFilter() {
         @Override
         public DistributionStatisticConfig configure(Meter.Id id, DistributionStatisticConfig config) {
@@ -48,7 +48,7 @@ public final class Measurements implements AutoCloseable {
         }
     };
 
-    /** As a retry is never the last here, the framework would begin a series for each of them. */
+    /** Retries are unlimited, and the framework would create a series for each retry number. */
     private static final MeterFilter NO_COUNT_OF_RETRIES =
             MeterFilter.ignoreTags("reconciliations.retries.number", "reconciliations.retries.last");
 
@@ -62,15 +62,10 @@ public final class Measurements implements AutoCloseable {
 
     private volatile List<AdmissionPolicies.State> policies = List.of();
 
-    /** Of the scrape that goes on. */
+    /** The readiness that the current scrape reports. */
     private boolean ready;
 
-    /**
-     * Measures these from now on.
-     *
-     * @param version of this program
-     * @param started when it began
-     */
+    /** Starts to measure the cached resources. The version and start time are the controller's. */
     public Measurements(String version, Instant started, Watches watches) {
         this.version = version;
         this.started = started;
@@ -86,20 +81,20 @@ public final class Measurements implements AutoCloseable {
         registry.getPrometheusRegistry().register(new Exposition(this::samples, tally));
     }
 
-    /** Takes the result of the last check of the admission policies. */
+    /** Records the result of the last admission policy check. */
     public void setPolicies(List<AdmissionPolicies.State> states) {
         policies = states;
     }
 
-    /** For the framework to count its own work; without the names of resources, of which there is no end. */
+    /** Returns the framework's metrics sink. It omits resource names, whose cardinality is unbounded. */
     public Metrics ofFramework() {
         return MicrometerMetrics.withoutPerResourceMetrics(registry);
     }
 
     /**
-     * Everything, in the text format of Prometheus. One at a time: ten at once would cost ten times the memory and come no sooner.
+     * Returns all metrics in the Prometheus text format. Concurrent scrapes would only take more memory.
      *
-     * @param ready whether the controller is, as {@code /readyz} says it
+     * @param ready the result of {@code /readyz}
      */
     public synchronized String scrape(boolean ready) {
         this.ready = ready;

@@ -4,23 +4,27 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The closed list of our own metrics; {@code docs/reference/metrics.md} is made from it. Names end in their base unit, counters in {@code _total}
- * (prometheus.io/docs/practices/naming). No label is the name of one run, an object's key or a pod, so that the number of series follows from what is
- * set up and not from what happens.
+ * All of Rekindle's metrics, and the source of {@code docs/reference/metrics.md}. Names end in their base unit,
+ * counters in {@code _total} (prometheus.io/docs/practices/naming). No label holds a run, object key or pod, so the
+ * number of series depends on configuration, not on activity.
  */
 public enum Metric {
     BUILD_INFO(
             "etcd_backup_operator_build_info",
             Type.GAUGE,
             Origin.PROCESS,
-            "Always 1; the label says which version runs.",
+            "Always 1; the label holds the running version.",
             "version"),
     READY(
             "etcd_backup_operator_ready",
             Type.GAUGE,
             Origin.PROCESS,
-            "1 while the controller hears of every change and acts on it, else 0; what /readyz says."),
-    STARTED("etcd_backup_operator_start_timestamp_seconds", Type.GAUGE, Origin.PROCESS, "When this controller began."),
+            "1 while the controller is started and its watches are healthy, else 0; same as /readyz."),
+    STARTED(
+            "etcd_backup_operator_start_timestamp_seconds",
+            Type.GAUGE,
+            Origin.PROCESS,
+            "Start time of the controller."),
 
     ADMISSION_POLICY(
             "etcd_backup_admission_policy_enforced",
@@ -39,50 +43,50 @@ public enum Metric {
             "etcd_backup_schedule_stalled",
             Type.GAUGE,
             Origin.API,
-            "1 while nothing is taken until a person corrects the schedule, or lets it create EtcdBackups.",
+            "1 while the schedule is invalid or its EtcdBackups are rejected, so no backups are taken.",
             Of.SCHEDULE),
     SCHEDULE_INTERVAL(
             "etcd_backup_schedule_interval_seconds",
             Type.GAUGE,
             Origin.API,
-            "The longest time between two runs that the timetable has, a weekend included; absent where it cannot be read.",
+            "Longest interval between two scheduled runs, including weekends; absent if the schedule is invalid.",
             Of.SCHEDULE),
     SCHEDULE_NEXT(
             "etcd_backup_schedule_next_timestamp_seconds",
             Type.GAUGE,
             Origin.API,
-            "When the next run is due; absent where none is.",
+            "Time of the next run; absent if there is none.",
             Of.SCHEDULE),
     SCHEDULE_BACKUPS(
             "etcd_backup_schedule_backups",
             Type.GAUGE,
             Origin.API,
-            "EtcdBackups of the schedule that are complete and there.",
+            "Number of existing completed EtcdBackups of the schedule.",
             Of.SCHEDULE),
     SCHEDULE_ACTIVE(
             "etcd_backup_schedule_active",
             Type.GAUGE,
             Origin.API,
-            "EtcdBackups of the schedule that wait or run.",
+            "Number of waiting or running EtcdBackups of the schedule.",
             Of.SCHEDULE),
     LAST_EXECUTION(
             "etcd_backup_job_last_execution_status",
             Type.GAUGE,
             Origin.API,
-            "1 where the newest run that is over completed, 0 where it failed; absent before the first is over.",
+            "1 if the latest finished run completed, 0 if it failed; absent until a run has finished.",
             Of.SCHEDULE),
     LAST_SUCCESS(
             "etcd_backup_job_last_success_timestamp_seconds",
             Type.GAUGE,
             Origin.API,
-            "When the newest backup completed; when the schedule was created, where none has.",
+            "Completion time of the latest backup, or the schedule's creation time if there is none.",
             Of.SCHEDULE),
     LAST_VERIFIED(
             "etcd_backup_job_last_verified_timestamp_seconds",
             Type.GAUGE,
             Origin.API,
-            "When the newest backup that is there and was proved so far completed: object (size and checksum in the store, manifest read back), "
-                    + "structure (digest, pages and references) or logical (hash of all rows); when the schedule was created, where none was.",
+            "Completion time of the latest existing backup verified at this level: object (stored size and checksum, manifest read back), "
+                    + "structure (digest, pages and references) or logical (hash of all rows); the schedule's creation time if there is none.",
             "namespace",
             "schedule",
             "cluster",
@@ -91,7 +95,7 @@ public enum Metric {
             "etcd_backup_last_copied_timestamp_seconds",
             Type.GAUGE,
             Origin.API,
-            "When the newest backup completed that is there and has a copy in this further destination; when the schedule was created, where none has.",
+            "Completion time of the latest existing backup with a copy in this destination, or the schedule's creation time if there is none.",
             "namespace",
             "schedule",
             "cluster",
@@ -100,54 +104,55 @@ public enum Metric {
             "etcd_backup_last_size_bytes",
             Type.GAUGE,
             Origin.API,
-            "Size of the newest complete snapshot that is there, as etcd sent it.",
+            "Snapshot size of the latest existing backup, as sent by etcd.",
             Of.SCHEDULE),
-    LAST_REVISION("etcd_backup_last_revision", Type.GAUGE, Origin.API, "Its revision.", Of.SCHEDULE),
-    LAST_KEYS("etcd_backup_last_keys", Type.GAUGE, Origin.API, "Keys that can be read in it.", Of.SCHEDULE),
+    LAST_REVISION("etcd_backup_last_revision", Type.GAUGE, Origin.API, "Revision of the latest backup.", Of.SCHEDULE),
+    LAST_KEYS(
+            "etcd_backup_last_keys", Type.GAUGE, Origin.API, "Number of live keys in the latest backup.", Of.SCHEDULE),
     LAST_DURATION(
             "etcd_backup_last_duration_seconds",
             Type.GAUGE,
             Origin.API,
-            "How long it took, waiting for others included.",
+            "Duration of the latest backup, including time in the queue.",
             Of.SCHEDULE),
     MEMBERS_DIFFERING(
             "etcd_backup_source_members_differing",
             Type.GAUGE,
             Origin.API,
-            "Members whose hash was not the snapshot's in the newest run that is over; 1 where it failed for that reason.",
+            "Members whose hash differed from the snapshot's in the latest finished run; at least 1 if it failed for that reason.",
             Of.SCHEDULE),
     MISSED(
             "etcd_backup_missed_intervals_total",
             Type.COUNTER,
             Origin.API,
-            "How often none was taken although one was due, since the schedule was created. Most are noticed when a controller begins, which is no "
-                    + "increase of its series.",
+            "Runs missed since the schedule was created. Most are detected at controller startup, "
+                    + "so they do not appear as an increase of the series.",
             Of.SCHEDULE),
     LAST_MISSED(
             "etcd_backup_last_missed_timestamp_seconds",
             Type.GAUGE,
             Origin.API,
-            "When the newest of them was due, which may be long before it is noticed; 0 where there is none.",
+            "Scheduled time of the latest missed run, which may be detected much later; 0 if there is none.",
             Of.SCHEDULE),
     GC_DELETED(
             "etcd_backup_gc_deleted_total",
             Type.COUNTER,
             Origin.API,
-            "Backups that retention has removed since the schedule was created.",
+            "Backups deleted by retention since the schedule was created.",
             Of.SCHEDULE),
     GC_BLOCKED(
             "etcd_backup_gc_blocked",
             Type.GAUGE,
             Origin.API,
-            "Backups that nobody wants and that stay: retention holds them, or the store does not let them go.",
+            "Backups past retention that still exist, because retention holds them or the store blocks their deletion.",
             Of.SCHEDULE),
 
-    BACKUPS("etcd_backup_runs", Type.GAUGE, Origin.API, "EtcdBackups that there are, by status.phase.", "phase"),
+    BACKUPS("etcd_backup_runs", Type.GAUGE, Origin.API, "Number of EtcdBackups by status.phase.", "phase"),
     BACKUPS_ENDED(
             "etcd_backup_jobs_total",
             Type.COUNTER,
             Origin.PROCESS,
-            "Runs that ended; those of no schedule have an empty label schedule.",
+            "Finished backups; the schedule label is empty for backups without a schedule.",
             "namespace",
             "schedule",
             "result"),
@@ -155,22 +160,23 @@ public enum Metric {
             "etcd_backup_failed_attempts_total",
             Type.COUNTER,
             Origin.PROCESS,
-            "Attempts that failed, also where a later one succeeded.",
+            "Failed backup attempts, including those that were retried successfully.",
             "reason"),
     BACKUP_DURATION(
             "etcd_backup_job_duration_seconds",
             Type.HISTOGRAM,
             Origin.PROCESS,
-            "How long the steps of completed backups took: queue, choice, stream, comparison, store (after the last byte) and total.",
+            "Step durations of completed backups: queue, choice, stream, comparison, store (after the last byte) and total.",
             "phase"),
 
     OBJECTS(
             "etcd_backup_objects",
             Type.GAUGE,
             Origin.API,
-            "Objects of complete EtcdBackups in the destination, copies among them; others that lie there are not counted.",
+            "Objects of completed EtcdBackups in the destination, including copies; other objects are not counted.",
             Of.DESTINATION),
-    STORED_BYTES("etcd_backup_stored_bytes", Type.GAUGE, Origin.API, "Their bytes, as stored.", Of.DESTINATION),
+    STORED_BYTES(
+            "etcd_backup_stored_bytes", Type.GAUGE, Origin.API, "Stored bytes of all EtcdBackups.", Of.DESTINATION),
     NAMESPACE_BYTES(
             "etcd_backup_namespace_stored_bytes",
             Type.GAUGE,
@@ -182,51 +188,51 @@ public enum Metric {
             "etcd_backup_oldest_timestamp_seconds",
             Type.GAUGE,
             Origin.API,
-            "When the oldest of them was complete; absent where there is none.",
+            "Completion time of the oldest EtcdBackup in the destination; absent if there is none.",
             Of.DESTINATION),
     COPIES(
             "etcd_backup_copies",
             Type.GAUGE,
             Origin.API,
-            "Copies of EtcdBackups that the destination has or is to have, by their phase.",
+            "Backup copies requested for the destination, by phase.",
             "destination",
             "phase"),
     DESTINATION_AVAILABLE(
             "etcd_backup_destination_available",
             Type.GAUGE,
             Origin.API,
-            "1 where the last trial of the destination found all that a backup needs, else 0; 0 before the first.",
+            "1 if the last probe found the destination usable for backups, else 0; 0 before the first probe.",
             Of.DESTINATION),
     DESTINATION_CHECK(
             "etcd_backup_destination_check",
             Type.GAUGE,
             Origin.API,
-            "What the last trial found of each thing: 1 good, 0.5 a warning, 0 bad; absent where the store does not tell.",
+            "Result of each check in the last probe: 1 good, 0.5 warning, 0 bad; absent if unknown.",
             "destination",
             "check"),
     DESTINATION_TRIED(
             "etcd_backup_destination_last_probe_timestamp_seconds",
             Type.GAUGE,
             Origin.API,
-            "When the destination was last tried; when it was created, where it never was.",
+            "Time of the last probe, or the destination's creation time if there was none.",
             Of.DESTINATION),
     DISCOVERY_WHOLE(
             "etcd_backup_destination_last_discovery_timestamp_seconds",
             Type.GAUGE,
             Origin.API,
-            "When the destination was last looked through to the end; when it was created, where it never was; absent without spec.discovery.",
+            "Time of the last complete discovery run, or the destination's creation time if there was none; absent without spec.discovery.",
             Of.DESTINATION),
     DISCOVERY_FAILED(
             "etcd_backup_destination_last_discovery_failure_timestamp_seconds",
             Type.GAUGE,
             Origin.API,
-            "When looking through it last broke off; 0 where the last time came to its end; absent without spec.discovery.",
+            "Time of the last failed discovery run; 0 if the latest run succeeded; absent without spec.discovery.",
             Of.DESTINATION),
     DESTINATION_SKEW(
             "etcd_backup_destination_clock_skew_seconds",
             Type.GAUGE,
             Origin.API,
-            "By how much the store's clock is ahead of ours; absent where it is not known.",
+            "How far the store's clock is ahead of the controller's; absent if unknown.",
             Of.DESTINATION),
 
     POLICY_READY(
@@ -239,51 +245,51 @@ public enum Metric {
             "etcd_backup_policy_etcds",
             Type.GAUGE,
             Origin.API,
-            "Etcds that the policy has found: backed-up, awaited (the first backup is not there yet), opted-out, or troubled.",
+            "Etcd clusters found by the policy: backed-up, awaited (first backup pending), opted-out, or troubled.",
             "policy",
             "standing"),
 
-    RESTORES("etcd_restore_runs", Type.GAUGE, Origin.API, "EtcdRestores that there are, by status.phase.", "phase"),
+    RESTORES("etcd_restore_runs", Type.GAUGE, Origin.API, "Number of EtcdRestores by status.phase.", "phase"),
     RESTORES_ENDED(
             "etcd_restore_jobs_total",
             Type.COUNTER,
             Origin.PROCESS,
-            "Restores that ended, dry runs left out.",
+            "Finished restores, excluding dry runs.",
             "namespace",
             "result"),
     RESTORES_FAILED(
             "etcd_restore_failures_total",
             Type.COUNTER,
             Origin.PROCESS,
-            "Restores that ended without success, dry runs left out.",
+            "Unsuccessful restores, excluding dry runs.",
             "reason"),
     RESTORE_DURATION(
             "etcd_restore_duration_seconds",
             Type.HISTOGRAM,
             Origin.PROCESS,
-            "How long the steps of completed restores took: preflight, injection, localize, boot, proof and total.",
+            "Step durations of completed restores: preflight, injection, localize, boot, proof (verification) and total.",
             "phase"),
     RESTORE_STATUS(
             "etcd_restore_last_status",
             Type.GAUGE,
             Origin.API,
-            "1 where the newest restore into this target that is over completed, 0 where it was refused, failed or was rolled back; dry runs and "
-                    + "cancelled ones are left out.",
+            "1 if the latest finished restore of this target completed, 0 if it was refused, failed or was rolled back; "
+                    + "excludes dry runs and cancelled restores.",
             Of.TARGET),
     RESTORE_TIME(
             "etcd_restore_last_completion_timestamp_seconds",
             Type.GAUGE,
             Origin.API,
-            "When that restore was over.",
+            "End time of the latest finished restore of this target.",
             Of.TARGET),
     RESTORE_RUNNING(
             "etcd_restore_running_since_timestamp_seconds",
             Type.GAUGE,
             Origin.API,
-            "Since when a restore holds the target; absent while none does.",
+            "Start time of the restore that has locked the target; absent if there is none.",
             Of.TARGET);
 
-    /** As Prometheus has them. */
+    /** The Prometheus metric type. */
     public enum Type {
         GAUGE,
         COUNTER,
@@ -294,7 +300,7 @@ public enum Metric {
     public enum Origin {
         /** Computed from the resources at each scrape: the same after a restart, and from every controller. */
         API,
-        /** Of this process alone. What is counted is counted since it began, and every series that can be known begins at 0. */
+        /** Local to this process. Counters reset on restart, and every predictable series starts at 0. */
         PROCESS
     }
 
@@ -303,7 +309,7 @@ public enum Metric {
     private final Origin origin;
     private final String help;
 
-    @SuppressWarnings("ImmutableEnumChecker") // made by Stream.toList, which nobody can change
+    @SuppressWarnings("ImmutableEnumChecker") // Stream.toList is unmodifiable
     private final List<String> labels;
 
     Metric(String text, Type type, Origin origin, String help, String... labels) {
@@ -316,33 +322,30 @@ public enum Metric {
                 .toList();
     }
 
-    /** What kind of number it is. */
     public Type type() {
         return type;
     }
 
-    /** Where it comes from. */
     public Origin origin() {
         return origin;
     }
 
-    /** What it says, in one sentence. */
     public String help() {
         return help;
     }
 
-    /** The names of its labels, in the order of a sample's values. */
+    /** Returns the label names, in the order of a sample's label values. */
     public List<String> labels() {
         return labels;
     }
 
-    /** Its name, as scraped. */
+    /** Returns the metric name. */
     @Override
     public String toString() {
         return text;
     }
 
-    /** The label sets that many share. */
+    /** Shared label sets. */
     private static final class Of {
         static final String SCHEDULE = "namespace,schedule,cluster";
         static final String DESTINATION = "destination";

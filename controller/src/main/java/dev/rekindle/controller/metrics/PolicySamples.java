@@ -10,7 +10,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What is measured of policies: how the etcds stand that they have found. One that has no schedule yet is in no other metric. */
+/** Policy metrics. No other metric covers an etcd that has no schedule yet. */
 final class PolicySamples {
     private PolicySamples() {}
 

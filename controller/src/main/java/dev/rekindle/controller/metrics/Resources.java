@@ -8,7 +8,7 @@ import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.controller.kube.Watches;
 import java.util.List;
 
-/** All that is measured from, as it was at one moment. */
+/** The cached resources at the time of a scrape. */
 record Resources(
         List<EtcdBackupSchedule> schedules,
         List<EtcdBackup> backups,

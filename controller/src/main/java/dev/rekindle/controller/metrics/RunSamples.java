@@ -16,7 +16,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What is measured of backups and restores as such: how many stand where, and how the newest restore into each target ended. */
+/** Counts of backups and restores by phase, and the result of the latest restore of each target. */
 final class RunSamples {
 
     private RunSamples() {}

@@ -4,12 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * One number.
- *
- * @param labels the values of the metric's labels, in its order
- * @param value in the unit that the metric's name ends in
- */
+/** One value of a metric, with label values in the order of the metric's label names. */
 record Sample(Metric metric, List<String> labels, double value) {
 
     Sample {
@@ -23,7 +18,7 @@ record Sample(Metric metric, List<String> labels, double value) {
         return new Sample(metric, labels, so ? 1 : 0);
     }
 
-    /** A time, or 0 where there is none: a series that begins with its first event has no value before it to be compared with. */
+    /** Reports a missing time as 0, so that queries can compare the first event with an earlier value. */
     static Sample of(Metric metric, List<String> labels, Optional<Instant> time) {
         return of(metric, labels, time.orElse(Instant.EPOCH));
     }

@@ -15,11 +15,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** What is measured of schedules: some twenty samples for each, whatever it does. */
+/** Schedule metrics: about twenty samples per schedule, regardless of its activity. */
 final class ScheduleSamples {
     private static final double MILLIS = 1000;
 
-    /** How deep a proof can reach, and the layers that have to be passed for it. */
+    /** The layers that must pass for each verification level. */
     private static final Map<String, Set<Layer>> LEVELS = new TreeMap<>(Map.of(
             "object", Set.of(Layer.STORE, Layer.MANIFEST),
             "structure", Set.of(Layer.TRAILER, Layer.STRUCTURE),

@@ -26,8 +26,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What has happened since this process began and no resource remembers for long: how runs ended, and how long their steps took. It hears of every change
- * of a status; what changed while no controller ran is not counted. Safe for any thread.
+ * Counts run outcomes and step durations, which resources do not keep for long. It observes status updates, so it
+ * misses changes while no controller runs. Thread-safe.
  */
 final class Tally {
     private static final String SUCCESS = "success";
@@ -36,10 +36,9 @@ final class Tally {
     private final Map<Sampled, LongAdder> counts = new ConcurrentHashMap<>();
     private final Map<Sampled, Durations> durations = new ConcurrentHashMap<>();
 
-    /** A series of a metric. */
     record Sampled(Metric metric, List<String> labels) {}
 
-    /** All series of reasons and steps are there from the beginning. */
+    /** Initializes the series of all reasons and steps to 0. */
     Tally() {
         Arrays.stream(Reason.values())
                 .filter(reason -> switch (reason.meaning()) {
@@ -54,7 +53,7 @@ final class Tally {
         steps((RestoreTimings) null).keySet().forEach(step -> took(Metric.RESTORE_DURATION, step));
     }
 
-    /** A backup has changed. One that was found in a store ran long ago, and perhaps in another cluster: it is counted nowhere here. */
+    /** Counts a backup's transition. Ignores discovered backups, which ran earlier and possibly in another cluster. */
     void changed(EtcdBackup before, EtcdBackup after) {
         Optional<EtcdBackupStatus> now = Optional.ofNullable(after.getStatus());
         if (now.map(EtcdBackupStatus::discovered).isPresent()) {
@@ -84,7 +83,6 @@ final class Tally {
         }
     }
 
-    /** A restore has changed. */
     void changed(EtcdRestore before, EtcdRestore after) {
         EtcdRestoreStatus now = after.getStatus();
         boolean wasOver =
@@ -106,7 +104,7 @@ final class Tally {
         }
     }
 
-    /** Every count; those of schedules and namespaces that are gone are forgotten, those that are new begin at 0. */
+    /** Returns all counters. Drops the series of deleted schedules and namespaces, and starts new ones at 0. */
     Stream<Sample> samples(Resources resources) {
         Set<Sampled> known = Stream.concat(
                         Stream.concat(
@@ -136,7 +134,6 @@ final class Tally {
                         count.getValue().sum()));
     }
 
-    /** Every histogram. */
     Map<Sampled, Durations> durations() {
         return durations;
     }

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 final class Words {
     private Words() {}
 
-    /** {@code ROLLED_BACK} as {@code RolledBack}. */
+    /** Converts {@code ROLLED_BACK} to {@code RolledBack}. */
     static String camel(Enum<?> constant) {
         return Arrays.stream(constant.name().split("_"))
                 .map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))

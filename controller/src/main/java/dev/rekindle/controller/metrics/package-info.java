@@ -1,4 +1,4 @@
-/** What is measured: a pure function of the resources for most of it, and a tally of what this process has seen for what no resource remembers. */
+/** Prometheus metrics. Most are a pure function of the resources; the rest count what this process has observed. */
 @NullMarked
 package dev.rekindle.controller.metrics;
 

@@ -20,7 +20,10 @@ final class Entry {
         this.install = install;
     }
 
-    /** Whether it was let in just now, of which the API server may not know everywhere yet; not, where a binding of this name was there. */
+    /**
+     * Creates the RoleBinding of {@code config/namespace}, with permission from {@code config/protection}. Returns true
+     * if it is new, and so may not be effective yet.
+     */
     boolean open(String namespace) {
         try {
             client.resource(new RoleBindingBuilder()
@@ -41,7 +44,6 @@ final class Entry {
         }
     }
 
-    /** Whether nothing can be made in a namespace any more. */
     boolean isClosing(String namespace) {
         Namespace found = client.namespaces().withName(namespace).get();
         return found == null || found.getMetadata().getDeletionTimestamp() != null;

@@ -18,12 +18,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What may be an etcd: an EtcdCluster always is one, a StatefulSet where its labels say so.
+ * A possible etcd: any EtcdCluster, or a StatefulSet, which counts only if a policy selects its labels.
  *
- * @param container that etcd runs in; of no meaning for an EtcdCluster
- * @param labels of the object that stands for it, and of its pods: many a StatefulSet has them in its template alone
- * @param created when that object was: one that is made anew under its old name is another etcd
- * @param runsEtcd whether the name or the image of a container says so
+ * @param container the etcd container; unused for an EtcdCluster
+ * @param labels the labels of the object and of its pod template, since many StatefulSets label only the template
+ * @param created the object's creation time; an object recreated with the same name is a different etcd
+ * @param runsEtcd whether a container's name or image indicates etcd
  */
 record Etcd(
         Kind kind,
@@ -34,21 +34,20 @@ record Etcd(
         State state,
         Instant created,
         boolean runsEtcd) {
-    /** Annotation of an EtcdCluster or a StatefulSet: {@value #DISABLED} where nobody is to back it up by itself. */
+    /** Annotation on an EtcdCluster or StatefulSet: {@value #DISABLED} opts out of automatic backups. */
     static final String BACKUP = "rekindle.dev/backup";
 
     static final String DISABLED = "disabled";
 
-    /** Of the kind EtcdCluster that is meant; other operators have kinds of that name, too. */
+    /** The API group of etcd-operator. Other operators also have a kind named EtcdCluster. */
     static final String GROUP = "operator.etcd.io";
 
     private static final String USUAL = "etcd";
 
-    /** What stands for it. */
     enum Kind {
         /** A cluster of etcd-operator. */
         ETCD_CLUSTER("EtcdCluster"),
-        /** A StatefulSet that belongs to no such cluster. */
+        /** A StatefulSet that no EtcdCluster owns. */
         STATEFUL_SET("StatefulSet");
 
         private final String text;
@@ -63,19 +62,18 @@ record Etcd(
         }
     }
 
-    /** What is known of it beforehand. */
     enum State {
-        /** It runs, as far as its owner wants. */
+        /** Its owner expects it to run. */
         WANTED,
-        /** Its annotation says that nobody is to back it up by itself. */
+        /** Its annotation disables automatic backups. */
         OPTED_OUT,
-        /** It has no pods, and is to have none. */
+        /** It is scaled to zero. */
         AT_REST,
-        /** A restore has it. */
+        /** A restore has locked it. */
         BEING_RESTORED
     }
 
-    /** Empty for one that is going. */
+    /** Returns empty if the cluster is being deleted. */
     static Optional<Etcd> of(GenericKubernetesResource cluster) {
         return isGoing(cluster)
                 ? Optional.empty()
@@ -90,7 +88,7 @@ record Etcd(
                         true));
     }
 
-    /** Empty for one that is going, and for one of an EtcdCluster, which is found by itself. */
+    /** Returns empty if the StatefulSet is being deleted or belongs to an EtcdCluster, which is listed separately. */
     static Optional<Etcd> of(StatefulSet set) {
         boolean isOfACluster = set.getMetadata().getOwnerReferences().stream()
                 .anyMatch(owner -> owner.getKind().equals(Kind.ETCD_CLUSTER.toString())
@@ -135,7 +133,7 @@ record Etcd(
         return annotations.containsKey(RestoreLock.ANNOTATION) ? State.BEING_RESTORED : otherwise;
     }
 
-    /** The one that is called etcd, else the first whose image is one of etcd, else the first. */
+    /** Picks the container named etcd, else the first with an etcd image, else the first. */
     private static String container(List<Container> containers) {
         return containers.stream()
                 .filter(one -> one.getName().equals(USUAL))
@@ -151,7 +149,6 @@ record Etcd(
         return image.substring(image.lastIndexOf('/') + 1).startsWith(USUAL);
     }
 
-    /** As a schedule names it. */
     BackupSource source() {
         return switch (kind) {
             case ETCD_CLUSTER -> new BackupSource(new EtcdClusterSource(name), null, null, null, null);
@@ -159,7 +156,9 @@ record Etcd(
         };
     }
 
-    /** Whether a source of its namespace means it. The StatefulSet of an EtcdCluster has its name. */
+    /**
+     * Returns whether a source in the same namespace refers to this etcd. An EtcdCluster's StatefulSet shares its name.
+     */
     boolean isMeantBy(BackupSource source) {
         boolean asSet =
                 source.statefulSet() != null && source.statefulSet().name().equals(name);
@@ -172,7 +171,7 @@ record Etcd(
         };
     }
 
-    /** Such as {@code StatefulSet etcd}. */
+    /** Returns the kind and name, such as {@code StatefulSet etcd}. */
     String called() {
         return kind + " " + name;
     }

@@ -16,17 +16,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds what may be an etcd in every namespace. It is listed again and again and not watched: so a kind that comes later is found like any other, nothing is held of the StatefulSets that are
- * no etcd, and no more than the right to list is needed (docs/decisions/0021).
+ * Finds possible etcds in all namespaces. It polls instead of watching, so it picks up a CRD that is installed later,
+ * caches no unrelated StatefulSets, and needs only the list permission (docs/decisions/0021).
  */
 final class EtcdSearch {
-    /** Group and version of the EtcdClusters that are looked for. */
     static final String CLUSTERS = EtcdClusters.API_VERSION;
 
-    /** Where kubeadm has the etcd of the cluster itself. */
+    /** The namespace in which kubeadm runs the cluster's own etcd. */
     static final String SYSTEM = "kube-system";
 
-    /** What the kubelet says of a pod that it runs by itself. */
+    /** The kubelet's annotation on the mirror pod of a static pod. */
     private static final String STATIC = "kubernetes.io/config.mirror";
 
     private static final ResourceDefinitionContext COZYSTACK = new ResourceDefinitionContext.Builder()
@@ -44,9 +43,9 @@ final class EtcdSearch {
     }
 
     /**
-     * Every EtcdCluster and every StatefulSet that there is, but for those that are going.
+     * Lists all EtcdClusters and StatefulSets that are not being deleted.
      *
-     * @throws ProblemException {@code ProtectionNotInstalled} where the controller may not look
+     * @throws ProblemException {@code ProtectionNotInstalled} if the controller may not list them
      */
     Found find() throws ProblemException {
         try {
@@ -61,12 +60,12 @@ final class EtcdSearch {
             }
             throw new ProblemException(
                     Reason.PROTECTION_NOT_INSTALLED,
-                    "the controller may not list StatefulSets and EtcdClusters in all namespaces; apply config/protection, or its role.yaml alone",
+                    "the controller may not list StatefulSets and EtcdClusters in all namespaces; apply config/protection, or only its role.yaml",
                     e);
         }
     }
 
-    /** Empty where the API server does not know the kind. */
+    /** Returns empty if the CRD is not served. */
     private Optional<List<Etcd>> clusters() {
         try {
             return Optional.of(Pages.of(client.genericKubernetesResources(EtcdClusters.CONTEXT)
@@ -81,7 +80,7 @@ final class EtcdSearch {
         }
     }
 
-    /** The clusters of cozystack's operator; none if it is not installed, or if the controller has the role of an earlier release. */
+    /** Lists the clusters of cozystack's operator. Returns none without its CRD, or with an earlier release's role. */
     List<ObjectMeta> cozystackClusters() {
         try {
             return Pages.of(client.genericKubernetesResources(COZYSTACK).inAnyNamespace())
@@ -95,7 +94,7 @@ final class EtcdSearch {
         }
     }
 
-    /** The static pods in which the cluster's own etcd runs, as kubeadm labels them; none where the controller may not look. */
+    /** Lists the static pods that have kubeadm's etcd label. Returns none if access is denied. */
     List<String> staticPods() {
         try {
             return client.pods().inNamespace(SYSTEM).withLabel("component", "etcd").list().getItems().stream()

@@ -7,18 +7,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What one search has found. Who is not among it is gone, unless it cannot be seen.
+ * The result of a search. An etcd that is missing from it was deleted, unless its kind is not served.
  *
- * @param servesClusters whether the API server knows the kind EtcdCluster; while it does not, as between two versions of its definition, any of them may live on
+ * @param servesClusters whether the EtcdCluster CRD is served; if not, as during a CRD upgrade, any of its clusters may
+ *     still be running
  */
 record Found(List<Etcd> etcds, boolean servesClusters) {
 
-    /** Whether the etcd of a schedule would have been found if it were there. */
+    /** Returns whether the search would have found the schedule's etcd if it existed. */
     boolean sees(EtcdBackupSchedule schedule) {
         return servesClusters || !new Upkeep(schedule).isOfCluster();
     }
 
-    /** What nobody can say of the etcds of these schedules: whether they live. Those that a person has suspended do not matter. */
+    /** Returns a problem if the search cannot see the etcd of a schedule that is not suspended. */
     Optional<ProblemException> blindness(List<EtcdBackupSchedule> schedules) {
         List<String> unseen = schedules.stream()
                 .filter(schedule -> !sees(schedule) && !schedule.getSpec().suspend())
@@ -30,8 +31,8 @@ record Found(List<Etcd> etcds, boolean servesClusters) {
                 ? Optional.empty()
                 : Optional.of(new ProblemException(
                         Reason.ETCD_CLUSTERS_NOT_SERVED,
-                        "the API server does not serve EtcdClusters of " + EtcdSearch.CLUSTERS
-                                + " any more, so nobody can tell whether they live; their schedules go on: "
+                        "the API server no longer serves EtcdClusters of " + EtcdSearch.CLUSTERS
+                                + ", so it is unknown whether they still exist; their schedules keep running: "
                                 + String.join(", ", unseen)));
     }
 }

@@ -14,20 +14,20 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.zip.CRC32;
 
-/** The EtcdBackupSchedule that a policy wants for one etcd. A function of the two, so that whoever makes it, and however often, comes to the same. */
+/** The EtcdBackupSchedule that a policy wants for one etcd. It is deterministic, so all controllers agree on it. */
 record FromPolicy(EtcdBackupPolicy policy, Etcd etcd) {
     private static final int LONGEST_NAME = 48;
     private static final int HOURS = 24;
     private static final int MINUTES = 60;
     private static final String SPREAD = "H";
 
-    /** An etcd that is just being made is there within some of them. */
+    /** Enough attempts for a new etcd to become ready. */
     private static final int ATTEMPTS = 10;
 
     private static final String TIMEOUT = "1h";
     private static final int FAILED_HISTORY = 3;
 
-    /** The name of the etcd; and one that follows from what it is, for where that is another's, or too long. */
+    /** Returns the names to try: the etcd's name if it is short enough, then one with a hash suffix. */
     List<String> names() {
         String suffix = "-%08x".formatted(hash());
         String head = etcd.name()
@@ -37,7 +37,6 @@ record FromPolicy(EtcdBackupPolicy policy, Etcd etcd) {
         return etcd.name().length() <= LONGEST_NAME ? List.of(etcd.name(), told) : List.of(told);
     }
 
-    /** To be created under one of its names. */
     EtcdBackupSchedule schedule(String name) {
         var schedule = new EtcdBackupSchedule();
         schedule.setMetadata(new ObjectMetaBuilder()
@@ -51,7 +50,6 @@ record FromPolicy(EtcdBackupPolicy policy, Etcd etcd) {
         return schedule;
     }
 
-    /** What it says until somebody edits it. */
     EtcdBackupScheduleSpec spec() {
         EtcdBackupPolicySpec wanted = policy.getSpec();
         var template = new BackupTemplate(
@@ -60,7 +58,7 @@ record FromPolicy(EtcdBackupPolicy policy, Etcd etcd) {
                 etcd.source(),
                 wanted.destination(),
                 List.of(),
-                // Who deletes a namespace by mistake has its backups.
+                // Backups must survive the accidental deletion of a namespace.
                 DeletionPolicy.RETAIN,
                 MemberComparison.COMPARE,
                 wanted.execution(),
@@ -78,7 +76,7 @@ record FromPolicy(EtcdBackupPolicy policy, Etcd etcd) {
                 FAILED_HISTORY);
     }
 
-    /** The same for an etcd for ever, and spread evenly over many. */
+    /** Replaces H with a hash of the etcd, which is stable and spreads backups evenly. */
     private String timetable() {
         String[] fields = policy.getSpec().schedule().split(" ", -1);
         long hash = hash();

@@ -30,17 +30,17 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Leads every EtcdBackupPolicy. Each look begins anew from what is there, so a controller that comes after a killed one, or works beside another, goes on with what it finds. Where every
- * etcd is cared for it writes nothing.
+ * Reconciles EtcdBackupPolicies. Each pass starts from live state, so restarted and overlapping controllers need no
+ * special handling. A pass writes nothing if everything is up to date.
  */
 public final class PolicyReconciler implements Reconciler<EtcdBackupPolicy> {
-    /** An etcd is protected from its first minute. */
+    /** Short enough to protect a new etcd within its first minute. */
     private static final Duration USUALLY = Duration.ofSeconds(15);
 
     private static final Duration WHILE_AWAITED = Duration.ofSeconds(3);
     private static final Duration SOON = Duration.ofSeconds(1);
 
-    /** Clocks are set, and the client tries again for 20 s what a webhook refuses. */
+    /** A pass can seem long: clocks jump, and the client retries a failing webhook for 20 s. */
     private static final int MOST_PAUSES = 20;
 
     private final KubernetesClient client;
@@ -48,7 +48,7 @@ public final class PolicyReconciler implements Reconciler<EtcdBackupPolicy> {
     private final Entry entry;
     private final InstantSource clock;
 
-    /** A reconciler that reads and writes by this client, which stays the caller's. */
+    /** Creates the reconciler. The caller keeps ownership of the client. */
     public PolicyReconciler(KubernetesClient client, Install install, InstantSource clock) {
         this.client = client;
         this.search = new EtcdSearch(client);
@@ -62,7 +62,7 @@ public final class PolicyReconciler implements Reconciler<EtcdBackupPolicy> {
         return look(seen.getMetadata().getName()).map(nothing::rescheduleAfter).orElse(nothing);
     }
 
-    /** Looks once, and does what is to be done. When to look again; empty where the policy is gone. */
+    /** Reconciles once. Returns the requeue delay, or empty if the policy is deleted. */
     Optional<Duration> look(String name) {
         Instant begin = clock.instant();
         List<EtcdBackupPolicy> policies =
@@ -82,7 +82,10 @@ public final class PolicyReconciler implements Reconciler<EtcdBackupPolicy> {
         return Optional.of(pause(Duration.between(begin, clock.instant()), isAwaited));
     }
 
-    /** One more for each second that a look took: where there are thousands, a fifteenth of the time is spent on looking, and a quarter while backups are awaited. */
+    /**
+     * Adds one interval for each second that the pass took. With thousands of etcds, passes then take a fifteenth of
+     * the time, or a quarter while first backups are pending.
+     */
     static Duration pause(Duration look, boolean isAwaited) {
         return (isAwaited ? WHILE_AWAITED : USUALLY).multipliedBy(Math.clamp(1 + look.toSeconds(), 1, MOST_PAUSES));
     }
@@ -91,7 +94,7 @@ public final class PolicyReconciler implements Reconciler<EtcdBackupPolicy> {
         var story = new PolicyStory(policy, clock.instant());
         try {
             UnknownValues.refuseIn(policy);
-            // Before the etcds: whose schedule is there was there itself.
+            // List schedules first, so that the search cannot miss the etcd of a schedule that was just created.
             List<EtcdBackupSchedule> schedules = Pages.of(
                             client.resources(EtcdBackupSchedule.class).inAnyNamespace())
                     .toList();
@@ -126,7 +129,10 @@ public final class PolicyReconciler implements Reconciler<EtcdBackupPolicy> {
         }
     }
 
-    /** Not, where the etcd may only be out of sight: its schedule fails if it is gone, and would be missed if it is not. */
+    /**
+     * Suspends the schedules of deleted etcds. If an etcd may only be invisible, a failing schedule is the safer
+     * choice.
+     */
     private static void restThoseOfNothing(Found found, List<EtcdBackupSchedule> ours, Protection protection) {
         Map<String, List<Etcd>> places = found.etcds().stream().collect(Collectors.groupingBy(Etcd::namespace));
         for (EtcdBackupSchedule schedule : ours) {
@@ -146,7 +152,7 @@ public final class PolicyReconciler implements Reconciler<EtcdBackupPolicy> {
         if (destination.isEmpty()) {
             return Optional.of(new ProblemException(
                     Reason.DESTINATION_NOT_FOUND,
-                    "there is no EtcdBackupDestination " + name + "; create it, or name another in spec.destination"));
+                    "EtcdBackupDestination " + name + " does not exist; create it, or change spec.destination"));
         }
         Optional<EtcdBackupDestinationStatus> status =
                 Optional.ofNullable(destination.get().getStatus());
@@ -159,7 +165,7 @@ public final class PolicyReconciler implements Reconciler<EtcdBackupPolicy> {
                         Reason.DESTINATION_NOT_READY,
                         "destination " + name + " is not ready: "
                                 + status.map(EtcdBackupDestinationStatus::message)
-                                        .orElse("it is being tried")));
+                                        .orElse("its first probe is pending")));
     }
 
     private Map<String, String> namespaceLabels(String name) {
@@ -168,7 +174,7 @@ public final class PolicyReconciler implements Reconciler<EtcdBackupPolicy> {
                 .orElse(Map.of());
     }
 
-    /** Where it says something new. Not, where somebody has changed the policy meanwhile: then it is looked at again. */
+    /** Writes the status if it has changed. Returns false on a conflict. */
     private boolean isWritten(EtcdBackupPolicy live, EtcdBackupPolicyStatus status) {
         if (status.equals(live.getStatus())) {
             return true;

@@ -14,11 +14,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What a policy says of itself, as a function of what it said before and of what was found. */
+/** Computes a policy's status from its previous status and the result of a pass. */
 record PolicyStory(EtcdBackupPolicy policy, Instant now) {
     private static final int LONGEST_TROUBLE = 1000;
 
-    /** It could not be looked at all; what was known stays. */
+    /** Returns the status after a failed pass, with the previous counts. */
     EtcdBackupPolicyStatus failed(ProblemException problem) {
         Optional<EtcdBackupPolicyStatus> before = Optional.ofNullable(policy.getStatus());
         return new EtcdBackupPolicyStatus(
@@ -35,10 +35,10 @@ record PolicyStory(EtcdBackupPolicy policy, Instant now) {
     }
 
     /**
-     * How its etcds stand.
+     * Returns the status after a complete pass.
      *
-     * @param obstacle what keeps all of them from being protected or seen
-     * @param staticPods those of the cluster's own etcd, to be named where nothing else is found
+     * @param obstacle a problem that affects all etcds of the policy
+     * @param staticPods the pods of the cluster's own etcd, which are mentioned if nothing else was found
      */
     EtcdBackupPolicyStatus told(
             Map<Etcd, Standing> etcds,
@@ -57,7 +57,7 @@ record PolicyStory(EtcdBackupPolicy policy, Instant now) {
                         .orElseGet(() -> etcds.isEmpty() ? nothing(staticPods) : counts)
                 + (unprotected.isEmpty()
                         ? ""
-                        : "; " + unprotected.size() + " seen and not protected: read status.unprotected");
+                        : "; " + unprotected.size() + " detected but not protected: see status.unprotected");
         return new EtcdBackupPolicyStatus(
                 policy.getMetadata().getGeneration(),
                 conditions(reason, message),
@@ -76,7 +76,7 @@ record PolicyStory(EtcdBackupPolicy policy, Instant now) {
                 etcds.values().stream().filter(wanted::isInstance).count());
     }
 
-    /** In the order of their names, so that a status that says the same is the same. */
+    /** Sorts by name, so that an unchanged status compares equal. */
     private static List<Trouble> troubles(Map<Etcd, Standing> etcds) {
         return etcds.entrySet().stream()
                 .filter(one -> one.getValue() instanceof Standing.Troubled)
@@ -89,11 +89,11 @@ record PolicyStory(EtcdBackupPolicy policy, Instant now) {
     }
 
     private static String nothing(List<String> staticPods) {
-        return "no etcd is found yet, so nothing is backed up by this policy"
+        return "no etcd found yet, so this policy backs up nothing"
                 + (staticPods.isEmpty()
-                        ? "; no policy backs up the cluster's own datastore: the etcd of k3s takes config/static-pods-k3s, and MicroK8s has dqlite, which is no etcd"
+                        ? "; policies do not back up the cluster's own datastore: use config/static-pods-k3s for the etcd of k3s; MicroK8s uses dqlite, not etcd"
                         : "; the cluster's own etcd runs in static pods (" + String.join(", ", staticPods)
-                                + "), which config/static-pods backs up and a policy does not (RKE2: config/static-pods-rke2)");
+                                + "), which policies do not back up; use config/static-pods (RKE2: config/static-pods-rke2)");
     }
 
     private static Reason reason(Map<Etcd, Standing> etcds, int troubled, int awaited, int unprotected) {
@@ -106,7 +106,7 @@ record PolicyStory(EtcdBackupPolicy policy, Instant now) {
         return awaited > 0 ? Reason.FIRST_BACKUPS_UNDER_WAY : Reason.PROTECTED;
     }
 
-    /** Trouble is stalled, so that a tool that waits for the policy reports it and does not wait on. Each look may change that. */
+    /** Reports trouble as Stalled, so that tools stop waiting and show it. A later pass may clear it. */
     private List<Condition> conditions(Reason reason, String message) {
         var conditions = new Conditions(
                 Optional.ofNullable(policy.getStatus())

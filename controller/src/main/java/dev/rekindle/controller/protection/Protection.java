@@ -15,11 +15,11 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One look of a policy at its etcds: sees to it that each has a schedule, and says how it stands. */
+/** One pass of a policy: ensures that each etcd has a schedule, and reports whether it is backed up. */
 final class Protection {
     private static final Logger LOG = LoggerFactory.getLogger(Protection.class);
 
-    /** Answers where a person was faster; what they have done is looked at next time. */
+    /** Status codes that indicate a concurrent change, which the next pass handles. */
     private static final Set<Integer> OVERTAKEN =
             Set.of(HttpURLConnection.HTTP_CONFLICT, HttpURLConnection.HTTP_NOT_FOUND);
 
@@ -31,10 +31,11 @@ final class Protection {
     private final Map<String, List<EtcdBackupSchedule>> schedules;
 
     /**
-     * A look.
+     * Creates a pass.
      *
-     * @param destination of the policy; empty while it is not ready, and then no schedule is created, and none is led there from one that works
-     * @param schedules all that there are
+     * @param destination the policy's destination; empty while it is not ready, and then no schedule is created or
+     *     moved to it
+     * @param schedules the schedules of all namespaces
      */
     Protection(
             KubernetesClient client,
@@ -55,8 +56,8 @@ final class Protection {
     }
 
     /**
-     * How an etcd of the policy stands once it is cared for; empty where its namespace is going. One that the API server refuses anything for, whyever, such as a
-     * webhook that does not answer, keeps no other from its schedule.
+     * Reconciles one etcd and returns its state, or empty if its namespace is terminating. An API error for one etcd,
+     * such as a failing webhook, does not affect the others.
      */
     Optional<Standing> of(Etcd etcd) {
         try {
@@ -77,9 +78,9 @@ final class Protection {
                 .flatMap(status -> Optional.ofNullable(status.getMessage()))
                 .orElse("HTTP " + answer.getCode());
         String remedy = answer.getCode() == HttpURLConnection.HTTP_FORBIDDEN
-                ? "; to let Rekindle in, run: kubectl apply -n " + etcd.namespace() + " -k config/namespace"
+                ? "; to grant Rekindle access, run: kubectl apply -n " + etcd.namespace() + " -k config/namespace"
                 : "";
-        return new Standing.Troubled("the API server refuses its EtcdBackupSchedule: " + said + remedy);
+        return new Standing.Troubled("the API server rejected its EtcdBackupSchedule: " + said + remedy);
     }
 
     private Standing caredFor(Etcd etcd) {
@@ -118,7 +119,7 @@ final class Protection {
         return locked.orElseGet(() -> begun(wanted));
     }
 
-    /** One that is to follow the policy and cannot is in trouble, though it may go on where it was. */
+    /** Reports trouble if a schedule should follow the policy but cannot, even if its old destination still works. */
     private static Standing standing(EtcdBackupSchedule ours, Etcd etcd, Optional<Standing> locked) {
         boolean follows = !ours.getSpec().suspend() && new Upkeep(ours).isAsWritten();
         return locked.filter(_ -> follows).orElseGet(() -> Standing.of(ours, etcd));
@@ -128,45 +129,45 @@ final class Protection {
         return switch (etcd.state()) {
             case OPTED_OUT ->
                 Optional.of(etcd.called() + " has the annotation " + Etcd.BACKUP + ": " + Etcd.DISABLED
-                        + "; it goes on when that is taken away");
-            case AT_REST -> Optional.of(etcd.called() + " has no replicas; it goes on when there are some");
+                        + "; remove it to resume");
+            case AT_REST -> Optional.of(etcd.called() + " has no replicas; scale it up to resume");
             case WANTED, BEING_RESTORED ->
                 persons.map(other -> "EtcdBackupSchedule " + other.getMetadata().getName()
-                        + " takes backups of the same etcd; it goes on when that is gone");
+                        + " backs up the same etcd; delete it to resume");
         };
     }
 
-    /** The etcd of a schedule is gone: nothing would come of its backups. They stay, and it goes on when there is an etcd of this name again. */
+    /** Suspends the schedule of a deleted etcd until the etcd is recreated. Its backups are kept. */
     void rest(EtcdBackupSchedule schedule) {
         try {
-            Optional<String> pause = Optional.of("its etcd is gone; it goes on when there is one of this name");
+            Optional<String> pause = Optional.of("its etcd no longer exists; backups resume when it is recreated");
             new Upkeep(schedule).next(Optional.empty(), Optional.empty(), pause).ifPresent(next -> write(next, pause));
         } catch (KubernetesClientException e) {
             if (NoAnswer.is(e)) {
                 throw e;
             }
-            // Changed or gone meanwhile, or refused, as where its namespace does not let Rekindle work there any more.
-            LOG.debug("schedule {} stays as it is: {}", schedule.getMetadata().getName(), e.getMessage());
+            // The schedule was changed or deleted concurrently, or access to its namespace was revoked.
+            LOG.debug("schedule {} was not updated: {}", schedule.getMetadata().getName(), e.getMessage());
         }
     }
 
-    /** On top of exactly what was read. */
+    /** Updates the schedule with optimistic locking. */
     private void write(EtcdBackupSchedule next, Optional<String> pause) {
         client.resource(next).update();
         LOG.atInfo()
                 .addKeyValue("policy", policy.getMetadata().getName())
                 .log(
-                        "schedule {}/{} is changed: {}",
+                        "updated schedule {}/{}: {}",
                         next.getMetadata().getNamespace(),
                         next.getMetadata().getName(),
-                        pause.orElse("it is as the policy says"));
+                        pause.orElse("it now matches the policy"));
     }
 
     private Optional<Standing> lockedOut(Etcd etcd) {
         return destination
                 .filter(one -> !reach.permits(one, etcd))
                 .map(one -> new Standing.Troubled("namespace " + etcd.namespace() + " may not use destination "
-                        + one.getMetadata().getName() + "; allow it there in spec.namespaces"));
+                        + one.getMetadata().getName() + "; allow it in the destination's spec.namespaces"));
     }
 
     private Standing begun(FromPolicy wanted) {
@@ -183,22 +184,22 @@ final class Protection {
             }
         } catch (KubernetesClientException e) {
             if (justNow && e.getCode() == HttpURLConnection.HTTP_FORBIDDEN) {
-                return new Standing.Awaited(); // The API server hears of a new right within a second.
+                return new Standing.Awaited(); // A new RoleBinding takes effect within a second.
             }
             throw e;
         }
-        return new Standing.Troubled("other EtcdBackupSchedules have the names " + String.join(" and ", wanted.names())
-                + "; create one for it by hand");
+        return new Standing.Troubled("other EtcdBackupSchedules already use the names "
+                + String.join(" and ", wanted.names()) + "; create a schedule for this etcd manually");
     }
 
-    /** Creates a schedule, unless its name is another's. */
+    /** Creates the schedule. Returns false if a schedule for another etcd has the name. */
     private boolean isThere(FromPolicy wanted, String name) {
         Etcd etcd = wanted.etcd();
         try {
             client.resource(wanted.schedule(name)).create();
             LOG.atInfo()
                     .addKeyValue("policy", policy.getMetadata().getName())
-                    .log("found {} in {}: it has EtcdBackupSchedule {} now", etcd.called(), etcd.namespace(), name);
+                    .log("found {} in {}; created EtcdBackupSchedule {}", etcd.called(), etcd.namespace(), name);
             return true;
         } catch (KubernetesClientException e) {
             if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {

@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Which policy an etcd belongs to. Where several mean it, the narrower one has it, and of equals the first by name: so it follows from what they say and not from when they were created,
- * which changes when they are applied again.
+ * Decides which policy owns an etcd. The narrowest matching policy wins, then the first by name. Creation time is not
+ * used, because it changes when policies are applied again.
  */
 final class Reach {
     private static final List<LabelSet> USUAL = List.of(
@@ -29,11 +29,7 @@ final class Reach {
     private final Function<String, Map<String, String>> namespaceLabels;
     private final Map<String, Map<String, String>> known = new HashMap<>();
 
-    /**
-     * That of these policies.
-     *
-     * @param namespaceLabels asked once for each namespace, and only where it matters
-     */
+    /** Ranks the policies. The labels of a namespace are fetched lazily, at most once. */
     Reach(List<EtcdBackupPolicy> policies, Function<String, Map<String, String>> namespaceLabels) {
         this.policies = policies.stream()
                 .filter(policy -> policy.getMetadata().getDeletionTimestamp() == null)
@@ -42,7 +38,7 @@ final class Reach {
         this.namespaceLabels = namespaceLabels;
     }
 
-    /** Whether this policy has this etcd. */
+    /** Returns whether this policy owns the etcd. */
     boolean has(EtcdBackupPolicy policy, Etcd etcd) {
         return policies.stream()
                 .filter(one -> means(one, etcd))
@@ -52,17 +48,17 @@ final class Reach {
                 .isPresent();
     }
 
-    /** Whether any policy has this etcd. */
+    /** Returns whether any policy selects the etcd. */
     boolean isSelected(Etcd etcd) {
         return policies.stream().anyMatch(one -> means(one, etcd));
     }
 
-    /** Whether a destination takes backups of this etcd. */
+    /** Returns whether the etcd's namespace may use the destination. */
     boolean permits(EtcdBackupDestination destination, Etcd etcd) {
         return isIn(destination.getSpec().namespaces(), etcd.namespace());
     }
 
-    /** Whether a policy is for the etcds of a namespace. */
+    /** Returns whether the policy applies to the namespace. */
     boolean isFor(EtcdBackupPolicy policy, String namespace) {
         return isIn(policy.getSpec().namespaces(), namespace);
     }

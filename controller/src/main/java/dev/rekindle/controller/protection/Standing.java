@@ -9,25 +9,23 @@ import dev.rekindle.controller.status.Conditions;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** How one etcd stands. */
+/** Whether one etcd is backed up. */
 sealed interface Standing {
-    /** It has a verified backup of its own, and not of one that had its name before, and the newest run did not fail. */
+    /**
+     * It has a verified backup, and its latest run did not fail. Backups of a previous etcd of this name do not count.
+     */
     record BackedUp() implements Standing {}
 
-    /** Its first backup is under way, or will be. */
+    /** Its first backup is pending or running. */
     record Awaited() implements Standing {}
 
-    /** A person wants none for now. */
+    /** The user has disabled its backups. */
     record OptedOut() implements Standing {}
 
-    /**
-     * It is not backed up and should be.
-     *
-     * @param message why, and what to do
-     */
+    /** It should be backed up but is not. The message gives the cause and the next step. */
     record Troubled(String message) implements Standing {}
 
-    /** As the schedule of an etcd says. */
+    /** Derives the state from the etcd's schedule. */
     static Standing of(EtcdBackupSchedule schedule, Etcd etcd) {
         if (schedule.getSpec().suspend()) {
             return new OptedOut();
@@ -46,7 +44,7 @@ sealed interface Standing {
                 : new Awaited();
     }
 
-    /** What the list of reasons says of the run that failed, else of the schedule. */
+    /** Returns the remedy for the reason of the failed run, or else for the reason of the schedule. */
     private static String remedy(EtcdBackupScheduleStatus status, Condition trouble) {
         String reason = trouble.reason().equals(Reason.LAST_RUN_FAILED.toString())
                 ? Optional.ofNullable(status.lastFailure())

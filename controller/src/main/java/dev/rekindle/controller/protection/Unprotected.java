@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The etcds in a policy's namespaces that it sees and cannot select, and that no schedule backs up. */
+/** Finds the etcds in a policy's namespaces that no policy selects and no schedule backs up. */
 record Unprotected(EtcdBackupPolicy policy, Reach reach, List<EtcdBackupSchedule> schedules) {
-    /** In the order of their names. */
+    /** Returns them sorted by name. */
     List<Trouble> among(List<Etcd> candidates, List<ObjectMeta> cozystackClusters) {
         Stream<Trouble> unlabelled = candidates.stream()
                 .filter(etcd -> etcd.runsEtcd() && etcd.state() == Etcd.State.WANTED && !reach.isSelected(etcd))

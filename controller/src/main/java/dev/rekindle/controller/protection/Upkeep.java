@@ -15,22 +15,23 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What a policy does with a schedule that it has made. One that says what the policy has written follows the policy; one that a person has edited is theirs, and stays as it is. Either is
- * suspended while its etcd is not to be backed up, unless a person takes it up again; and only what was suspended here is taken up again here.
+ * A schedule that a policy has created. It follows the policy until a user edits it. Edited or not, it is suspended
+ * while its etcd should not be backed up, unless a user resumes it. The policy resumes only schedules that it suspended
+ * itself.
  */
 record Upkeep(EtcdBackupSchedule schedule) {
-    /** Label: name of the policy that has made it. */
+    /** Label: the name of the managing policy. */
     static final String POLICY = "rekindle.dev/policy";
 
-    /** Annotation: the spec as the policy has written it, by which an edit is noticed. */
+    /** Annotation: the spec that the policy last wrote, used to detect edits. */
     static final String WRITTEN = "rekindle.dev/policy-wrote";
 
-    /** Whether a policy has made it, whichever. */
+    /** Returns whether any policy created the schedule. */
     static boolean isByPolicy(EtcdBackupSchedule schedule) {
         return labels(schedule).containsKey(POLICY);
     }
 
-    /** Whether this policy has made it, or had it last. */
+    /** Returns whether this policy was the last to manage the schedule. */
     static boolean isBy(EtcdBackupSchedule schedule, String policy) {
         return policy.equals(labels(schedule).get(POLICY));
     }
@@ -43,12 +44,12 @@ record Upkeep(EtcdBackupSchedule schedule) {
         return Optional.ofNullable(schedule.getMetadata().getAnnotations()).orElse(Map.of());
     }
 
-    /** Whether a person has taken it up again after it was suspended here. */
+    /** Returns whether a user resumed the schedule after the policy suspended it. */
     boolean isTakenUpAgain() {
         return !schedule.getSpec().suspend() && Pause.reason(schedule).isPresent();
     }
 
-    /** Whether it is that of an etcd, by whichever URLs a person has it reached. */
+    /** Returns whether the schedule backs up this etcd, even if a user changed its source to URLs. */
     boolean covers(Etcd etcd) {
         BackupSource source = schedule.getSpec().template().source();
         return etcd.isMeantBy(source)
@@ -58,23 +59,23 @@ record Upkeep(EtcdBackupSchedule schedule) {
                                 .isPresent());
     }
 
-    /** Whether it was made for an EtcdCluster, or names one now. */
+    /** Returns whether the original or current source is an EtcdCluster. */
     boolean isOfCluster() {
         return Stream.concat(Stream.of(schedule.getSpec()), written().stream())
                 .anyMatch(spec -> spec.template().source().etcdCluster() != null);
     }
 
-    /** How a spec is remembered. */
+    /** Serializes a spec for the annotation. */
     static String text(EtcdBackupScheduleSpec spec) {
         return Serialization.asJson(spec);
     }
 
     /**
-     * The schedule as it should be; empty where it is so.
+     * Returns the updated schedule, or empty if it is up to date.
      *
-     * @param wanted what its policy wants now; empty where it stays as it is
-     * @param created when its etcd was; empty where there is none
-     * @param pause why its etcd is not to be backed up now, in one sentence; empty where it is
+     * @param wanted the desired schedule; empty to keep the spec
+     * @param created the creation time of the etcd, if it exists
+     * @param pause the reason to suspend the schedule, if any
      */
     Optional<EtcdBackupSchedule> next(Optional<FromPolicy> wanted, Optional<Instant> created, Optional<String> pause) {
         var labels = new HashMap<>(labels(schedule));
@@ -99,7 +100,7 @@ record Upkeep(EtcdBackupSchedule schedule) {
         return isSo ? Optional.empty() : Optional.of(next);
     }
 
-    /** Whether nobody has edited it, but for suspending it. */
+    /** Returns whether the spec is unedited, apart from {@code suspend}. */
     boolean isAsWritten() {
         return written()
                 .filter(spec -> spec.equals(suspended(schedule.getSpec(), spec.suspend())))
@@ -110,7 +111,7 @@ record Upkeep(EtcdBackupSchedule schedule) {
         return Optional.ofNullable(annotations(schedule).get(WRITTEN)).flatMap(Upkeep::parsed);
     }
 
-    /** A person may have written there whatever they like. */
+    /** Returns empty for invalid text, since users can edit the annotation. */
     private static Optional<EtcdBackupScheduleSpec> parsed(String text) {
         try {
             return Optional.ofNullable(Serialization.unmarshal(text, EtcdBackupScheduleSpec.class));
@@ -119,7 +120,7 @@ record Upkeep(EtcdBackupSchedule schedule) {
         }
     }
 
-    /** Changes the mark as well. */
+    /** Returns the new value of {@code suspend}, and updates the annotation. */
     private boolean isSuspended(Map<String, String> annotations, Optional<String> pause) {
         boolean suspended = schedule.getSpec().suspend();
         boolean byPolicy = Pause.reason(schedule).isPresent();

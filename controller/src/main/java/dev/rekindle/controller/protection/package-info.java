@@ -1,7 +1,4 @@
-/**
- * Leads every EtcdBackupPolicy: {@link dev.rekindle.controller.protection.EtcdSearch} finds etcds, {@link dev.rekindle.controller.protection.Reach} says whose
- * they are, {@link dev.rekindle.controller.protection.Upkeep} what becomes of the schedule of each.
- */
+/** Reconciles EtcdBackupPolicies: finds etcds, decides which policy owns each, and manages a schedule for it. */
 @NullMarked
 package dev.rekindle.controller.protection;
 

@@ -8,50 +8,46 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What a schedule has to do now. A pure function: whoever asks again with the same is told the same, and who asks after it was done is told that there is
- * nothing. Of several that were not taken in time only the newest is made up for.
+ * What a schedule must do now, as a pure function of its state. After missed runs, only the latest one is run.
  *
- * @param step what to do
- * @param handled the newest moment that is dealt with once the step is done
- * @param missed how many moments before that one had no backup, a thousand at most, and the newest of them
- * @param next when there will be something to do again; empty where the schedule has no further moment
+ * @param handled the latest scheduled time that is handled once the step is done
+ * @param missed the runs up to that time that have no backup; counts at most 1,000
+ * @param next the next scheduled time, if any
  */
 record Agenda(Step step, Instant handled, Missed missed, Optional<Instant> next) {
     private static final int MOST_COUNTED = 1000;
 
-    static final String REPLACED = "a newer one was due when it could be taken, and only the newest is made up for";
-    static final String TOO_LATE = "it could not begin within spec.startingDeadline";
+    static final String REPLACED = "a newer run became due first, and only the latest missed run is started";
+    static final String TOO_LATE = "it could not start within spec.startingDeadline";
 
-    /** What to do. */
     sealed interface Step {
-        /** Nothing. */
+        /** Nothing is due. */
         record Rest() implements Step {}
 
-        /** Take the backup of this moment. */
+        /** Take the backup scheduled for this time. */
         record Take(Instant time) implements Step {}
 
-        /** The backup of this moment waits until earlier ones are over. */
+        /** The backup scheduled for this time waits for earlier ones to finish. */
         record Wait(Instant time) implements Step {}
     }
 
-    /** Moments without a backup. */
+    /** Scheduled times without a backup. */
     record Missed(long count, Optional<Newest> newest) {
         static final Missed NONE = new Missed(0, Optional.empty());
 
-        /** The newest of them, and why. */
         record Newest(Instant time, String why) {}
     }
 
     /**
-     * What a decision is made from. A moment that is still to come was dealt with before the clock was put back a little; one that lies far ahead is not among these, since
-     * nothing is taken until then.
+     * The input of a decision. A time may be slightly in the future if the clock was set back. Callers exclude times
+     * far in the future, which would block all backups until then.
      *
-     * @param countsFrom moments up to this one are nobody's business
-     * @param handled the newest moment that was dealt with; empty before the first
-     * @param beginning where nothing was dealt with since, one is taken at once; empty where the timetable alone counts
-     * @param deadline how late one may begin; empty for any time
-     * @param taken moments of which there is a backup
-     * @param busy whether one that is due has to wait
+     * @param countsFrom scheduled times up to this one are ignored
+     * @param handled the latest scheduled time that was handled, if any
+     * @param beginning triggers an immediate backup if nothing was handled since this time
+     * @param deadline how late a run may start; empty for no limit
+     * @param taken the scheduled times that have a backup
+     * @param busy whether a due run must wait
      */
     record Situation(
             Instant countsFrom,
@@ -64,7 +60,7 @@ record Agenda(Step step, Instant handled, Missed missed, Optional<Instant> next)
             taken = Set.copyOf(taken);
         }
 
-        /** The moment of the one that is taken at once; empty where none is. */
+        /** Returns the scheduled time of the immediate backup, if one is due. */
         private Optional<Instant> first() {
             return beginning
                     .filter(begin ->
@@ -109,7 +105,7 @@ record Agenda(Step step, Instant handled, Missed missed, Optional<Instant> next)
         return other.filter(one::isBefore).orElse(one);
     }
 
-    /** Those between two moments, and the one that was too late. */
+    /** Counts the missed runs between two times, plus the run that exceeded its deadline. */
     private static Missed missed(
             Timetable timetable, Instant after, Instant before, Set<Instant> taken, Optional<Missed.Newest> late) {
         long count = late.isPresent() ? 1 : 0;

@@ -10,9 +10,9 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Which backups of a namespace restores need now, clones into other namespaces included.
+ * The backups of a namespace that restores may still read, including clones into other namespaces.
  *
- * @param open those that are not over
+ * @param open the unfinished restores
  */
 record BackupsInUse(List<EtcdRestore> open) {
 
@@ -33,7 +33,7 @@ record BackupsInUse(List<EtcdRestore> open) {
                 || (source.object() != null && source.object().key().startsWith(namespace + "/"));
     }
 
-    /** Why a backup has to stay for now; empty where no restore may need it. */
+    /** Returns why the backup must be kept, or empty if no restore may need it. */
     Optional<String> by(OwnBackup backup) {
         return open.stream()
                 .filter(restore -> mayNeed(restore, backup))
@@ -47,7 +47,7 @@ record BackupsInUse(List<EtcdRestore> open) {
         if (settled != null) {
             return backup.places().contains(OwnBackup.Place.of(settled));
         }
-        // Which snapshot the others mean is not settled yet, and the latest before a moment may be any.
+        // Other sources are not resolved yet, and latest.before may select any backup.
         RestoreSource.BackupReference named = restore.getSpec().source().backup();
         return named == null || Objects.equals(named.name(), backup.name());
     }

@@ -7,12 +7,12 @@ import java.util.Optional;
 
 /** Since when there is the etcd of a schedule: one that was made anew under its old name has none of the backups of the one before. */
 public final class Beginning {
-    /** Annotation: the creation of the etcd, as the policy of the schedule has seen it. */
+    /** Annotation on a schedule: the creation time of its etcd. A recreated etcd needs a first backup of its own. */
     public static final String ANNOTATION = "rekindle.dev/etcd-created";
 
     private Beginning() {}
 
-    /** Empty where no policy has said so; a person may have written there whatever they like. */
+    /** Returns empty if the annotation is missing or invalid. */
     static Optional<Instant> of(EtcdBackupSchedule schedule) {
         try {
             return text(schedule).map(Instant::parse);
@@ -21,7 +21,7 @@ public final class Beginning {
         }
     }
 
-    /** Whether a schedule has changed so that it is to be looked at: its spec, or its etcd. */
+    /** Returns whether the schedule's spec has changed or its etcd was recreated. */
     public static boolean isNews(EtcdBackupSchedule now, EtcdBackupSchedule before) {
         return !now.getMetadata().getGeneration().equals(before.getMetadata().getGeneration())
                 || !text(now).equals(text(before));

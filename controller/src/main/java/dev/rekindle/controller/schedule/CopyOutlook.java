@@ -9,23 +9,23 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * How the backups of a schedule stand in one further destination. A function of what they say.
+ * The state of a schedule's copies in one destination.
  *
- * @param newestFirst those that are complete and there
+ * @param newestFirst the completed backups
  */
 record CopyOutlook(String destination, List<OwnBackup> newestFirst) {
     CopyOutlook {
         newestFirst = List.copyOf(newestFirst);
     }
 
-    /** When a backup was over, and when each attempt to copy it was that is the last one. */
+    /** Returns the end times of a backup and of the latest attempt of each copy. */
     static Stream<Instant> ends(EtcdBackupStatus status) {
         return Stream.concat(
                 Stream.ofNullable(status.completionTime()),
                 status.copies().stream().flatMap(copy -> Stream.ofNullable(copy.endTime())));
     }
 
-    /** When the newest backup completed that lies there; empty where none does. */
+    /** Returns the completion time of the latest backup with a copy in the destination. */
     Optional<Instant> lastCopied() {
         return newestFirst.stream()
                 .filter(backup -> backup.liesIn(destination))
@@ -33,7 +33,7 @@ record CopyOutlook(String destination, List<OwnBackup> newestFirst) {
                 .max(Instant::compareTo);
     }
 
-    /** The same for people, and what is the matter with the newest. */
+    /** Returns the entry for the schedule's status. */
     CopyStanding standing() {
         return new CopyStanding(
                 destination,
@@ -49,7 +49,7 @@ record CopyOutlook(String destination, List<OwnBackup> newestFirst) {
     private String missing(OwnBackup newest) {
         String said = newest.uncopied().get(destination);
         if (said == null) {
-            return "the newest backup has not been copied there; those that are taken from now on are";
+            return "the newest backup has no copy there; future backups will be copied";
         }
         return said.isEmpty() ? "the newest backup is being copied" : said;
     }

@@ -12,10 +12,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The pass of retention that a schedule's status tells of, and what follows from it for the next one. A function of what stands there and of the time. */
+/** The retention pass recorded in a schedule's status, and its consequences for the next pass. */
 record LastPass(EtcdBackupSchedule schedule, RetentionReport report, Instant now) {
 
-    /** Empty before the first. */
+    /** Returns empty before the first pass. */
     static Optional<LastPass> of(EtcdBackupSchedule schedule, Instant now) {
         return Optional.ofNullable(schedule.getStatus())
                 .flatMap(status -> Optional.ofNullable(status.retention()))
@@ -23,10 +23,10 @@ record LastPass(EtcdBackupSchedule schedule, RetentionReport report, Instant now
     }
 
     /**
-     * Whether another is due: after each new complete backup, after a change, and after each that found the store full, since what was announced can go and is in the
-     * way.
+     * Returns whether another pass is due: after a new backup, a spec change or an unfinished pass, and after a backup
+     * found the store full, since deleting the candidates frees space.
      *
-     * @param own with one at least that is complete
+     * @param own must include a completed backup
      */
     boolean asksForAnother(OwnBackups own) {
         boolean isDryRun = Optional.ofNullable(schedule.getSpec().retention())
@@ -35,12 +35,14 @@ record LastPass(EtcdBackupSchedule schedule, RetentionReport report, Instant now
         return isOfAnOlderBackup(own) || !isOfThisSpec() || isFullSince() || (!isDryRun && isUnfinished());
     }
 
-    /** Whether nothing has changed in the schedule since. */
+    /** Returns whether the spec is unchanged since this pass. */
     boolean isOfThisSpec() {
         return schedule.getMetadata().getGeneration().equals(report.observedGeneration());
     }
 
-    /** Which backups may go now, by their names. A pass that only finishes this one does not take what this one has named for the first time. */
+    /**
+     * Returns the names of the backups that may be deleted now. Resuming this pass does not delete its new candidates.
+     */
     Set<String> announced(OwnBackups own) {
         return named(
                 report,
@@ -62,18 +64,18 @@ record LastPass(EtcdBackupSchedule schedule, RetentionReport report, Instant now
                 .isPresent();
     }
 
-    /** Its controller was killed, or somebody was faster. */
+    /** Returns whether a crash or a conflict interrupted the deletions. */
     private boolean isUnfinished() {
         return report.actedTime() == null
                 && !named(report, Set.of(RetentionAction.DELETE)).isEmpty();
     }
 
-    /** How many backups this one and those before it have removed. */
+    /** Returns how many backups this and all earlier passes have deleted. */
     long removed(OwnBackups own) {
         return report.actedTime() == null ? removed(report, own) : Objects.requireNonNullElse(report.removed(), 0L);
     }
 
-    /** How many a plan and those before it have removed, by what is still there. */
+    /** Adds the planned deletions that have happened to the total of earlier passes. */
     static long removed(RetentionReport plan, OwnBackups own) {
         Set<String> there = own.completed().stream().map(OwnBackup::name).collect(Collectors.toSet());
         return Objects.requireNonNullElse(plan.removed(), 0L)

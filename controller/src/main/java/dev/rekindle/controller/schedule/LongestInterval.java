@@ -12,17 +12,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * The longest time between two runs of a timetable: that of {@code 0 3 * * 1-5} is a weekend. To count it takes milliseconds, so that it is kept for as
- * long as a schedule has the timetable. Any thread may ask.
+ * Computes the longest interval between two runs of a schedule, such as the weekend for {@code 0 3 * * 1-5}. That takes
+ * milliseconds, so results are cached while a schedule uses them. Thread-safe.
  */
 public final class LongestInterval {
-    /** A Friday: of timetables with hundreds of runs a day, too, the weekend is among the runs that are looked at. A fixed one, so that all say the same. */
+    /** Fixed for stable results. A Friday, so that even schedules with hundreds of daily runs reach the weekend. */
     private static final Instant FROM = Instant.parse("2026-01-02T00:00:00Z");
 
-    /** More than every minute of a day. */
+    /** More than the minutes of a day. */
     private static final int MOST_RUNS = 1_500;
 
-    /** Who runs once a month has been seen with each of its months. */
+    /** Covers every month of a monthly schedule. */
     private static final Instant ENOUGH = FROM.plus(Duration.ofDays(400));
 
     private final ConcurrentHashMap<Key, Optional<Duration>> known = new ConcurrentHashMap<>();
@@ -33,13 +33,13 @@ public final class LongestInterval {
         }
     }
 
-    /** Forgets all but the timetables of these. */
+    /** Evicts all results except those for these specs. */
     public void keep(Collection<EtcdBackupScheduleSpec> specs) {
         Set<Key> used = specs.stream().map(Key::of).collect(Collectors.toSet());
         known.keySet().retainAll(used);
     }
 
-    /** That of a schedule; empty where it cannot be understood. */
+    /** Returns the longest interval, or empty if the schedule is invalid. */
     public Optional<Duration> of(EtcdBackupScheduleSpec spec) {
         return known.computeIfAbsent(Key.of(spec), LongestInterval::counted);
     }

@@ -9,21 +9,27 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** What an EtcdBackup bears that a schedule has made; a policy lets nobody but the controller write it. There is no owner reference: deleting a schedule keeps its backups. */
+/**
+ * The labels and annotations of a scheduled EtcdBackup. An admission policy reserves them for the controller. There is
+ * no owner reference, so deleting a schedule keeps its backups.
+ */
 final class Marks {
     /** Label: name of the schedule. */
     static final String SCHEDULE = "rekindle.dev/schedule";
 
-    /** Label: uid of the schedule, since another of its name is another. */
+    /** Label: UID of the schedule, which distinguishes it from an earlier one with the same name. */
     static final String SCHEDULE_UID = "rekindle.dev/schedule-uid";
 
-    /** Annotation: the moment that it was due, in UTC. */
+    /** Annotation: the scheduled time, in UTC. */
     static final String TIME = "rekindle.dev/scheduled-time";
 
-    /** Annotation, where the clock was ahead when it was taken: when that was seen, in UTC. Its name, its scheduled time and its status tell later moments. */
+    /**
+     * Annotation on a backup taken while the clock was ahead: when that was detected, in UTC. The times in its name,
+     * scheduled time and status are too late.
+     */
     static final String TAKEN_BEFORE = "rekindle.dev/taken-before";
 
-    /** Annotation, while retention removes it: the deletion policy that it had before. */
+    /** Annotation while retention deletes the backup: its previous deletion policy. */
     static final String REMOVING = "rekindle.dev/retention-removes";
 
     private static final DateTimeFormatter STAMP =
@@ -31,7 +37,7 @@ final class Marks {
 
     private Marks() {}
 
-    /** The name that tells a moment. */
+    /** Returns the backup name for a scheduled time. */
     static String name(ScheduleId schedule, Instant time) {
         return schedule.name() + "-" + STAMP.format(time);
     }
@@ -40,29 +46,29 @@ final class Marks {
         return Map.of(SCHEDULE, schedule.name(), SCHEDULE_UID, schedule.uid());
     }
 
-    /** Whether this very schedule has made it. */
+    /** Returns whether this schedule created the backup. */
     static boolean isOf(EtcdBackup backup, ScheduleId schedule) {
         Map<String, String> labels =
                 Optional.ofNullable(backup.getMetadata().getLabels()).orElse(Map.of());
         return schedule.name().equals(labels.get(SCHEDULE)) && schedule.uid().equals(labels.get(SCHEDULE_UID));
     }
 
-    /** The name of the schedule that has made it; empty where none has. */
+    /** Returns the name of the schedule that created the backup, if any. */
     static Optional<String> schedule(EtcdBackup backup) {
         return Optional.ofNullable(backup.getMetadata().getLabels()).map(labels -> labels.get(SCHEDULE));
     }
 
-    /** The uid of the schedule that has made it; empty where none has. */
+    /** Returns the UID of the schedule that created the backup, if any. */
     static Optional<String> uid(EtcdBackup backup) {
         return Optional.ofNullable(backup.getMetadata().getLabels()).map(labels -> labels.get(SCHEDULE_UID));
     }
 
-    /** Before when it was taken, though its times are later; empty where these are believed. */
+    /** Returns an upper bound for the real time of a backup that was taken while the clock was ahead. */
     static Optional<Instant> takenBefore(EtcdBackup backup) {
         return annotation(backup, TAKEN_BEFORE).flatMap(Marks::parsed);
     }
 
-    /** The moment that it was due; empty where nothing readable says so. */
+    /** Returns the scheduled time, or empty if it is missing or invalid. */
     static Optional<Instant> time(EtcdBackup backup) {
         return annotation(backup, TIME).flatMap(Marks::parsed);
     }

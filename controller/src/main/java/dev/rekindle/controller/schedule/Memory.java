@@ -9,20 +9,21 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /**
- * What the status remembers of the timetable. What was due while another timetable was in force, or while nothing was to be taken, is never made up for.
+ * The schedule's position in its timetable, as stored in the status. Runs that were due under another timetable or
+ * during a suspension are never started.
  *
- * @param timetable what is in force now
- * @param countsFrom moments up to this one are nobody's business
- * @param handled the newest moment that was dealt with, by whichever timetable
+ * @param timetable the current cron expression and time zone
+ * @param countsFrom scheduled times up to this one are ignored
+ * @param handled the latest scheduled time that was handled, under any timetable
  */
 record Memory(String timetable, Instant countsFrom, Optional<Instant> handled) {
-    /** In the place of a timetable, while nothing is taken. */
+    /** Stored as the timetable of a suspended schedule. */
     static final String SUSPENDED = "Suspended";
 
-    /** In the place of a timetable that cannot be read. */
+    /** Stored as the timetable of an invalid schedule. */
     static final String UNREADABLE = "Unreadable";
 
-    /** As it is now. What a clock that was ahead has written counts as of now: the time until then is to have its backups. */
+    /** Reads the position. Times from a clock that was ahead count as now, so that they do not block backups. */
     static Memory of(EtcdBackupSchedule schedule, Instant time) {
         Instant now = time.truncatedTo(ChronoUnit.SECONDS);
         EtcdBackupScheduleSpec spec = schedule.getSpec();
@@ -42,7 +43,10 @@ record Memory(String timetable, Instant countsFrom, Optional<Instant> handled) {
                 : new Memory(timetable, now, handled);
     }
 
-    /** Since when there has to be a backup without waiting for the timetable: the schedule stands at its very beginning, or its etcd does. Not one that lies ahead: no backup would ever be newer. */
+    /**
+     * Returns the time from which an immediate backup is due: the creation of the schedule or of its etcd. Ignores an
+     * etcd creation time in the future, because no backup would ever be newer.
+     */
     Optional<Instant> beginning(EtcdBackupSchedule schedule, Instant now) {
         Instant created = Instant.parse(schedule.getMetadata().getCreationTimestamp());
         return countsFrom.equals(created)

@@ -16,16 +16,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a schedule has to know of a backup that it has made. The EtcdBackup itself takes twenty times the memory, and of a schedule without retention there are
- * thousands; whoever changes one reads it anew.
+ * A summary of an EtcdBackup that a schedule created. The full resource takes twenty times the memory, and a schedule
+ * without retention has thousands. Read the resource again before changing it.
  *
- * @param read which one, and as of when
- * @param run its name, its moment and how it ended
- * @param stage where it stands
- * @param destination the store that its spec names
- * @param places where it lies: the backup itself, then its copies; empty where nothing is stored
- * @param uncopied what is said of the copies that are not there, by their destinations; nothing of one that is being made
- * @param obstacle what the status of one says that is being deleted and still lies in its store; else empty
+ * @param destination the destination in its spec
+ * @param places its stored objects: the backup, then its copies
+ * @param uncopied the error of each missing copy, by destination; empty text while the copy is in progress
+ * @param obstacle the status message, if the backup is being deleted but is still stored
  */
 record OwnBackup(
         Read read,
@@ -37,9 +34,9 @@ record OwnBackup(
         Optional<String> obstacle) {
 
     /**
-     * An object of Kubernetes as it was read.
+     * The resource's metadata when it was read.
      *
-     * @param removing whether a removal of it was begun
+     * @param removing whether retention has started to delete it
      * @param doubted whether the clock was ahead when it was taken
      */
     record Read(String uid, String version, boolean removing, boolean doubted) {}
@@ -51,17 +48,16 @@ record OwnBackup(
         }
     }
 
-    /** Where a backup stands. */
     enum Stage {
-        /** It waits or runs; also while it is being deleted, until nobody works on it any more. */
+        /** Waiting or running, even if it is being deleted. */
         ACTIVE,
-        /** It is complete and stays. */
+        /** Completed, and not being deleted. */
         COMPLETED,
-        /** It failed for good, and stays. */
+        /** Failed permanently, and not being deleted. */
         FAILED,
-        /** It is being deleted and has something in the store: the store, or a lock on the object, lets it wait. */
+        /** Being deleted, but the store or an object lock delays that. */
         LEAVING,
-        /** It is over in another way, or goes. */
+        /** Finished in another way, or being deleted with nothing stored. */
         OVER
     }
 
@@ -90,7 +86,7 @@ record OwnBackup(
                 stage == Stage.LEAVING ? status.map(EtcdBackupStatus::message) : Optional.empty());
     }
 
-    /** The moment that it was due; when it was created, where nothing says so. */
+    /** Returns the scheduled time, or the creation time if there is none. */
     static Instant moment(EtcdBackup backup) {
         return Marks.takenBefore(backup)
                 .or(() -> Marks.time(backup))
@@ -157,17 +153,16 @@ record OwnBackup(
         return read.uid();
     }
 
-    /** The moment that it was due. */
     Instant due() {
         return run.scheduledTime();
     }
 
-    /** The key of the backup itself, of one that is complete. */
+    /** Returns the object key of a completed backup. */
     String key() {
         return places.getFirst().key();
     }
 
-    /** Whether it, or a copy of it, lies there. */
+    /** Returns whether the backup or one of its copies is stored in the destination. */
     boolean liesIn(String store) {
         return places.stream().anyMatch(place -> place.destination().equals(store));
     }

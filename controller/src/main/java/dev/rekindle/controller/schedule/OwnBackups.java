@@ -10,11 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * The EtcdBackups that one schedule has made and that are there, those that are being deleted among them.
- *
- * @param newestFirst by the moment that they were due
- */
+/** The existing EtcdBackups of one schedule, sorted by scheduled time. Includes those that are being deleted. */
 record OwnBackups(List<OwnBackup> newestFirst) {
     private static final Comparator<OwnBackup> OLDEST_FIRST =
             Comparator.comparing(OwnBackup::due).thenComparing(OwnBackup::name);
@@ -23,7 +19,7 @@ record OwnBackups(List<OwnBackup> newestFirst) {
         newestFirst = newestFirst.stream().sorted(OLDEST_FIRST.reversed()).toList();
     }
 
-    /** Moments of which there is one. */
+    /** Returns the scheduled times that have a backup. */
     Set<Instant> taken() {
         return newestFirst.stream()
                 .filter(backup -> !backup.read().doubted())
@@ -31,7 +27,7 @@ record OwnBackups(List<OwnBackup> newestFirst) {
                 .collect(Collectors.toSet());
     }
 
-    /** Those that were due, or over, at a moment which is still to come: the clock was ahead when they were taken. */
+    /** Returns the backups with a scheduled or completion time in the future, which means that the clock was ahead. */
     List<OwnBackup> ahead(Instant now) {
         return newestFirst.stream()
                 .filter(backup -> Stream.of(
@@ -43,8 +39,8 @@ record OwnBackups(List<OwnBackup> newestFirst) {
     }
 
     /**
-     * The name of the backup of a moment: it tells the moment, or, where one that was taken while the clock was ahead has that name, the first second after it that is
-     * free. It is the same for whoever asks, so that no backup is taken twice.
+     * Returns the backup name for a scheduled time. If a backup from a clock that was ahead has that name, uses the
+     * next free second. The result is deterministic, so no backup is taken twice.
      */
     String name(ScheduleId schedule, Instant time) {
         Set<String> wrong = newestFirst.stream()
@@ -58,22 +54,18 @@ record OwnBackups(List<OwnBackup> newestFirst) {
                 .orElseThrow();
     }
 
-    /** Those that wait or run; also one that is being deleted while it does. */
     List<OwnBackup> active() {
         return at(Stage.ACTIVE);
     }
 
-    /** Complete, and not being deleted. */
     List<OwnBackup> completed() {
         return at(Stage.COMPLETED);
     }
 
-    /** Failed for good, and not being deleted. */
     List<OwnBackup> failed() {
         return at(Stage.FAILED);
     }
 
-    /** Complete and being deleted: the store, or a lock on the object, lets it wait. */
     List<OwnBackup> leaving() {
         return at(Stage.LEAVING);
     }

@@ -5,12 +5,14 @@ import java.util.Optional;
 
 /** A schedule that its policy has suspended, and not a person: the policy takes it up again. */
 public final class Pause {
-    /** Annotation: why, in one sentence. Whoever takes it away makes the suspension their own. */
+    /**
+     * Annotation: why the policy suspended the schedule. If a user removes it, the policy does not resume the schedule.
+     */
     public static final String ANNOTATION = "rekindle.dev/paused";
 
     private Pause() {}
 
-    /** Why; empty where no policy has suspended it. */
+    /** Returns why a policy suspended the schedule, if one did. */
     public static Optional<String> reason(EtcdBackupSchedule schedule) {
         return Optional.ofNullable(schedule.getMetadata().getAnnotations())
                 .flatMap(annotations -> Optional.ofNullable(annotations.get(ANNOTATION)));

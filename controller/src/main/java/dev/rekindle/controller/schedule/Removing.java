@@ -17,8 +17,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets an EtcdBackup go together with its object. It is deleted with {@code deletionPolicy: Delete} and its finalizer, so that whoever leads it removes exactly
- * the version that it wrote, and waits where the store locks it. Two writes; what a controller killed between them has left bears a mark, and either goes in the next pass or is put back.
+ * Deletes an EtcdBackup with its stored object. It first sets {@code deletionPolicy: Delete} and the finalizer, so that
+ * the backup reconciler deletes the exact object version and waits for object locks. An annotation lets the next pass
+ * finish or revert a deletion that a crash interrupted between the two writes.
  */
 final class Removing {
     private static final String RETAIN = "Retain";
@@ -32,7 +33,7 @@ final class Removing {
         this.resources = resources;
     }
 
-    /** Whether it is on its way; not, where somebody has changed it meanwhile. */
+    /** Starts the deletion. Returns false on a conflict. */
     boolean remove(ScheduleId schedule, OwnBackup backup) {
         return read(schedule, backup)
                 .flatMap(found -> Marks.annotation(found, Marks.REMOVING).isPresent()
@@ -46,7 +47,7 @@ final class Removing {
                 .isPresent();
     }
 
-    /** Takes the mark of a removal that was begun and is not wanted any more. Whether it has none now. */
+    /** Reverts a deletion that is no longer needed. Returns true if the annotation is gone. */
     boolean putBack(ScheduleId schedule, OwnBackup backup) {
         return !backup.read().removing()
                 || read(schedule, backup)
@@ -59,7 +60,7 @@ final class Removing {
                         .isPresent();
     }
 
-    /** The whole of what was read; empty where somebody has changed it since. */
+    /** Reads the full resource. Returns empty if it has changed since it was listed. */
     private Optional<EtcdBackup> read(ScheduleId schedule, OwnBackup backup) {
         return resources
                 .backup(schedule, backup.name())
@@ -67,7 +68,7 @@ final class Removing {
                         backup.read().version().equals(found.getMetadata().getResourceVersion()));
     }
 
-    /** On top of exactly what was read; empty where somebody was faster. */
+    /** Patches with optimistic locking. Returns empty on a conflict. */
     private Optional<EtcdBackup> patch(EtcdBackup read, @Nullable String mark, String policy) {
         var finalizers = new LinkedHashSet<>(read.getMetadata().getFinalizers());
         finalizers.add(BackupReconciler.FINALIZER);

@@ -21,11 +21,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What is to become of every backup of a schedule: the planner's word, and what Kubernetes knows beside it. It only ever keeps more than the planner would.
+ * The retention decision for each backup of a schedule. It adds Kubernetes state to the planner's result, and never
+ * deletes more than the planner would.
  *
  * @param decisions newest first
- * @param young how many are held only until they are older
- * @param mainstays what the removals from a destination rely on
+ * @param young how many backups only minAge holds
+ * @param mainstays by destination, the backups that must still exist before others are deleted
  */
 record RetentionOutlook(
         Map<OwnBackup, RetentionReport.Decided> decisions,
@@ -36,18 +37,18 @@ record RetentionOutlook(
     private static final int MOST_NOTES = 32;
 
     private static final String NOT_FOUND =
-            "its object is not in the store as the EtcdBackup says: find out who has touched it; it stays as the trace";
+            "its stored object is missing or does not match the EtcdBackup, which is kept as evidence; find out what changed the object";
 
-    /** What is known of a destination. */
+    /** The planning result for one destination. */
     sealed interface Look {
-        /** Its backups as they lie there by their uid, and the planner's word. */
+        /** The stored backups by UID, and the plan for them. */
         record Planned(Map<String, CatalogueEntry> entries, RetentionPlan plan) implements Look {}
 
-        /** It cannot be looked into: what lies there stays, and nothing elsewhere waits for it. */
+        /** The destination cannot be listed. Its backups are kept, and other destinations proceed. */
         record Closed(String why) implements Look {}
     }
 
-    /** What keeps a backup that the planner would let go. */
+    /** Reasons to keep a backup that the planner would delete. */
     record Claims(BackupsInUse inUse, LastCopies copies) {
         private Optional<Decision> on(OwnBackup backup) {
             List<String> reasons = Stream.concat(inUse.by(backup).stream(), copies.of(backup).stream())
@@ -57,10 +58,10 @@ record RetentionOutlook(
     }
 
     /**
-     * Puts it together.
+     * Combines the plans of all destinations.
      *
-     * @param newestFirst all complete backups; the first one is what everything relies on
-     * @param looks by name of the destination
+     * @param newestFirst all completed backups; nothing is deleted unless the first is verified
+     * @param looks the planning results by destination name
      */
     static RetentionOutlook of(List<OwnBackup> newestFirst, Map<String, Look> looks, Claims claims) {
         var decisions = new LinkedHashMap<OwnBackup, RetentionReport.Decided>();
@@ -90,8 +91,8 @@ record RetentionOutlook(
         OwnBackup newest = newestFirst.getFirst();
         Optional<String> doubt = verified.contains(newest.uid())
                 ? Optional.empty()
-                : Optional.of("nothing is removed while the newest backup, " + newest.name()
-                        + ", is not a verified one in its store");
+                : Optional.of("nothing is deleted while the newest backup, " + newest.name()
+                        + ", is missing or unverified in its store");
         doubt.ifPresent(notes::addFirst);
         int young = 0;
         for (OwnBackup backup : newestFirst) {
@@ -118,10 +119,10 @@ record RetentionOutlook(
     }
 
     private static String closed(String destination, String why) {
-        return "nothing goes that lies in destination " + destination + ", which cannot be looked into: " + why;
+        return "nothing is deleted from destination " + destination + ", which cannot be listed: " + why;
     }
 
-    /** The planner's word by the uid of the EtcdBackup. */
+    /** Returns the planner's decisions by EtcdBackup UID. */
     private static Map<String, Decision> words(Look.Planned planned) {
         var byKey = new HashMap<ObjectKey, Decision>();
         planned.plan().decisions().forEach(each -> byKey.put(each.entry().key(), each.decision()));
@@ -147,12 +148,12 @@ record RetentionOutlook(
         return new RetentionReport.Decided(backup.name(), action, Sentences.fitted(decision.explanation()));
     }
 
-    /** What goes now, oldest first. */
+    /** Returns the backups to delete now, oldest first. */
     List<OwnBackup> deletions() {
         return with(RetentionAction.DELETE).reversed();
     }
 
-    /** What does not go now. */
+    /** Returns the backups that this pass keeps. */
     List<OwnBackup> staying() {
         return decisions.entrySet().stream()
                 .filter(each -> each.getValue().action() != RetentionAction.DELETE)
@@ -167,7 +168,9 @@ record RetentionOutlook(
                 .toList();
     }
 
-    /** For a status: what goes first, the oldest before, then the others. Of what does not fit, a later pass tells. */
+    /**
+     * Returns the decisions that fit in the status, starting with the oldest deletions. Later passes report the rest.
+     */
     List<RetentionReport.Decided> told() {
         List<RetentionReport.Decided> newestFirst = List.copyOf(decisions.values());
         return Stream.concat(
@@ -184,7 +187,7 @@ record RetentionOutlook(
         return action == RetentionAction.DELETE || action == RetentionAction.CANDIDATE;
     }
 
-    /** The whole in one sentence. */
+    /** Summarizes the decisions in one sentence. */
     String sentence(Retention rules) {
         String age = (young == 1 ? " held until it is " : " held until they are ") + rules.minAge() + " old (minAge)";
         return (decisions.size() == 1 ? "1 backup: " : decisions.size() + " backups: ")

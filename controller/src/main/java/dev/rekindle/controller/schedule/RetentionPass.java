@@ -39,13 +39,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes what a schedule's retention does not keep. One pass is made for each new complete backup: it plans from what lies in the store, writes the plan into the status,
- * and then carries it out. What goes was found removable in the pass before, too, by the same spec; so nothing goes right after a spec has changed.
+ * Applies a schedule's retention after each completed backup: plans from the store's contents, writes the plan to the
+ * status, then executes it. A backup is deleted only if the previous pass also selected it under the same spec, so
+ * nothing is deleted right after a spec change.
  */
 final class RetentionPass {
     private static final Logger LOG = LoggerFactory.getLogger(RetentionPass.class);
     private static final Duration PROBLEM_RETRY = Duration.ofMinutes(5);
-    /** Somebody was faster, many wait for the store, or a restore uses what is to go: each look reads the store. */
+    /**
+     * The delay after a conflict, or while the store is busy or a restore uses a backup. Each retry lists the store.
+     */
     private static final Duration SOON = Duration.ofSeconds(30);
 
     private final KubernetesClient client;
@@ -63,7 +66,7 @@ final class RetentionPass {
         this.clock = clock;
     }
 
-    /** Makes a pass where one is due. When to look again, where that is before the next backup. */
+    /** Runs a pass if one is due. Returns a requeue delay if it must be retried before the next backup. */
     Optional<Duration> run(EtcdBackupSchedule schedule, OwnBackups own) {
         Retention retention = schedule.getSpec().retention();
         Optional<LastPass> last = LastPass.of(schedule, clock.instant());
@@ -111,7 +114,7 @@ final class RetentionPass {
                 }));
             } catch (ProblemException | IOException e) {
                 if (destination.equals(completed.getFirst().destination())) {
-                    throw e; // everything relies on the newest backup
+                    throw e; // all deletions depend on the newest backup
                 }
                 ProblemException problem = Problems.of(e, Reason.BUCKET_NOT_FOUND);
                 looks.put(
@@ -130,7 +133,7 @@ final class RetentionPass {
                                 policy.guards().minVerified())));
     }
 
-    /** Manifests of those that the pass before found removable. */
+    /** Returns the manifests of the backups that the previous pass selected for deletion. */
     private static Set<Candidates.Mark> marks(
             List<OwnBackup> backups, Map<String, CatalogueEntry> entries, Set<String> removable) {
         return backups.stream()
@@ -141,7 +144,7 @@ final class RetentionPass {
                 .collect(Collectors.toSet());
     }
 
-    /** Plans over what a store has, by the uid of each EtcdBackup. */
+    /** Plans retention for a store's entries, keyed by EtcdBackup UID. */
     @FunctionalInterface
     private interface Planner {
         RetentionPlan plan(ObjectStore store, Map<String, CatalogueEntry> entries) throws IOException;
@@ -189,11 +192,11 @@ final class RetentionPass {
                 last.map(pass -> pass.removed(own)).orElse(0L));
     }
 
-    /** A lock on an object lets its removal wait, and the EtcdBackup says so. */
+    /** Describes pending deletions, such as those that wait for an object lock. */
     private static String leaving(OwnBackups own) {
         return own.leaving().stream()
                 .findFirst()
-                .map(backup -> "; " + own.leaving().size() + " still leave, such as " + backup.name() + ": "
+                .map(backup -> "; " + own.leaving().size() + " still being deleted, such as " + backup.name() + ": "
                         + backup.obstacle().orElse("being deleted"))
                 .orElse("");
     }
@@ -217,7 +220,7 @@ final class RetentionPass {
                 LOG.atInfo()
                         .addKeyValue("schedule", id)
                         .log(
-                                "removes {} with its object: {}",
+                                "deleting {} with its object: {}",
                                 backup.name(),
                                 Objects.requireNonNull(outlook.decisions().get(backup))
                                         .reason());
@@ -243,7 +246,9 @@ final class RetentionPass {
         return Optional.empty();
     }
 
-    /** Destinations in which the newest verified backups, on which all removals rely, still are what the plan saw. */
+    /**
+     * Returns the destinations whose newest verified backups are unchanged since planning. Deletions depend on them.
+     */
     private Set<String> sound(ScheduleId schedule, RetentionOutlook outlook) {
         return outlook.deletions().stream()
                 .map(OwnBackup::destination)
@@ -252,7 +257,7 @@ final class RetentionPass {
                 .collect(Collectors.toSet());
     }
 
-    /** A destination that does not answer any more holds up its own backups alone; the next plan says why. */
+    /** Returns false for an unreachable destination, which delays only its own deletions. The next plan reports why. */
     private boolean stands(ScheduleId schedule, String destination, List<CatalogueEntry> mainstays) {
         try (OpenDestination open = destinations.open(destination, schedule.namespace());
                 var _ = destinations.enter(open)) {
@@ -267,7 +272,7 @@ final class RetentionPass {
             LOG.atWarn()
                     .addKeyValue("schedule", schedule)
                     .log(
-                            "retention removes nothing from {}: {}",
+                            "retention deletes nothing from {}: {}",
                             destination,
                             Problems.of(e, Reason.BUCKET_NOT_FOUND).sentence());
             return false;
@@ -277,7 +282,7 @@ final class RetentionPass {
     private Duration problem(
             EtcdBackupSchedule schedule, OwnBackups own, Optional<LastPass> last, ProblemException problem) {
         String message = Sentences.fitted(
-                "cannot look into the store (" + problem.reason() + "), so nothing goes: " + problem.sentence());
+                "cannot list the store (" + problem.reason() + "); no backups were deleted: " + problem.sentence());
         LOG.atWarn().addKeyValue("schedule", ScheduleId.of(schedule)).log("retention {}", message);
         var report = last.map(LastPass::report)
                 .map(known -> new RetentionReport(

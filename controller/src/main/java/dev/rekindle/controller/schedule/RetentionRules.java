@@ -12,11 +12,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** A schedule's retention as the planner knows it. */
+/** Converts a schedule's retention to the planner's policy. */
 final class RetentionRules {
     private RetentionRules() {}
 
-    /** Days begin in the schedule's time zone; in UTC where that is not known, since a wrong zone must not keep anything from being looked at. */
+    /** Uses the schedule's time zone for days. Falls back to UTC, so that an unknown zone does not block retention. */
     static RetentionPolicy policy(EtcdBackupScheduleSpec spec, Retention retention) {
         RetentionPolicy.Guards usual = RetentionPolicy.Guards.DEFAULTS;
         return new RetentionPolicy(

@@ -23,7 +23,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What a schedule and the backups that are there of it say, for who measures. A function of these resources alone. */
+/** The values that metrics report for a schedule, derived only from the schedule and its existing backups. */
 public final class ScheduleFacts {
     private static final String DIFFERS = "differs";
 
@@ -45,7 +45,7 @@ public final class ScheduleFacts {
         return some.flatMap(backup -> Optional.ofNullable(statuses.get(backup.uid())).stream());
     }
 
-    /** Of each of these schedules, with those of the backups that it has made. */
+    /** Pairs each schedule with the backups that it created. */
     public static List<ScheduleFacts> of(Collection<EtcdBackupSchedule> schedules, Collection<EtcdBackup> backups) {
         Map<String, List<EtcdBackup>> byUid = backups.stream()
                 .filter(backup -> Marks.uid(backup).isPresent())
@@ -62,17 +62,16 @@ public final class ScheduleFacts {
                 .toList();
     }
 
-    /** The name of the schedule that has made a backup; empty where none has. */
+    /** Returns the name of the schedule that created the backup, if any. */
     public static Optional<String> maker(EtcdBackup backup) {
         return Marks.schedule(backup);
     }
 
-    /** The schedule itself. */
     public EtcdBackupSchedule schedule() {
         return schedule;
     }
 
-    /** Whether nothing is taken until a person does something. */
+    /** Returns whether backups are blocked until a user acts. */
     public boolean isStalled() {
         return status().stream()
                 .flatMap(status -> status.conditions().stream())
@@ -81,12 +80,12 @@ public final class ScheduleFacts {
                                 || condition.reason().equals(Reason.BACKUP_REFUSED.toString())));
     }
 
-    /** When the next is due. */
+    /** Returns the next scheduled time. */
     public Optional<Instant> next() {
         return status().map(EtcdBackupScheduleStatus::nextScheduleTime);
     }
 
-    /** Whether the newest run that is over completed; empty where none is over. */
+    /** Returns whether the latest finished run succeeded; empty if none has finished. */
     public Optional<Boolean> succeededLast() {
         Optional<Instant> success =
                 status().map(EtcdBackupScheduleStatus::lastSuccess).map(ScheduledRun::scheduledTime);
@@ -97,19 +96,21 @@ public final class ScheduleFacts {
                 : Optional.of(!failure.orElse(Instant.MIN).isAfter(success.orElse(Instant.MIN)));
     }
 
-    /** When the newest backup completed; when the schedule was created, where none has. */
+    /** Returns when the latest backup completed, or else when the schedule was created. */
     public Instant lastSuccess() {
         return status().map(EtcdBackupScheduleStatus::lastSuccess)
                 .map(ScheduledRun::completionTime)
                 .orElseGet(this::created);
     }
 
-    /** When the newest backup completed of which all these layers are proved; when the schedule was created, where there is none. */
+    /** Returns when the latest backup that passed these layers completed, or else when the schedule was created. */
     public Instant lastProved(Set<Verification.Layer> layers) {
         return lastCompleted(status -> passed(status).containsAll(layers));
     }
 
-    /** When the newest backup completed that has a copy in this destination; when the schedule was created, where there is none. */
+    /**
+     * Returns when the latest backup with a copy in the destination completed, or else when the schedule was created.
+     */
     public Instant lastCopied(String destination) {
         return new CopyOutlook(destination, backups.completed()).lastCopied().orElseGet(this::created);
     }
@@ -131,22 +132,25 @@ public final class ScheduleFacts {
                 .collect(Collectors.toSet());
     }
 
-    /** The newest backup that is complete and there. */
+    /** Returns the latest completed backup. */
     public Optional<EtcdBackupStatus> newest() {
         return completed.stream().findFirst();
     }
 
-    /** How many are complete and there. */
+    /** Counts the completed backups. */
     public int completed() {
         return completed.size();
     }
 
-    /** How many wait or run. */
+    /** Counts the waiting and running backups. */
     public int active() {
         return backups.active().size();
     }
 
-    /** How many members had another hash in the newest run that is over; 1 where it failed for that, also when it is there no more. */
+    /**
+     * Counts the members whose hash differed in the latest finished run. Returns at least 1 if the run failed for that
+     * reason, even after its EtcdBackup is deleted.
+     */
     public long differingMembers() {
         long seen = statuses(backups.newestFirst().stream()
                         .filter(backup -> backup.stage() != OwnBackup.Stage.ACTIVE)
@@ -166,24 +170,24 @@ public final class ScheduleFacts {
         return failedForIt ? Math.max(1, seen) : seen;
     }
 
-    /** How often none was taken although one was due. */
+    /** Counts the missed runs. */
     public long missed() {
         return status().map(EtcdBackupScheduleStatus::missedRuns).orElse(0L);
     }
 
-    /** When the newest of them was due; empty where none was passed over. */
+    /** Returns the scheduled time of the latest missed run. */
     public Optional<Instant> lastMissed() {
         return status().map(EtcdBackupScheduleStatus::lastMissed).map(MissedRun::scheduledTime);
     }
 
-    /** How many retention has removed. */
+    /** Counts the backups that retention has deleted. */
     public long removed() {
         return status().map(EtcdBackupScheduleStatus::retention)
                 .map(RetentionReport::removed)
                 .orElse(0L);
     }
 
-    /** How many nobody wants that stay: retention holds them, or they are being deleted and their store does not let them go. */
+    /** Counts the backups that retention holds or whose deletion the store blocks. */
     public long blocked() {
         long held = status().map(EtcdBackupScheduleStatus::retention).map(RetentionReport::decisions).stream()
                 .flatMap(List::stream)

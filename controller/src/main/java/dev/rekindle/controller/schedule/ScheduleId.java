@@ -2,7 +2,7 @@ package dev.rekindle.controller.schedule;
 
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
 
-/** One EtcdBackupSchedule, and no other that has or had its name. */
+/** Identifies an EtcdBackupSchedule. The UID distinguishes it from others that had its name. */
 record ScheduleId(String namespace, String name, String uid) {
 
     static ScheduleId of(EtcdBackupSchedule schedule) {

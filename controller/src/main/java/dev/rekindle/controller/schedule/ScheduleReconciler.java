@@ -32,22 +32,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Leads every EtcdBackupSchedule. Each look begins anew from the live status and from the backups that are there: what is due is created under a name that
- * follows from its moment, and stands in the status afterwards. So a controller that comes after a killed one, or works beside another, takes nothing twice.
+ * Reconciles EtcdBackupSchedules. Each pass starts from the live status and the existing backups. A backup's name
+ * derives from its scheduled time, so restarted or overlapping controllers never take it twice.
  */
 public final class ScheduleReconciler implements Reconciler<EtcdBackupSchedule> {
     private static final Logger LOG = LoggerFactory.getLogger(ScheduleReconciler.class);
 
-    /** The longest between two looks: a clock that is put forward is noticed after this, since a timer does not hear of it. */
+    /** Limits how long a forward clock jump stays undetected, since it does not wake a timer. */
     private static final Duration LONGEST_SLEEP = Duration.ofMinutes(5);
 
     private static final Duration SHORTEST_SLEEP = Duration.ofMillis(100);
     private static final Duration SOON = Duration.ofSeconds(1);
 
-    /** Until a backup that was refused is asked for again. */
+    /** The retry delay after the API server rejects a backup. */
     private static final Duration REFUSAL_RETRY = Duration.ofMinutes(1);
 
-    /** The same while somebody probably reads the refusal and mends it. */
+    /** The shorter delay at first, while a user is probably fixing the cause. */
     private static final Duration EARLY_RETRY = Duration.ofSeconds(10);
 
     private static final Duration EARLY = Duration.ofMinutes(10);
@@ -57,7 +57,7 @@ public final class ScheduleReconciler implements Reconciler<EtcdBackupSchedule> 
     private final InstantSource clock;
     private final SimpleInboundEventSource<EtcdBackupSchedule> backups = new SimpleInboundEventSource<>("backups");
 
-    /** A reconciler that reads and writes by this client, which stays the caller's. */
+    /** Creates the reconciler. The caller keeps ownership of the client. */
     public ScheduleReconciler(KubernetesClient client, Destinations destinations, InstantSource clock) {
         this.resources = new ScheduleResources(client);
         this.retention = new RetentionPass(client, resources, destinations, clock);
@@ -70,7 +70,7 @@ public final class ScheduleReconciler implements Reconciler<EtcdBackupSchedule> 
         return List.of(backups);
     }
 
-    /** To be told of every EtcdBackup that is looked at: the schedule of one that is just over, or copied, or is going, is looked at, too. Older ones have been seen. */
+    /** Triggers the schedule of a backup that has just finished, was just copied, or is being deleted. */
     public void heard(EtcdBackup backup) {
         boolean justOver = Optional.ofNullable(backup.getStatus()).stream()
                 .flatMap(CopyOutlook::ends)
@@ -90,7 +90,7 @@ public final class ScheduleReconciler implements Reconciler<EtcdBackupSchedule> 
                 .orElse(nothing);
     }
 
-    /** Looks once, and does what is to be done. When to look again; empty where nothing but an event changes anything. */
+    /** Reconciles once. Returns the requeue delay, or empty to wait for an event. */
     Optional<Duration> look(String namespace, String name) {
         Optional<EtcdBackupSchedule> live = resources
                 .live(namespace, name)
@@ -102,7 +102,7 @@ public final class ScheduleReconciler implements Reconciler<EtcdBackupSchedule> 
             return look(live.get());
         } catch (KubernetesClientException e) {
             if (e.getCode() == HttpURLConnection.HTTP_CONFLICT) {
-                return Optional.of(SOON); // somebody was faster; what they wrote is looked at
+                return Optional.of(SOON); // changed concurrently; read it again
             }
             throw e;
         }
@@ -120,7 +120,10 @@ public final class ScheduleReconciler implements Reconciler<EtcdBackupSchedule> 
         return earlier(turn.again(), earlier(left, again));
     }
 
-    /** Whether backups have been told just now that the clock was ahead when they were taken: each has the moment, and the name, of one that is yet to come. */
+    /**
+     * Annotates backups that were taken while the clock was ahead, since they occupy the time and name of a future run.
+     * Returns whether there were any.
+     */
     private boolean doubts(ScheduleId id, OwnBackups own) {
         Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
         List<OwnBackup> ahead = own.ahead(now);
@@ -128,25 +131,27 @@ public final class ScheduleReconciler implements Reconciler<EtcdBackupSchedule> 
             LOG.atWarn()
                     .addKeyValue("schedule", id)
                     .log(
-                            "{} was taken while the clock was ahead; when its moment comes, another is taken",
+                            "{} was taken while the clock was ahead; another backup will be taken at its scheduled time",
                             backup.name());
             resources.doubt(id, backup, now);
         }
         return !ahead.isEmpty();
     }
 
-    /** When to look again for one that somebody has changed meanwhile, such as whoever leads it: of that no event need come. */
+    /** Deletes failed backups beyond the history limit. Requeues after a conflict, which may not cause an event. */
     private Optional<Duration> removeFailed(EtcdBackupSchedule schedule, OwnBackups own) {
         ScheduleId id = ScheduleId.of(schedule);
         boolean done = true;
         for (OwnBackup failed : FailedHistory.tooMany(own, schedule.getSpec().failedHistoryLimit())) {
-            LOG.atInfo().addKeyValue("schedule", id).log("removes {}, which failed: failedHistoryLimit", failed.name());
+            LOG.atInfo()
+                    .addKeyValue("schedule", id)
+                    .log("deleting failed backup {}: failedHistoryLimit", failed.name());
             done &= resources.delete(id, failed.name(), failed.read().version());
         }
         return done ? Optional.empty() : Optional.of(SOON);
     }
 
-    /** What became of a look: the schedule as it is now, and when to look again. */
+    /** The updated schedule and its requeue delay. */
     private record Turn(EtcdBackupSchedule schedule, Optional<Duration> again) {}
 
     private Turn turn(EtcdBackupSchedule schedule, OwnBackups own) {
@@ -185,12 +190,13 @@ public final class ScheduleReconciler implements Reconciler<EtcdBackupSchedule> 
         Instant now = clock.instant();
         try {
             switch (resources.create(id, backup)) {
-                case DONE -> LOG.atInfo().addKeyValue("schedule", id).log("{} is asked for", name);
+                case DONE -> LOG.atInfo().addKeyValue("schedule", id).log("created {}", name);
                 case THERE -> {}
                 case TAKEN -> {
-                    LOG.atWarn().addKeyValue("schedule", id).log("another EtcdBackup stands in the place of {}", name);
+                    LOG.atWarn().addKeyValue("schedule", id).log("another EtcdBackup already has the name {}", name);
                     var missed = new Agenda.Missed.Newest(
-                            OwnBackup.moment(backup), "EtcdBackup/" + name + " of somebody else stands in its place");
+                            OwnBackup.moment(backup),
+                            "EtcdBackup/" + name + " already exists and does not belong to this schedule");
                     return write(
                             schedule,
                             memory,
@@ -217,13 +223,13 @@ public final class ScheduleReconciler implements Reconciler<EtcdBackupSchedule> 
     }
 
     private static String refusal(String backup, KubernetesClientException answer) {
-        return "EtcdBackup/" + backup + " is refused, and is tried again within a minute: "
+        return "EtcdBackup/" + backup + " was rejected and will be retried within a minute: "
                 + NamespaceRights.missing(answer)
                         .map(ProblemException::sentence)
                         .orElseGet(() -> Refusal.said(answer));
     }
 
-    /** Each look lists the schedule's backups, so one that stays refused is looked at less often. */
+    /** Backs off if the rejection persists, because each retry lists the schedule's backups. */
     static Duration untilRetry(EtcdBackupScheduleStatus refused, Instant now) {
         return Conditions.holding(refused.conditions())
                         .filter(since -> since.lastTransitionTime().plus(EARLY).isBefore(now))

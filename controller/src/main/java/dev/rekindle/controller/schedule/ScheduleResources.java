@@ -15,7 +15,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads schedules and their backups live, and writes them only as they were read: of two controllers one loses, and looks again. */
+/** Reads schedules and their backups from the API server, and writes them with optimistic locking. */
 final class ScheduleResources {
     private final KubernetesClient client;
 
@@ -23,17 +23,17 @@ final class ScheduleResources {
         this.client = client;
     }
 
-    /** How the creation of a backup ended. */
+    /** The result of creating a backup. */
     enum Creation {
-        /** It is there now. */
+        /** It was created. */
         DONE,
-        /** It was there before, and is of this schedule. */
+        /** This schedule had already created it. */
         THERE,
-        /** Another stands in its place. */
+        /** An unrelated backup has its name. */
         TAKEN
     }
 
-    /** The schedule as it is now; empty where it is gone. */
+    /** Reads a schedule, if it exists. */
     Optional<EtcdBackupSchedule> live(String namespace, String name) {
         return Optional.ofNullable(client.resources(EtcdBackupSchedule.class)
                 .inNamespace(namespace)
@@ -41,7 +41,7 @@ final class ScheduleResources {
                 .get());
     }
 
-    /** All backups that this very schedule has made. There may be thousands: they are read page by page, and no EtcdBackup is kept. */
+    /** Lists the schedule's backups. There may be thousands, so it pages and keeps only summaries. */
     OwnBackups backups(ScheduleId schedule) {
         return new OwnBackups(Pages.of(client.resources(EtcdBackup.class)
                         .inNamespace(schedule.namespace())
@@ -50,7 +50,7 @@ final class ScheduleResources {
                 .toList());
     }
 
-    /** A backup of this very schedule as it is now; empty where it is gone, or of somebody else. */
+    /** Reads a backup, if it exists and belongs to the schedule. */
     Optional<EtcdBackup> backup(ScheduleId schedule, String name) {
         return Optional.ofNullable(client.resources(EtcdBackup.class)
                         .inNamespace(schedule.namespace())
@@ -59,7 +59,7 @@ final class ScheduleResources {
                 .filter(found -> Marks.isOf(found, schedule));
     }
 
-    /** Says at a backup whose times lie ahead that it was taken before this moment. */
+    /** Records that a backup with future timestamps was taken before now. */
     void doubt(ScheduleId schedule, OwnBackup backup, Instant now) {
         String patch = Serialization.asJson(Map.of(
                 "metadata", Map.of("uid", backup.uid(), "annotations", Map.of(Marks.TAKEN_BEFORE, now.toString()))));
@@ -69,7 +69,7 @@ final class ScheduleResources {
                 .patch(PatchContext.of(PatchType.JSON_MERGE), patch);
     }
 
-    /** Creates a backup, unless it is there. Fails with what the API server says to it. */
+    /** Creates a backup unless it exists. Throws if the API server rejects it. */
     Creation create(ScheduleId schedule, EtcdBackup backup) {
         try {
             client.resource(backup).create();
@@ -82,7 +82,7 @@ final class ScheduleResources {
         }
     }
 
-    /** Deletes exactly what was read. Whether it is deleted now; not, where somebody has changed it meanwhile. */
+    /** Deletes a backup at this resource version. Returns false on a conflict. */
     boolean delete(ScheduleId schedule, String name, String version) {
         try {
             client.resources(EtcdBackup.class)
@@ -102,7 +102,7 @@ final class ScheduleResources {
         }
     }
 
-    /** Writes a status where it says something new; the schedule as it is then. Fails with 409 where it was changed meanwhile. */
+    /** Writes the status if it has changed, and returns the updated schedule. Throws on a conflict (409). */
     EtcdBackupSchedule write(EtcdBackupSchedule read, EtcdBackupScheduleStatus status) {
         if (status.equals(read.getStatus())) {
             return read;

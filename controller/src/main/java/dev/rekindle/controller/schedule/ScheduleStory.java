@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The statuses that a schedule goes through, each as a function of the one before and of what is there. */
+/** Computes a schedule's status from its previous status and its existing backups. */
 record ScheduleStory(EtcdBackupSchedule schedule, OwnBackups backups, Instant now) {
     private static final int MOST_ACTIVE = 32;
 
@@ -25,7 +25,7 @@ record ScheduleStory(EtcdBackupSchedule schedule, OwnBackups backups, Instant no
         now = now.truncatedTo(ChronoUnit.SECONDS);
     }
 
-    /** Nobody can tell when it is due. */
+    /** Returns the status for an invalid cron expression or time zone. */
     EtcdBackupScheduleStatus invalid(ProblemException problem) {
         ScheduleDraft draft = draft();
         draft.nextScheduleTime = null;
@@ -33,21 +33,20 @@ record ScheduleStory(EtcdBackupSchedule schedule, OwnBackups backups, Instant no
         return said(draft, problem.reason(), problem.sentence());
     }
 
-    /** Nothing is taken. */
     EtcdBackupScheduleStatus suspended() {
         ScheduleDraft draft = draft();
         draft.nextScheduleTime = null;
         draft.timetable = Memory.SUSPENDED;
-        String why = Pause.reason(schedule).orElse("nothing is taken until spec.suspend is false");
+        String why = Pause.reason(schedule).orElse("no backups are taken until spec.suspend is false");
         return said(draft, Reason.SUSPENDED, "suspended: " + why + last(draft));
     }
 
-    /** What was due is done, or waits. */
+    /** Returns the status after any due run was started or deferred. */
     EtcdBackupScheduleStatus going(Memory memory, Agenda agenda) {
         ScheduleDraft draft = scheduled(memory, agenda);
-        String next = agenda.next().map(time -> "; the next is due " + time).orElse("; there is no next");
+        String next = agenda.next().map(time -> "; the next is due " + time).orElse("; no further run is scheduled");
         String waits = agenda.step() instanceof Agenda.Step.Wait(Instant time)
-                ? "; the one of " + time + " waits for " + String.join(", ", draft.active)
+                ? "; the run due " + time + " waits for " + String.join(", ", draft.active)
                 : "";
         return failure(draft)
                 .map(failed -> said(
@@ -55,16 +54,15 @@ record ScheduleStory(EtcdBackupSchedule schedule, OwnBackups backups, Instant no
                         Reason.LAST_RUN_FAILED,
                         "the newest backup failed: " + failed.backup() + " (" + failed.reason() + "): "
                                 + failed.message() + waits + next))
-                .orElseGet(() ->
-                        said(draft, Reason.SCHEDULED, "backups are taken at their times" + last(draft) + waits + next));
+                .orElseGet(() -> said(draft, Reason.SCHEDULED, "backups are scheduled" + last(draft) + waits + next));
     }
 
-    /** What is due cannot be asked for. */
+    /** Returns the status after the API server rejected the due backup. */
     EtcdBackupScheduleStatus refused(Memory memory, Agenda agenda, String sentence) {
         return said(scheduled(memory, agenda), Reason.BACKUP_REFUSED, sentence);
     }
 
-    /** The same as now, with what retention has planned or done. */
+    /** Returns the current status with a new retention report. */
     EtcdBackupScheduleStatus with(RetentionReport report) {
         var draft = new ScheduleDraft(Optional.ofNullable(schedule.getStatus()));
         draft.retention = report;
@@ -124,7 +122,7 @@ record ScheduleStory(EtcdBackupSchedule schedule, OwnBackups backups, Instant no
                 .orElse(null);
     }
 
-    /** Its backup may be gone, and nothing else tells any more when that was. */
+    /** Clamps future times to now. The backup may be deleted, so its real times are unknown. */
     private ScheduledRun believed(ScheduledRun run) {
         return new ScheduledRun(
                 run.backup(),
@@ -138,7 +136,7 @@ record ScheduleStory(EtcdBackupSchedule schedule, OwnBackups backups, Instant no
         return time == null ? null : new Recorded(time).believed(now);
     }
 
-    /** The newest failure, where no success is newer. */
+    /** Returns the latest failure, unless a success is newer. */
     private static Optional<ScheduledRun> failure(ScheduleDraft draft) {
         return Optional.ofNullable(draft.lastFailure)
                 .filter(failed ->
@@ -148,7 +146,7 @@ record ScheduleStory(EtcdBackupSchedule schedule, OwnBackups backups, Instant no
     private static String last(ScheduleDraft draft) {
         return Optional.ofNullable(draft.lastSuccess)
                 .map(run -> "; the last is " + run.backup())
-                .orElse("; there is none yet");
+                .orElse("; none has completed yet");
     }
 
     private EtcdBackupScheduleStatus said(ScheduleDraft draft, Reason reason, String message) {

@@ -6,16 +6,14 @@ import dev.rekindle.controller.status.ProblemException;
 import java.time.DateTimeException;
 import java.time.ZoneId;
 
-/** The timetable that a schedule's spec asks for. */
+/** Parses the timetable in a schedule's spec. */
 final class SpecTimetable {
     private SpecTimetable() {}
 
     /**
-     * Reads it.
+     * Parses a cron expression and an IANA time zone.
      *
-     * @param schedule five fields, or {@code @hourly} and the like
-     * @param timeZone a name of the IANA list
-     * @throws ProblemException {@code ScheduleInvalid}, where either cannot be understood or the schedule never comes
+     * @throws ProblemException {@code ScheduleInvalid} if either is invalid or the expression never matches
      */
     static Timetable of(String schedule, String timeZone) throws ProblemException {
         try {
@@ -23,8 +21,7 @@ final class SpecTimetable {
         } catch (DateTimeException e) {
             throw new ProblemException(
                     Reason.SCHEDULE_INVALID,
-                    "spec.timeZone '" + timeZone
-                            + "' is not a time zone that is known here, such as UTC or Europe/Berlin",
+                    "spec.timeZone '" + timeZone + "' is not a known time zone, such as UTC or Europe/Berlin",
                     e);
         } catch (IllegalArgumentException e) {
             throw new ProblemException(Reason.SCHEDULE_INVALID, "spec." + e.getMessage(), e);

@@ -13,11 +13,11 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** How backups lie in their store now. A backup is its manifest, which bears the uid of its EtcdBackup; whatever lies beside it is nobody's business here. */
+/** Finds backups in their store by the EtcdBackup UID in each manifest. Ignores all other objects. */
 final class StoredBackups {
     private StoredBackups() {}
 
-    /** What was found, by the uid of its EtcdBackup; a backup that is not in it is not in the store as its EtcdBackup says. */
+    /** Returns the entries by EtcdBackup UID. Omits backups that are not stored at the key in their status. */
     static Map<String, CatalogueEntry> read(OpenDestination destination, List<OwnBackup> backups) throws IOException {
         var reader = new CatalogueReader(destination.store(), destination.verifier());
         var wanted = new HashMap<String, OwnBackup>();

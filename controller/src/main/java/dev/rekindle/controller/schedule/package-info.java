@@ -1,4 +1,4 @@
-/** Leads every EtcdBackupSchedule: {@link dev.rekindle.controller.schedule.Agenda} says what is due, the rest makes it so. */
+/** Reconciles EtcdBackupSchedules: creates the backups that are due, and applies retention. */
 @NullMarked
 package dev.rekindle.controller.schedule;
 

@@ -10,12 +10,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Writes conditions as kstatus reads them: of {@code Ready}, {@code Reconciling} and {@code Stalled} exactly one is true, so that who waits for the
- * first or the last always comes to an end. A condition keeps the time of its last transition for as long as its status stays.
+ * Builds kstatus conditions. Exactly one of {@code Ready}, {@code Reconciling} and {@code Stalled} is true, so a wait
+ * for Ready or Stalled always ends. A condition keeps its transition time until its status changes.
  *
- * @param before what the status said until now
- * @param generation that the conditions are about
- * @param now the time of a transition, if there is one
+ * @param before the previous conditions
+ * @param now the time to record for a transition
  */
 public record Conditions(List<Condition> before, long generation, Instant now) {
     private static final Set<String> THE_THREE = Set.of(Condition.READY, Condition.RECONCILING, Condition.STALLED);
@@ -25,7 +24,7 @@ public record Conditions(List<Condition> before, long generation, Instant now) {
         now = now.truncatedTo(ChronoUnit.SECONDS);
     }
 
-    /** The three, by what the reason means: success is ready, failure is stalled, everything else goes on. */
+    /** Returns Ready for a success reason, Stalled for a failure reason, and Reconciling for any other. */
     public List<Condition> by(Reason reason, String message) {
         return switch (reason.meaning()) {
             case PROGRESS, RETRIED -> progressing(reason, message);
@@ -34,22 +33,22 @@ public record Conditions(List<Condition> before, long generation, Instant now) {
         };
     }
 
-    /** It is not there yet, and goes on. */
+    /** Returns the conditions with Reconciling true. */
     public List<Condition> progressing(Reason reason, String message) {
         return all(Condition.RECONCILING, reason, message);
     }
 
-    /** It is done, or works. */
+    /** Returns the conditions with Ready true. */
     public List<Condition> ready(Reason reason, String message) {
         return all(Condition.READY, reason, message);
     }
 
-    /** It ends here until a person does something, whatever the reason means elsewhere. */
+    /** Returns the conditions with Stalled true, regardless of the reason's meaning. */
     public List<Condition> stalled(Reason reason, String message) {
         return all(Condition.STALLED, reason, message);
     }
 
-    /** One condition of any type, for those beside the three. */
+    /** Builds a single condition of any type. */
     public Condition condition(String type, ConditionStatus status, Reason reason, String message) {
         Instant since = before.stream()
                 .filter(condition -> condition.type().equals(type) && condition.status() == status)
@@ -59,7 +58,7 @@ public record Conditions(List<Condition> before, long generation, Instant now) {
         return new Condition(type, status, generation, since, reason.toString(), Sentences.fitted(message));
     }
 
-    /** The one of the three that is true; empty where nobody has looked yet. */
+    /** Returns the kstatus condition that is true; empty before the first reconciliation. */
     public static Optional<Condition> holding(List<Condition> conditions) {
         return conditions.stream()
                 .filter(condition -> condition.status() == ConditionStatus.TRUE)

@@ -8,22 +8,22 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Tells a namespace that has not let Rekindle in from an installation that lacks rights, and names the command that lets it in. */
+/** Distinguishes a namespace that has not granted Rekindle access from an installation that lacks permissions. */
 public final class NamespaceRights {
-    /** What {@code config/namespace} gives rights on; those on anything else come with the installation. */
+    /** The API groups that {@code config/namespace} covers. The installation grants all other permissions. */
     private static final Set<String> GROUPS = Set.of("", "apps", "operator.etcd.io");
 
-    /** How the API server words a missing right (kubernetes, {@code responsewriters.ForbiddenStatusError}). */
+    /** The API server's message for a missing permission (kubernetes, {@code responsewriters.ForbiddenStatusError}). */
     private static final Pattern DENIED = Pattern.compile(
             "User \"(?<user>[^\"]*)\" cannot \\S+ resource \"[^\"]*\" in API group \"(?<group>[^\"]*)\" in the namespace \"(?<namespace>[^\"]+)\"");
 
-    /** What {@code config/policy/access.yaml} says to the controller when it creates an EtcdBackup for a schedule. */
+    /** The message of {@code config/policy/access.yaml} when it rejects a schedule's EtcdBackup. */
     private static final Pattern REFUSED = Pattern.compile(
             "'backup-access\\.rekindle\\.dev'.* needs the verb .* in namespace (?<namespace>[-a-z0-9]+)");
 
     private NamespaceRights() {}
 
-    /** The problem, if the owner of a namespace has to let Rekindle in. */
+    /** Returns a problem with the command to run, if the failure means that a namespace has not granted access. */
     public static Optional<ProblemException> missing(KubernetesClientException failure) {
         return failure.getCode() == HttpURLConnection.HTTP_FORBIDDEN
                 ? namespace(Refusal.said(failure))
@@ -47,7 +47,7 @@ public final class NamespaceRights {
                 : Optional.empty();
     }
 
-    /** The installation gives the controller its rights in its own namespace. */
+    /** The installation itself grants access to the controller's own namespace. */
     private static boolean isInstalledIn(Matcher denied) {
         return denied.group("user").startsWith("system:serviceaccount:" + denied.group("namespace") + ":");
     }

@@ -2,11 +2,11 @@ package dev.rekindle.controller.status;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
 
-/** Failures in which the API server said nothing. */
+/** Detects requests that got no response from the API server. */
 public final class NoAnswer {
     private NoAnswer() {}
 
-    /** Whether it is one: no connection, or none in time. The client gives those no status and the code -1 (fabric8, {@code KubernetesClientException}). */
+    /** Returns whether the connection failed or timed out. fabric8 reports that with the code -1. */
     public static boolean is(KubernetesClientException failure) {
         return failure.getCode() <= 0;
     }

@@ -14,16 +14,17 @@ import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.util.Optional;
 
-/** Gives every exception its one reason. Messages of exceptions that are not written for people are not shown, since they may quote anything. */
+/** Maps exceptions to reasons. Hides messages that are not written for users, since they may quote anything. */
 public final class Problems {
     private static final int MAX_CAUSES = 20;
 
     private Problems() {}
 
     /**
-     * The problem that an exception means.
+     * Converts an exception to a problem.
      *
-     * @param absent what it means that a store has nothing at a place: {@code BucketNotFound} to who writes, {@code ObjectNotFound} to who reads
+     * @param absent the reason for a store's "not found": {@code BucketNotFound} for writes, {@code ObjectNotFound} for
+     *     reads
      */
     public static ProblemException of(Exception failure, Reason absent) {
         return switch (failure) {
@@ -34,7 +35,7 @@ public final class Problems {
                 new ProblemException(
                         Reason.NO_LEADER,
                         said(e)
-                                + "; bring members back, or save the newest data that is left with an EtcdBackup that names its pod in spec.survivor",
+                                + "; bring members back, or back up a remaining member with an EtcdBackup that names its pod in spec.survivor",
                         e);
             case EtcdException e
             when hasCause(e, ForbiddenAddressException.class) ->
@@ -54,7 +55,7 @@ public final class Problems {
             default ->
                 new ProblemException(
                         Reason.INTERNAL,
-                        "a defect of Rekindle (" + failure.getClass().getSimpleName()
+                        "internal error (" + failure.getClass().getSimpleName()
                                 + "); report it with the controller's log",
                         failure);
         };
@@ -76,7 +77,9 @@ public final class Problems {
         };
     }
 
-    /** The field that allows an address which is refused. The others are refused whatever a destination says (objectstore, {@code AddressPolicy}). */
+    /**
+     * Names the field that allows a private address. No field allows other refused addresses ({@code AddressPolicy}).
+     */
     private static String field(ObjectStoreException failure) {
         return hasCause(failure, ForbiddenAddressException.class)
                         && String.valueOf(failure.getMessage()).contains("private network")
@@ -126,16 +129,16 @@ public final class Problems {
         };
     }
 
-    /** The body of an answer is not repeated: it may quote what was sent. */
+    /** Omits the response body, which may quote the request. */
     private static String kubernetes(KubernetesClientException failure) {
         return NoAnswer.is(failure)
-                ? "the Kubernetes API does not answer; look at its pods, and wait"
+                ? "the Kubernetes API is unreachable; check the API server"
                 : "the Kubernetes API answered " + failure.getCode()
                         + Optional.ofNullable(failure.getStatus())
                                 .map(status -> " (" + status.getReason() + ")")
                                 .orElse("")
                         + (failure.getCode() == HttpURLConnection.HTTP_FORBIDDEN
-                                ? "; the controller's rights are those of config/rbac: apply config/default again"
+                                ? "; the controller needs the permissions in config/rbac: apply config/default again"
                                 : "");
     }
 

@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
 import java.util.Set;
 
-/** Answers by which the API server turns down an object for what stands in it. */
+/** Classifies responses in which the API server rejects an object. */
 public final class Refusal {
     private static final int UNPROCESSABLE = 422;
     private static final Set<Integer> FOR_GOOD =
@@ -12,17 +12,17 @@ public final class Refusal {
 
     private Refusal() {}
 
-    /** Whether it is one, which comes again however often the same is sent. */
+    /** Returns whether the object is invalid, so a retry would fail again. */
     public static boolean is(KubernetesClientException failure) {
         return FOR_GOOD.contains(failure.getCode());
     }
 
-    /** Whether a person has to change something: the object, or what the controller may do. */
+    /** Returns whether a user must change the object or the controller's permissions. */
     public static boolean isForAPerson(KubernetesClientException failure) {
         return is(failure) || failure.getCode() == HttpURLConnection.HTTP_FORBIDDEN;
     }
 
-    /** Why, in the API server's words. They may quote what was sent. */
+    /** Returns the API server's message, which may quote the request. */
     public static String said(KubernetesClientException failure) {
         return failure.getStatus() == null
                 ? "HTTP " + failure.getCode()

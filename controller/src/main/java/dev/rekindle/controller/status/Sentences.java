@@ -1,20 +1,20 @@
 package dev.rekindle.controller.status;
 
-/** How texts for people fit into a status. */
+/** Formats text for a status. */
 public final class Sentences {
-    /** The longest that the resources' definitions take. */
+    /** The maximum message length in the CRDs. */
     public static final int LONGEST = 4096;
 
     private static final String CUT = " … (cut)";
 
     private Sentences() {}
 
-    /** The text on one line without control characters, cut to {@value #LONGEST} characters. */
+    /** Returns the text on one line without control characters, truncated to the maximum message length. */
     public static String fitted(String text) {
         return fitted(text, LONGEST);
     }
 
-    /** The same, cut to fewer characters. */
+    /** Returns the text on one line without control characters, truncated to the given length. */
     public static String fitted(String text, int longest) {
         String line = text.replaceAll("\\p{Cntrl}+", " ").strip();
         if (line.length() <= longest) {

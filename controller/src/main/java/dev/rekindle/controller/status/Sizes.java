@@ -3,14 +3,14 @@ package dev.rekindle.controller.status;
 import java.util.List;
 import java.util.Locale;
 
-/** Sizes for people, in powers of 1000 as disks and stores count. */
+/** Formats sizes in powers of 1000, as disks and stores do. */
 public final class Sizes {
     private static final List<String> UNITS = List.of("B", "kB", "MB", "GB", "TB", "PB", "EB");
     private static final int STEP = 1000;
 
     private Sizes() {}
 
-    /** Such as {@code 3.9 GB}; below 1000 bytes exactly. */
+    /** Formats a size such as {@code 3.9 GB}. Sizes below 1000 bytes are exact. */
     public static String of(long bytes) {
         if (bytes < STEP) {
             return bytes + " " + UNITS.getFirst();

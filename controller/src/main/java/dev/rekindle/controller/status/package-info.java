@@ -1,4 +1,4 @@
-/** What is said in statuses: problems with their one reason, and conditions as kstatus reads them. */
+/** Building blocks for statuses: problems, their reasons, and kstatus conditions. */
 @NullMarked
 package dev.rekindle.controller.status;
 
