@@ -2,8 +2,12 @@ package dev.rekindle.controller.events;
 
 import dev.rekindle.api.Condition;
 import dev.rekindle.api.Reason;
-import dev.rekindle.api.backup.EtcdBackup;
+import dev.rekindle.api.backup.EtcdBackupStatus;
+import dev.rekindle.api.destination.EtcdBackupDestinationStatus;
+import dev.rekindle.api.policy.EtcdBackupPolicyStatus;
+import dev.rekindle.api.restore.EtcdRestoreStatus;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
+import dev.rekindle.api.schedule.EtcdBackupScheduleStatus;
 import dev.rekindle.api.schedule.ScheduledRun;
 import dev.rekindle.controller.kube.Watches;
 import dev.rekindle.controller.status.Conditions;
@@ -12,6 +16,7 @@ import io.fabric8.kubernetes.api.model.MicroTime;
 import io.fabric8.kubernetes.api.model.ObjectReferenceBuilder;
 import io.fabric8.kubernetes.api.model.events.v1.Event;
 import io.fabric8.kubernetes.api.model.events.v1.EventBuilder;
+import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
@@ -73,28 +78,13 @@ public final class Events implements AutoCloseable {
 
     /** Starts to report changes of the cached resources. */
     public void tellOf(Watches watches) {
-        watches.schedules()
-                .listen(of(
-                        "Schedule",
-                        now -> now.getStatus() == null ? NONE : now.getStatus().conditions()));
+        watches.schedules().listen(of("Schedule", EtcdBackupScheduleStatus::conditions));
         watches.schedules().listen(this::tellOfFurtherFailure);
-        watches.backups()
-                .listen(of(
-                        "Backup",
-                        now -> now.getStatus() == null ? NONE : now.getStatus().conditions()));
+        watches.backups().listen(of("Backup", EtcdBackupStatus::conditions));
         watches.backups().listen(of("Copy", Events::copies));
-        watches.restores()
-                .listen(of(
-                        "Restore",
-                        now -> now.getStatus() == null ? NONE : now.getStatus().conditions()));
-        watches.destinations()
-                .listen(of(
-                        "Try",
-                        now -> now.getStatus() == null ? NONE : now.getStatus().conditions()));
-        watches.policies()
-                .listen(of(
-                        "Protect",
-                        now -> now.getStatus() == null ? NONE : now.getStatus().conditions()));
+        watches.restores().listen(of("Restore", EtcdRestoreStatus::conditions));
+        watches.destinations().listen(of("Try", EtcdBackupDestinationStatus::conditions));
+        watches.policies().listen(of("Protect", EtcdBackupPolicyStatus::conditions));
     }
 
     /** Reports consecutive failed runs, which do not change the condition's reason. */
@@ -122,9 +112,8 @@ public final class Events implements AutoCloseable {
     }
 
     /** Maps the Copied condition to kstatus conditions. Returns none while copies are in progress. */
-    private static List<Condition> copies(EtcdBackup backup) {
-        return Optional.ofNullable(backup.getStatus()).stream()
-                .flatMap(status -> status.conditions().stream())
+    private static List<Condition> copies(EtcdBackupStatus status) {
+        return status.conditions().stream()
                 .filter(condition -> condition.type().equals(Condition.COPIED))
                 .flatMap(copied -> Reason.of(copied.reason())
                         .filter(reason -> reason.meaning() != Reason.Meaning.PROGRESS)
@@ -135,7 +124,10 @@ public final class Events implements AutoCloseable {
                 .toList();
     }
 
-    private <R extends HasMetadata> BiConsumer<R, R> of(String action, Function<R, List<Condition>> conditions) {
+    private <S, R extends CustomResource<?, S>> BiConsumer<R, R> of(
+            String action, Function<S, List<Condition>> ofStatus) {
+        Function<R, List<Condition>> conditions =
+                resource -> resource.getStatus() == null ? NONE : ofStatus.apply(resource.getStatus());
         return (before, now) -> Happening.of(conditions.apply(before), conditions.apply(now))
                 .filter(_ -> budget.allows(now.getMetadata().getUid(), conditions.apply(now), clock.instant()))
                 .ifPresent(happening -> enqueue(event(action, now, happening, Happening.identity(now))));

@@ -146,7 +146,7 @@ final class DestinationSamples {
         return COPY_PHASES.stream()
                 .map(phase -> new Sample(
                         Metric.COPIES,
-                        List.of(name, Words.camel(phase)),
+                        List.of(name, Sample.labelValue(phase)),
                         copies.stream().filter(copy -> copy.phase() == phase).count()));
     }
 }

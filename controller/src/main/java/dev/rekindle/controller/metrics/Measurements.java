@@ -112,7 +112,7 @@ public final class Measurements implements AutoCloseable {
                         ScheduleSamples.of(ScheduleFacts.of(now.schedules(), now.backups()), intervals),
                         RunSamples.of(now.backups(), now.restores()),
                         DestinationSamples.of(now.destinations(), now.backups()),
-                        PolicySamples.of(now.policies()),
+                        now.policies().stream().flatMap(ScheduleSamples::ofPolicy),
                         policies.stream()
                                 .map(policy -> Sample.of(
                                         Metric.ADMISSION_POLICY,

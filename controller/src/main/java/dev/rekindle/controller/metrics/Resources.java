@@ -16,14 +16,6 @@ record Resources(
         List<EtcdBackupDestination> destinations,
         List<EtcdBackupPolicy> policies) {
 
-    Resources {
-        schedules = List.copyOf(schedules);
-        backups = List.copyOf(backups);
-        restores = List.copyOf(restores);
-        destinations = List.copyOf(destinations);
-        policies = List.copyOf(policies);
-    }
-
     static Resources of(Watches watches) {
         return new Resources(
                 watches.schedules().all(),

@@ -45,7 +45,7 @@ final class RunSamples {
             Metric metric, P[] phases, List<R> resources, Function<R, P> phase) {
         Map<P, Long> counts = resources.stream().collect(Collectors.groupingBy(phase, Collectors.counting()));
         return Arrays.stream(phases)
-                .map(one -> new Sample(metric, List.of(Words.camel(one)), counts.getOrDefault(one, 0L)));
+                .map(one -> new Sample(metric, List.of(Sample.labelValue(one)), counts.getOrDefault(one, 0L)));
     }
 
     private static Stream<Sample> targets(List<EtcdRestore> restores) {

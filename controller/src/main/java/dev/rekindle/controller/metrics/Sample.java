@@ -1,8 +1,11 @@
 package dev.rekindle.controller.metrics;
 
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** One value of a metric, with label values in the order of the metric's label names. */
 record Sample(Metric metric, List<String> labels, double value) {
@@ -25,5 +28,12 @@ record Sample(Metric metric, List<String> labels, double value) {
 
     static Sample of(Metric metric, List<String> labels, Instant time) {
         return new Sample(metric, labels, time.toEpochMilli() / 1000.0);
+    }
+
+    /** Converts {@code ROLLED_BACK} to {@code RolledBack}. */
+    static String labelValue(Enum<?> constant) {
+        return Arrays.stream(constant.name().split("_"))
+                .map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))
+                .collect(Collectors.joining());
     }
 }

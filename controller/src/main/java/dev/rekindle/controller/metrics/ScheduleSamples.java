@@ -1,21 +1,27 @@
 package dev.rekindle.controller.metrics;
 
+import dev.rekindle.api.Condition;
 import dev.rekindle.api.backup.BackupTimings;
 import dev.rekindle.api.backup.EtcdBackupStatus;
 import dev.rekindle.api.backup.SnapshotReport;
 import dev.rekindle.api.backup.Verification.Layer;
+import dev.rekindle.api.policy.EtcdBackupPolicy;
+import dev.rekindle.api.policy.EtcdBackupPolicyStatus;
 import dev.rekindle.api.schedule.EtcdBackupScheduleSpec;
 import dev.rekindle.controller.etcd.EtcdSources;
 import dev.rekindle.controller.schedule.LongestInterval;
 import dev.rekindle.controller.schedule.ScheduleFacts;
+import dev.rekindle.controller.status.Conditions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Schedule metrics: about twenty samples per schedule, regardless of its activity. */
+/** Schedule and policy metrics: about twenty samples per schedule, regardless of its activity. */
 final class ScheduleSamples {
     private static final double MILLIS = 1000;
 
@@ -91,5 +97,27 @@ final class ScheduleSamples {
                 facts.schedule().getMetadata().getNamespace(),
                 facts.schedule().getMetadata().getName(),
                 EtcdSources.name(facts.schedule().getSpec().template().source()));
+    }
+
+    /** Returns the metrics of a policy. No other metric covers an etcd that has no schedule yet. */
+    static Stream<Sample> ofPolicy(EtcdBackupPolicy policy) {
+        boolean ready = Optional.ofNullable(policy.getStatus())
+                .flatMap(status -> Conditions.holding(status.conditions()))
+                .filter(condition -> condition.type().equals(Condition.READY))
+                .isPresent();
+        return Stream.of(
+                Sample.of(Metric.POLICY_READY, List.of(policy.getMetadata().getName()), ready),
+                count(policy, "backed-up", EtcdBackupPolicyStatus::backedUp),
+                count(policy, "awaited", EtcdBackupPolicyStatus::awaited),
+                count(policy, "opted-out", EtcdBackupPolicyStatus::optedOut),
+                count(policy, "troubled", EtcdBackupPolicyStatus::troubled));
+    }
+
+    private static Sample count(
+            EtcdBackupPolicy policy, String standing, Function<EtcdBackupPolicyStatus, @Nullable Integer> of) {
+        return new Sample(
+                Metric.POLICY_ETCDS,
+                List.of(policy.getMetadata().getName(), standing),
+                Optional.ofNullable(policy.getStatus()).map(of).orElse(0));
     }
 }

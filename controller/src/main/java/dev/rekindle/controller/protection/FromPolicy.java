@@ -64,16 +64,15 @@ record FromPolicy(EtcdBackupPolicy policy, Etcd etcd) {
                 wanted.execution(),
                 ATTEMPTS,
                 TIMEOUT);
-        return new EtcdBackupScheduleSpec(
-                timetable(),
-                wanted.timeZone(),
-                false,
-                true,
-                null,
-                Concurrency.FORBID,
-                template,
-                wanted.retention(),
-                FAILED_HISTORY);
+        return EtcdBackupScheduleSpecBuilder.builder()
+                .schedule(timetable())
+                .timeZone(wanted.timeZone())
+                .immediate(true)
+                .concurrency(Concurrency.FORBID)
+                .template(template)
+                .retention(wanted.retention())
+                .failedHistoryLimit(FAILED_HISTORY)
+                .build();
     }
 
     /** Replaces H with a hash of the etcd, which is stable and spreads backups evenly. */

@@ -45,14 +45,14 @@ public final class PolicyReconciler implements Reconciler<EtcdBackupPolicy> {
 
     private final KubernetesClient client;
     private final EtcdSearch search;
-    private final Entry entry;
+    private final Install install;
     private final InstantSource clock;
 
     /** Creates the reconciler. The caller keeps ownership of the client. */
     public PolicyReconciler(KubernetesClient client, Install install, InstantSource clock) {
         this.client = client;
         this.search = new EtcdSearch(client);
-        this.entry = new Entry(client, install);
+        this.install = install;
         this.clock = clock;
     }
 
@@ -106,7 +106,7 @@ public final class PolicyReconciler implements Reconciler<EtcdBackupPolicy> {
             Optional<ProblemException> obstacle = obstacle(policy, destination);
             var reach = new Reach(policies, this::namespaceLabels);
             var protection = new Protection(
-                    client, entry, policy, reach, obstacle.isEmpty() ? destination : Optional.empty(), schedules);
+                    client, install, policy, reach, obstacle.isEmpty() ? destination : Optional.empty(), schedules);
             var standings = new LinkedHashMap<Etcd, Standing>();
             found.etcds().stream()
                     .filter(etcd -> reach.has(policy, etcd))

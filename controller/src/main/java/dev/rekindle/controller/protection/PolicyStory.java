@@ -8,6 +8,7 @@ import dev.rekindle.api.policy.EtcdBackupPolicyStatus.Trouble;
 import dev.rekindle.controller.status.Conditions;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.status.Sentences;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -15,23 +16,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Computes a policy's status from its previous status and the result of a pass. */
+@RecordBuilder.Include(EtcdBackupPolicyStatus.class)
+@RecordBuilder.Options(enableWither = false)
 record PolicyStory(EtcdBackupPolicy policy, Instant now) {
     private static final int LONGEST_TROUBLE = 1000;
 
     /** Returns the status after a failed pass, with the previous counts. */
     EtcdBackupPolicyStatus failed(ProblemException problem) {
-        Optional<EtcdBackupPolicyStatus> before = Optional.ofNullable(policy.getStatus());
-        return new EtcdBackupPolicyStatus(
-                policy.getMetadata().getGeneration(),
-                conditions(problem.reason(), problem.sentence()),
-                Sentences.fitted(problem.sentence()),
-                before.map(EtcdBackupPolicyStatus::found).orElse(null),
-                before.map(EtcdBackupPolicyStatus::backedUp).orElse(null),
-                before.map(EtcdBackupPolicyStatus::awaited).orElse(null),
-                before.map(EtcdBackupPolicyStatus::optedOut).orElse(null),
-                before.map(EtcdBackupPolicyStatus::troubled).orElse(null),
-                before.map(EtcdBackupPolicyStatus::troubles).orElse(List.of()),
-                before.map(EtcdBackupPolicyStatus::unprotected).orElse(List.of()));
+        return status(problem.reason(), problem.sentence()).build();
     }
 
     /**
@@ -58,17 +50,28 @@ record PolicyStory(EtcdBackupPolicy policy, Instant now) {
                 + (unprotected.isEmpty()
                         ? ""
                         : "; " + unprotected.size() + " detected but not protected: see status.unprotected");
-        return new EtcdBackupPolicyStatus(
-                policy.getMetadata().getGeneration(),
-                conditions(reason, message),
-                Sentences.fitted(message),
-                etcds.size(),
-                backedUp,
-                awaited,
-                optedOut,
-                troubles.size(),
-                troubles.stream().limit(EtcdBackupPolicyStatus.MOST_TROUBLES).toList(),
-                unprotected.stream().limit(EtcdBackupPolicyStatus.MOST_TROUBLES).toList());
+        return status(reason, message)
+                .found(etcds.size())
+                .backedUp(backedUp)
+                .awaited(awaited)
+                .optedOut(optedOut)
+                .troubled(troubles.size())
+                .troubles(limited(troubles))
+                .unprotected(limited(unprotected))
+                .build();
+    }
+
+    private EtcdBackupPolicyStatusBuilder status(Reason reason, String message) {
+        return Optional.ofNullable(policy.getStatus())
+                .map(EtcdBackupPolicyStatusBuilder::builder)
+                .orElseGet(EtcdBackupPolicyStatusBuilder::builder)
+                .observedGeneration(policy.getMetadata().getGeneration())
+                .conditions(conditions(reason, message))
+                .message(Sentences.fitted(message));
+    }
+
+    private static List<Trouble> limited(List<Trouble> troubles) {
+        return troubles.stream().limit(EtcdBackupPolicyStatus.MOST_TROUBLES).toList();
     }
 
     private static int count(Map<Etcd, Standing> etcds, Class<? extends Standing> wanted) {

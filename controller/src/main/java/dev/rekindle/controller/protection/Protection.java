@@ -3,7 +3,10 @@ package dev.rekindle.controller.protection;
 import dev.rekindle.api.destination.EtcdBackupDestination;
 import dev.rekindle.api.policy.EtcdBackupPolicy;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
+import dev.rekindle.controller.kube.Install;
 import dev.rekindle.controller.status.NoAnswer;
+import io.fabric8.kubernetes.api.model.Namespace;
+import io.fabric8.kubernetes.api.model.rbac.RoleBindingBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
@@ -18,13 +21,15 @@ import org.slf4j.LoggerFactory;
 /** One pass of a policy: ensures that each etcd has a schedule, and reports whether it is backed up. */
 final class Protection {
     private static final Logger LOG = LoggerFactory.getLogger(Protection.class);
+    private static final String ACCOUNT = "rekindle-controller";
+    private static final String RBAC = "rbac.authorization.k8s.io";
 
     /** Status codes that indicate a concurrent change, which the next pass handles. */
     private static final Set<Integer> OVERTAKEN =
             Set.of(HttpURLConnection.HTTP_CONFLICT, HttpURLConnection.HTTP_NOT_FOUND);
 
     private final KubernetesClient client;
-    private final Entry entry;
+    private final Install install;
     private final EtcdBackupPolicy policy;
     private final Reach reach;
     private final Optional<EtcdBackupDestination> destination;
@@ -39,13 +44,13 @@ final class Protection {
      */
     Protection(
             KubernetesClient client,
-            Entry entry,
+            Install install,
             EtcdBackupPolicy policy,
             Reach reach,
             Optional<EtcdBackupDestination> destination,
             List<EtcdBackupSchedule> schedules) {
         this.client = client;
-        this.entry = entry;
+        this.install = install;
         this.policy = policy;
         this.reach = reach;
         this.destination = destination;
@@ -66,7 +71,7 @@ final class Protection {
             if (NoAnswer.is(e)) {
                 throw e;
             }
-            if (entry.isClosing(etcd.namespace())) {
+            if (isTerminating(etcd.namespace())) {
                 return Optional.empty();
             }
             return Optional.of(OVERTAKEN.contains(e.getCode()) ? new Standing.Awaited() : refused(etcd, e));
@@ -175,7 +180,7 @@ final class Protection {
         if (destination.isEmpty()) {
             return new Standing.Awaited();
         }
-        boolean justNow = entry.open(etcd.namespace());
+        boolean justNow = grantAccess(etcd.namespace());
         try {
             for (String name : wanted.names()) {
                 if (isThere(wanted, name)) {
@@ -211,5 +216,34 @@ final class Protection {
                     .get();
             return other != null && new Upkeep(other).covers(etcd);
         }
+    }
+
+    /**
+     * Creates the RoleBinding of {@code config/namespace}, with permission from {@code config/protection}. Returns true
+     * if it is new, and so may not be effective yet.
+     */
+    private boolean grantAccess(String namespace) {
+        try {
+            client.resource(new RoleBindingBuilder()
+                            .withNewMetadata()
+                            .withName(ACCOUNT)
+                            .withNamespace(namespace)
+                            .endMetadata()
+                            .withNewRoleRef(RBAC, "ClusterRole", "rekindle-enabled-namespace")
+                            .addNewSubject("", "ServiceAccount", ACCOUNT, install.namespace())
+                            .build())
+                    .create();
+            return true;
+        } catch (KubernetesClientException e) {
+            if (e.getCode() == HttpURLConnection.HTTP_CONFLICT) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    private boolean isTerminating(String namespace) {
+        Namespace found = client.namespaces().withName(namespace).get();
+        return found == null || found.getMetadata().getDeletionTimestamp() != null;
     }
 }

@@ -6,7 +6,6 @@ import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.api.schedule.EtcdBackupScheduleStatus;
 import dev.rekindle.api.schedule.ScheduledRun;
 import dev.rekindle.controller.status.Conditions;
-import java.util.Arrays;
 import java.util.Optional;
 
 /** Whether one etcd is backed up. */
@@ -51,10 +50,6 @@ sealed interface Standing {
                         .map(ScheduledRun::reason)
                         .orElse("")
                 : trouble.reason();
-        return Arrays.stream(Reason.values())
-                .filter(one -> one.toString().equals(reason))
-                .map(one -> ". " + one.remedy())
-                .findFirst()
-                .orElse("");
+        return Reason.of(reason).map(known -> ". " + known.remedy()).orElse("");
     }
 }

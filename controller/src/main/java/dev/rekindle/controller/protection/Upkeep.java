@@ -4,10 +4,10 @@ import dev.rekindle.api.backup.BackupSource;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.api.schedule.EtcdBackupScheduleSpec;
 import dev.rekindle.controller.schedule.Beginning;
-import dev.rekindle.controller.schedule.Pause;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -19,6 +19,8 @@ import java.util.stream.Stream;
  * while its etcd should not be backed up, unless a user resumes it. The policy resumes only schedules that it suspended
  * itself.
  */
+@RecordBuilder.Include(EtcdBackupScheduleSpec.class)
+@RecordBuilder.Options(enableWither = false)
 record Upkeep(EtcdBackupSchedule schedule) {
     /** Label: the name of the managing policy. */
     static final String POLICY = "rekindle.dev/policy";
@@ -46,7 +48,7 @@ record Upkeep(EtcdBackupSchedule schedule) {
 
     /** Returns whether a user resumed the schedule after the policy suspended it. */
     boolean isTakenUpAgain() {
-        return !schedule.getSpec().suspend() && Pause.reason(schedule).isPresent();
+        return !schedule.getSpec().suspend() && Beginning.pauseReason(schedule).isPresent();
     }
 
     /** Returns whether the schedule backs up this etcd, even if a user changed its source to URLs. */
@@ -123,28 +125,19 @@ record Upkeep(EtcdBackupSchedule schedule) {
     /** Returns the new value of {@code suspend}, and updates the annotation. */
     private boolean isSuspended(Map<String, String> annotations, Optional<String> pause) {
         boolean suspended = schedule.getSpec().suspend();
-        boolean byPolicy = Pause.reason(schedule).isPresent();
+        boolean byPolicy = Beginning.pauseReason(schedule).isPresent();
         if (pause.isEmpty()) {
-            annotations.remove(Pause.ANNOTATION);
+            annotations.remove(Beginning.PAUSED);
             return suspended && !byPolicy;
         }
         if (suspended == byPolicy) {
-            annotations.put(Pause.ANNOTATION, pause.get());
+            annotations.put(Beginning.PAUSED, pause.get());
             return true;
         }
         return suspended;
     }
 
     private static EtcdBackupScheduleSpec suspended(EtcdBackupScheduleSpec spec, boolean suspend) {
-        return new EtcdBackupScheduleSpec(
-                spec.schedule(),
-                spec.timeZone(),
-                suspend,
-                spec.immediate(),
-                spec.startingDeadline(),
-                spec.concurrency(),
-                spec.template(),
-                spec.retention(),
-                spec.failedHistoryLimit());
+        return EtcdBackupScheduleSpecBuilder.builder(spec).suspend(suspend).build();
     }
 }

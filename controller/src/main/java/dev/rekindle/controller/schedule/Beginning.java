@@ -5,17 +5,25 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
 
-/** Since when there is the etcd of a schedule: one that was made anew under its old name has none of the backups of the one before. */
+/** The annotations that a policy sets on a schedule for the schedule reconciler. */
 public final class Beginning {
-    /** Annotation on a schedule: the creation time of its etcd. A recreated etcd needs a first backup of its own. */
+    /** The creation time of the etcd. A recreated etcd needs a first backup of its own. */
     public static final String ANNOTATION = "rekindle.dev/etcd-created";
 
+    /** Why the policy suspended the schedule. If a user removes it, the policy does not resume the schedule. */
+    public static final String PAUSED = "rekindle.dev/paused";
+
     private Beginning() {}
+
+    /** Returns why a policy suspended the schedule, if one did. */
+    public static Optional<String> pauseReason(EtcdBackupSchedule schedule) {
+        return text(schedule, PAUSED);
+    }
 
     /** Returns empty if the annotation is missing or invalid. */
     static Optional<Instant> of(EtcdBackupSchedule schedule) {
         try {
-            return text(schedule).map(Instant::parse);
+            return text(schedule, ANNOTATION).map(Instant::parse);
         } catch (DateTimeParseException e) {
             return Optional.empty();
         }
@@ -24,11 +32,11 @@ public final class Beginning {
     /** Returns whether the schedule's spec has changed or its etcd was recreated. */
     public static boolean isNews(EtcdBackupSchedule now, EtcdBackupSchedule before) {
         return !now.getMetadata().getGeneration().equals(before.getMetadata().getGeneration())
-                || !text(now).equals(text(before));
+                || !text(now, ANNOTATION).equals(text(before, ANNOTATION));
     }
 
-    private static Optional<String> text(EtcdBackupSchedule schedule) {
+    private static Optional<String> text(EtcdBackupSchedule schedule, String name) {
         return Optional.ofNullable(schedule.getMetadata().getAnnotations())
-                .flatMap(annotations -> Optional.ofNullable(annotations.get(ANNOTATION)));
+                .flatMap(annotations -> Optional.ofNullable(annotations.get(name)));
     }
 }

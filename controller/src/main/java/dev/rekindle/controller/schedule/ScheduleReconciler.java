@@ -142,7 +142,8 @@ public final class ScheduleReconciler implements Reconciler<EtcdBackupSchedule> 
     private Optional<Duration> removeFailed(EtcdBackupSchedule schedule, OwnBackups own) {
         ScheduleId id = ScheduleId.of(schedule);
         boolean done = true;
-        for (OwnBackup failed : FailedHistory.tooMany(own, schedule.getSpec().failedHistoryLimit())) {
+        int limit = schedule.getSpec().failedHistoryLimit();
+        for (OwnBackup failed : own.failed().stream().skip(limit).toList()) {
             LOG.atInfo()
                     .addKeyValue("schedule", id)
                     .log("deleting failed backup {}: failedHistoryLimit", failed.name());
@@ -178,7 +179,7 @@ public final class ScheduleReconciler implements Reconciler<EtcdBackupSchedule> 
         Agenda agenda = Agenda.of(timetable, situation, now);
         return switch (agenda.step()) {
             case Agenda.Step.Take(Instant time) ->
-                take(schedule, FromTemplate.backup(schedule, own, time), memory, agenda);
+                take(schedule, ScheduleResources.newBackup(schedule, own, time), memory, agenda);
             case Agenda.Step.Rest(), Agenda.Step.Wait _ ->
                 new Turn(resources.write(schedule, story.going(memory, agenda)), sleep(agenda, now));
         };

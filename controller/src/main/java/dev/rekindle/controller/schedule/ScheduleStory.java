@@ -11,6 +11,7 @@ import dev.rekindle.controller.status.Conditions;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.status.Recorded;
 import dev.rekindle.controller.status.Sentences;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -18,6 +19,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Computes a schedule's status from its previous status and its existing backups. */
+@RecordBuilder.Include(EtcdBackupScheduleStatus.class)
+@RecordBuilder.Options(enableWither = false)
 record ScheduleStory(EtcdBackupSchedule schedule, OwnBackups backups, Instant now) {
     private static final int MOST_ACTIVE = 32;
 
@@ -27,26 +30,22 @@ record ScheduleStory(EtcdBackupSchedule schedule, OwnBackups backups, Instant no
 
     /** Returns the status for an invalid cron expression or time zone. */
     EtcdBackupScheduleStatus invalid(ProblemException problem) {
-        ScheduleDraft draft = draft();
-        draft.nextScheduleTime = null;
-        draft.timetable = Memory.UNREADABLE;
+        var draft = draft().nextScheduleTime(null).timetable(Memory.UNREADABLE);
         return said(draft, problem.reason(), problem.sentence());
     }
 
     EtcdBackupScheduleStatus suspended() {
-        ScheduleDraft draft = draft();
-        draft.nextScheduleTime = null;
-        draft.timetable = Memory.SUSPENDED;
-        String why = Pause.reason(schedule).orElse("no backups are taken until spec.suspend is false");
+        var draft = draft().nextScheduleTime(null).timetable(Memory.SUSPENDED);
+        String why = Beginning.pauseReason(schedule).orElse("no backups are taken until spec.suspend is false");
         return said(draft, Reason.SUSPENDED, "suspended: " + why + last(draft));
     }
 
     /** Returns the status after any due run was started or deferred. */
     EtcdBackupScheduleStatus going(Memory memory, Agenda agenda) {
-        ScheduleDraft draft = scheduled(memory, agenda);
+        var draft = scheduled(memory, agenda);
         String next = agenda.next().map(time -> "; the next is due " + time).orElse("; no further run is scheduled");
         String waits = agenda.step() instanceof Agenda.Step.Wait(Instant time)
-                ? "; the run due " + time + " waits for " + String.join(", ", draft.active)
+                ? "; the run due " + time + " waits for " + String.join(", ", draft.active())
                 : "";
         return failure(draft)
                 .map(failed -> said(
@@ -64,43 +63,47 @@ record ScheduleStory(EtcdBackupSchedule schedule, OwnBackups backups, Instant no
 
     /** Returns the current status with a new retention report. */
     EtcdBackupScheduleStatus with(RetentionReport report) {
-        var draft = new ScheduleDraft(Optional.ofNullable(schedule.getStatus()));
-        draft.retention = report;
-        return draft.status();
+        return previous().retention(report).build();
     }
 
-    private ScheduleDraft scheduled(Memory memory, Agenda agenda) {
-        ScheduleDraft draft = draft();
-        draft.timetable = memory.timetable();
-        draft.countsFrom = memory.countsFrom();
+    private EtcdBackupScheduleStatusBuilder previous() {
+        return schedule.getStatus() == null
+                ? EtcdBackupScheduleStatusBuilder.builder().conditions(List.of())
+                : EtcdBackupScheduleStatusBuilder.builder(schedule.getStatus());
+    }
+
+    private EtcdBackupScheduleStatusBuilder scheduled(Memory memory, Agenda agenda) {
+        var draft = draft();
+        draft.timetable(memory.timetable());
+        draft.countsFrom(memory.countsFrom());
         if (agenda.handled().isAfter(memory.countsFrom()) || agenda.step() instanceof Agenda.Step.Take) {
-            draft.lastScheduleTime = agenda.handled();
+            draft.lastScheduleTime(agenda.handled());
         }
-        draft.nextScheduleTime = agenda.next().orElse(null);
+        draft.nextScheduleTime(agenda.next().orElse(null));
         if (agenda.missed().count() > 0) {
-            draft.missedRuns = Optional.ofNullable(draft.missedRuns).orElse(0L)
-                    + agenda.missed().count();
-            draft.lastMissed = agenda.missed()
+            draft.missedRuns(Optional.ofNullable(draft.missedRuns()).orElse(0L)
+                    + agenda.missed().count());
+            draft.lastMissed(agenda.missed()
                     .newest()
                     .map(newest -> new MissedRun(newest.time(), newest.why()))
-                    .orElse(draft.lastMissed);
+                    .orElse(draft.lastMissed()));
         }
         return draft;
     }
 
-    private ScheduleDraft draft() {
-        var draft = new ScheduleDraft(Optional.ofNullable(schedule.getStatus()));
-        draft.observedGeneration = schedule.getMetadata().getGeneration();
-        draft.active = backups.active().stream()
+    private EtcdBackupScheduleStatusBuilder draft() {
+        var draft = previous();
+        draft.observedGeneration(schedule.getMetadata().getGeneration());
+        draft.active(backups.active().stream()
                 .limit(MOST_ACTIVE)
                 .map(OwnBackup::name)
-                .toList();
-        draft.completed = backups.completed().size();
-        draft.lastScheduleTime = believed(draft.lastScheduleTime);
-        draft.copies = copies();
-        draft.lastRun = newer(draft.lastRun, backups.newestFirst());
-        draft.lastSuccess = newer(draft.lastSuccess, backups.completed());
-        draft.lastFailure = newer(draft.lastFailure, backups.failed());
+                .toList());
+        draft.completed(backups.completed().size());
+        draft.lastScheduleTime(believed(draft.lastScheduleTime()));
+        draft.copies(copies());
+        draft.lastRun(newer(draft.lastRun(), backups.newestFirst()));
+        draft.lastSuccess(newer(draft.lastSuccess(), backups.completed()));
+        draft.lastFailure(newer(draft.lastFailure(), backups.failed()));
         return draft;
     }
 
@@ -137,23 +140,23 @@ record ScheduleStory(EtcdBackupSchedule schedule, OwnBackups backups, Instant no
     }
 
     /** Returns the latest failure, unless a success is newer. */
-    private static Optional<ScheduledRun> failure(ScheduleDraft draft) {
-        return Optional.ofNullable(draft.lastFailure)
-                .filter(failed ->
-                        draft.lastSuccess == null || failed.scheduledTime().isAfter(draft.lastSuccess.scheduledTime()));
+    private static Optional<ScheduledRun> failure(EtcdBackupScheduleStatusBuilder draft) {
+        return Optional.ofNullable(draft.lastFailure())
+                .filter(failed -> draft.lastSuccess() == null
+                        || failed.scheduledTime().isAfter(draft.lastSuccess().scheduledTime()));
     }
 
-    private static String last(ScheduleDraft draft) {
-        return Optional.ofNullable(draft.lastSuccess)
+    private static String last(EtcdBackupScheduleStatusBuilder draft) {
+        return Optional.ofNullable(draft.lastSuccess())
                 .map(run -> "; the last is " + run.backup())
                 .orElse("; none has completed yet");
     }
 
-    private EtcdBackupScheduleStatus said(ScheduleDraft draft, Reason reason, String message) {
+    private EtcdBackupScheduleStatus said(EtcdBackupScheduleStatusBuilder draft, Reason reason, String message) {
         String fitting = Sentences.fitted(message);
-        draft.message = fitting;
-        draft.conditions =
-                new Conditions(draft.conditions, schedule.getMetadata().getGeneration(), now).by(reason, fitting);
-        return draft.status();
+        draft.message(fitting);
+        draft.conditions(
+                new Conditions(draft.conditions(), schedule.getMetadata().getGeneration(), now).by(reason, fitting));
+        return draft.build();
     }
 }

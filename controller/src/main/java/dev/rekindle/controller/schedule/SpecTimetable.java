@@ -7,7 +7,7 @@ import java.time.DateTimeException;
 import java.time.ZoneId;
 
 /** Parses the timetable in a schedule's spec. */
-final class SpecTimetable {
+public final class SpecTimetable {
     private SpecTimetable() {}
 
     /**

@@ -24,7 +24,7 @@ class CopiesOfSchedulesTest {
                 """, EtcdBackupSchedule.class);
 
         EtcdBackup backup =
-                FromTemplate.backup(schedule, new OwnBackups(List.of()), Instant.parse("2026-11-27T03:00:00Z"));
+                ScheduleResources.newBackup(schedule, new OwnBackups(List.of()), Instant.parse("2026-11-27T03:00:00Z"));
 
         assertThat(backup.getSpec().copies()).containsExactly("b", "c");
     }

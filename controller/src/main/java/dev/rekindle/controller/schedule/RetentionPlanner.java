@@ -1,0 +1,207 @@
+package dev.rekindle.controller.schedule;
+
+import dev.rekindle.api.Reason;
+import dev.rekindle.api.destination.EtcdBackupDestination;
+import dev.rekindle.api.schedule.EtcdBackupSchedule;
+import dev.rekindle.api.schedule.EtcdBackupScheduleSpec;
+import dev.rekindle.api.schedule.Retention;
+import dev.rekindle.api.schema.DurationText;
+import dev.rekindle.api.schema.SizeText;
+import dev.rekindle.backup.catalogue.CatalogueEntry;
+import dev.rekindle.backup.catalogue.CatalogueReader;
+import dev.rekindle.backup.lineage.RestoredClusters;
+import dev.rekindle.backup.retention.Candidates;
+import dev.rekindle.backup.retention.CopiedBackups;
+import dev.rekindle.backup.retention.Passes;
+import dev.rekindle.backup.retention.RetentionPlan;
+import dev.rekindle.backup.retention.RetentionPolicy;
+import dev.rekindle.controller.destination.Destinations;
+import dev.rekindle.controller.destination.OpenDestination;
+import dev.rekindle.controller.lineage.KnownRestores;
+import dev.rekindle.controller.status.ProblemException;
+import dev.rekindle.controller.status.Problems;
+import dev.rekindle.objectstore.ObjectKey;
+import dev.rekindle.objectstore.ObjectPrefix;
+import dev.rekindle.objectstore.ObjectStore;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Decides which of a schedule's backups to keep, from the contents of their stores. Changes nothing. */
+record RetentionPlanner(KubernetesClient client, Destinations destinations, InstantSource clock) {
+    RetentionOutlook plan(EtcdBackupSchedule schedule, OwnBackups own, Retention retention, Optional<LastPass> last)
+            throws ProblemException, IOException {
+        RetentionPolicy policy = policy(schedule.getSpec(), retention);
+        Optional<LastPass> same = last.filter(LastPass::isOfThisSpec);
+        Set<String> removable = same.map(pass -> pass.announced(own)).orElse(Set.of());
+        Instant planned = same.map(pass -> pass.report().plannedTime()).orElse(Instant.EPOCH);
+        List<OwnBackup> completed = own.completed();
+        RestoredClusters restored =
+                KnownRestores.in(client, schedule.getMetadata().getNamespace());
+        var looks = new HashMap<String, RetentionOutlook.Look>();
+        for (var group : completed.stream()
+                .collect(Collectors.groupingBy(OwnBackup::destination))
+                .entrySet()) {
+            String destination = group.getKey();
+            try {
+                looks.put(destination, planned(schedule, destination, group.getValue(), (store, entries) -> {
+                    var candidates = new Candidates(planned, marks(group.getValue(), entries, removable));
+                    Optional<Duration> skew = storeClockSkew(destination);
+                    Instant now = clock.instant();
+                    return CopiedBackups.plan(
+                            store,
+                            entries.values(),
+                            all -> RetentionPlan.of(policy, all, now, skew, new Passes.Second(candidates), restored));
+                }));
+            } catch (ProblemException | IOException e) {
+                if (destination.equals(completed.getFirst().destination())) {
+                    throw e; // all deletions depend on the newest backup
+                }
+                ProblemException problem = Problems.of(e, Reason.BUCKET_NOT_FOUND);
+                looks.put(
+                        destination,
+                        new RetentionOutlook.Look.Closed(problem.sentence() + " (" + problem.reason() + ")"));
+            }
+        }
+        return RetentionOutlook.of(
+                completed,
+                looks,
+                new RetentionOutlook.Claims(
+                        BackupsInUse.of(client, schedule.getMetadata().getNamespace()),
+                        LastCopies.of(
+                                completed,
+                                schedule.getSpec().template().copies(),
+                                policy.guards().minVerified())));
+    }
+
+    /** Returns the manifests of the backups that the previous pass selected for deletion. */
+    private static Set<Candidates.Mark> marks(
+            List<OwnBackup> backups, Map<String, CatalogueEntry> entries, Set<String> removable) {
+        return backups.stream()
+                .filter(backup -> removable.contains(backup.name()))
+                .flatMap(backup -> Optional.ofNullable(entries.get(backup.uid())).stream())
+                .flatMap(entry -> entry.manifest().stream())
+                .map(manifest -> new Candidates.Mark(manifest.key(), manifest.version()))
+                .collect(Collectors.toSet());
+    }
+
+    /** Plans retention for a store's entries, keyed by EtcdBackup UID. */
+    @FunctionalInterface
+    private interface Planner {
+        RetentionPlan plan(ObjectStore store, Map<String, CatalogueEntry> entries) throws IOException;
+    }
+
+    private RetentionOutlook.Look.Planned planned(
+            EtcdBackupSchedule schedule, String destination, List<OwnBackup> backups, Planner planner)
+            throws ProblemException, IOException {
+        try (OpenDestination open =
+                        destinations.open(destination, schedule.getMetadata().getNamespace());
+                var _ = destinations.enter(open)) {
+            Map<String, CatalogueEntry> entries = readEntries(open, backups);
+            RetentionPlan plan = planner.plan(open.store(), entries);
+            Map<ObjectKey, CatalogueEntry> seen = plan.decisions().stream()
+                    .map(RetentionPlan.Decided::entry)
+                    .collect(Collectors.toMap(CatalogueEntry::key, Function.identity(), (first, _) -> first));
+            entries.replaceAll((_, entry) -> seen.getOrDefault(entry.key(), entry));
+            return new RetentionOutlook.Look.Planned(entries, plan);
+        }
+    }
+
+    private Optional<Duration> storeClockSkew(String destination) {
+        return Optional.ofNullable(client.resources(EtcdBackupDestination.class)
+                        .withName(destination)
+                        .get())
+                .flatMap(found -> Optional.ofNullable(found.getStatus()))
+                .flatMap(status -> Optional.ofNullable(status.clockSkewMilliseconds()))
+                .map(Duration::ofMillis);
+    }
+
+    /**
+     * Finds backups in their store by the EtcdBackup UID in each manifest. Omits backups that are not stored at the
+     * key in their status, and ignores all other objects.
+     */
+    private static Map<String, CatalogueEntry> readEntries(OpenDestination destination, List<OwnBackup> backups)
+            throws IOException {
+        var reader = new CatalogueReader(destination.store(), destination.verifier());
+        var wanted = new HashMap<String, OwnBackup>();
+        Set<String> directories = new HashSet<>();
+        for (OwnBackup backup : backups) {
+            wanted.put(backup.uid(), backup);
+            directories.add(directory(backup.key()));
+        }
+        var found = new HashMap<String, CatalogueEntry>();
+        for (String directory : directories) {
+            for (CatalogueEntry entry : reader.read(new ObjectPrefix(directory)).entries()) {
+                uid(entry).filter(uid -> isAsSaid(entry, wanted.get(uid))).ifPresent(uid -> found.put(uid, entry));
+            }
+        }
+        return found;
+    }
+
+    private static boolean isAsSaid(CatalogueEntry entry, @Nullable OwnBackup backup) {
+        return backup != null
+                && entry.object()
+                        .filter(object -> object.key().value().equals(backup.key()))
+                        .isPresent();
+    }
+
+    private static Optional<String> uid(CatalogueEntry entry) {
+        return entry.state()
+                .readManifest()
+                .flatMap(manifest -> manifest.backup().uid());
+    }
+
+    private static String directory(String key) {
+        return key.substring(0, key.lastIndexOf('/') + 1);
+    }
+
+    /** Uses the schedule's time zone for days. Falls back to UTC, so that an unknown zone does not block retention. */
+    private static RetentionPolicy policy(EtcdBackupScheduleSpec spec, Retention retention) {
+        RetentionPolicy.Guards usual = RetentionPolicy.Guards.DEFAULTS;
+        return new RetentionPolicy(
+                new RetentionPolicy.Keep(
+                        count(retention.keepLast()),
+                        count(retention.keepHourly()),
+                        count(retention.keepDaily()),
+                        count(retention.keepWeekly()),
+                        count(retention.keepMonthly()),
+                        zone(spec.timeZone())),
+                new RetentionPolicy.Limits(
+                        Optional.ofNullable(retention.maxAge()).map(DurationText::parse),
+                        retention.maxTotalSize() == null
+                                ? OptionalLong.empty()
+                                : OptionalLong.of(SizeText.parse(retention.maxTotalSize()))),
+                new RetentionPolicy.Guards(
+                        retention.minVerified(),
+                        DurationText.parse(retention.minAge()),
+                        usual.clockSkewLimit(),
+                        usual.maxDeletesPerRun()));
+    }
+
+    private static int count(@Nullable Integer given) {
+        return given == null ? 0 : given;
+    }
+
+    private static ZoneId zone(String name) {
+        try {
+            return ZoneId.of(name);
+        } catch (DateTimeException e) {
+            return ZoneOffset.UTC;
+        }
+    }
+}
