@@ -12,32 +12,32 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One thing that is so, or is not, as {@code metav1.Condition} has it.
+ * A status condition, like {@code metav1.Condition}.
  *
- * @param reason the text of a {@link Reason}; a later version may know more of them
+ * @param reason the text of a {@link Reason}; later versions may add reasons
  */
 @ApiObject
 public record Condition(
         @JsonPropertyDescription(
-                "What is so. Ready, Reconciling and Stalled are as kstatus defines them: Ready=True is success, Stalled=True is a failure for good. Example: Ready.")
+                "Condition type. Ready, Reconciling and Stalled follow kstatus: Ready=True means success, Stalled=True means a failure that needs user action. Example: Ready.")
         @Required
         @Size(min = 1, max = 316) String type,
 
-        @JsonPropertyDescription("Whether it is so.") @Required
+        @JsonPropertyDescription("Status of the condition.") @Required
         ConditionStatus status,
 
-        @JsonPropertyDescription("The metadata.generation that this was said of. Example: 1.") @Min(0) @Nullable Long observedGeneration,
+        @JsonPropertyDescription("The metadata.generation that this condition is based on. Example: 1.")
+        @Min(0) @Nullable Long observedGeneration,
 
         @JsonPropertyDescription("When the status last changed. Example: 2026-11-27T03:16:00Z.") @Required @Timestamp
         Instant lastTransitionTime,
 
-        @JsonPropertyDescription(
-                "Why, in one word of the list in docs/reference/reasons.md. Example: SourceHashMismatch.")
+        @JsonPropertyDescription("Reason code; see docs/reference/reasons.md. Example: SourceHashMismatch.")
         @Required
         @Size(min = 1, max = 1024) String reason,
 
         @JsonPropertyDescription(
-                "The same for people: what, where, expected and found, what to do next. Example: the members etcd-0 and etcd-2 agree, etcd-1 differs; replace etcd-1.")
+                "Human-readable cause and next step. Example: the members etcd-0 and etcd-2 agree, etcd-1 differs; replace etcd-1.")
         @Required
         @JsonInclude(JsonInclude.Include.ALWAYS)
         @Size(max = 32768) String message) {
@@ -46,18 +46,18 @@ public record Condition(
         status = Absent.or(status, ConditionStatus.UNKNOWN);
     }
 
-    /** Success: kstatus' word for it. */
+    /** The kstatus condition for success. */
     public static final String READY = "Ready";
 
-    /** Work goes on. */
+    /** Work is in progress. */
     public static final String RECONCILING = "Reconciling";
 
-    /** Nothing will go on until a person does something. */
+    /** Work is blocked until a user acts. */
     public static final String STALLED = "Stalled";
 
-    /** Of a backup: every store that was to have a copy has one. */
+    /** On a backup: all requested copies exist. */
     public static final String COPIED = "Copied";
 
-    /** Of a destination: no admission policy of Rekindle is missing or weakened. */
+    /** On a destination: none of Rekindle's admission policies is missing or weakened. */
     public static final String POLICIES_ENFORCED = "PoliciesEnforced";
 }

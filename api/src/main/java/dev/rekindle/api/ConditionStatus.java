@@ -2,15 +2,15 @@ package dev.rekindle.api;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** Whether a condition holds. */
+/** The status of a condition. */
 public enum ConditionStatus {
-    /** It does. */
+    /** The condition is met. */
     @JsonProperty("True")
     TRUE,
-    /** It does not. */
+    /** The condition is not met. */
     @JsonProperty("False")
     FALSE,
-    /** Nobody has looked yet. */
+    /** Not determined yet. */
     @JsonProperty("Unknown")
     UNKNOWN
 }

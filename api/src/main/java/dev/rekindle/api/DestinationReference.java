@@ -5,7 +5,7 @@ import dev.rekindle.api.schema.ApiObject;
 import dev.rekindle.api.schema.DnsName;
 import io.fabric8.generator.annotation.Required;
 
-/** Names an {@code EtcdBackupDestination}, which is all that a namespaced object can say about where backups live. */
+/** A reference to an {@code EtcdBackupDestination}, the only way for a namespaced resource to select a store. */
 @ApiObject
 public record DestinationReference(
         @JsonPropertyDescription("Name of an EtcdBackupDestination that this namespace may use. Example: offsite.")

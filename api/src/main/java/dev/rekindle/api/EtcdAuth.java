@@ -6,22 +6,22 @@ import io.fabric8.generator.annotation.Required;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who we are to etcd's own authentication.
+ * Credentials for etcd authentication.
  *
- * @param reset only for the target of a restore; the definitions of backups do not have it
+ * @param reset only for restore targets; the backup CRDs omit it
  */
 @ApiObject
 public record EtcdAuth(
         @JsonPropertyDescription(
-                "Secret with username and password of a user that has etcd's role root, without which etcd gives no snapshot.")
+                "Secret with the keys username and password. The user needs etcd's root role to take a snapshot.")
         @Required
         SecretReference secret,
 
         @JsonPropertyDescription(
-                "For a forgotten password: true sets the password of the Secret for this user in the restored data. Otherwise the Secret needs the password that the user had when the backup was taken.")
+                "For a lost password: if true, this user's password in the restored data is set to the one in the Secret. Otherwise the Secret must hold the password from the time of the backup.")
         @Nullable Boolean reset) {
 
-    /** A login as it is. */
+    /** Creates credentials without a password reset. */
     public EtcdAuth(SecretReference secret) {
         this(secret, null);
     }

@@ -5,10 +5,11 @@ import dev.rekindle.api.schema.ApiObject;
 import dev.rekindle.api.schema.DnsName;
 import io.fabric8.generator.annotation.Required;
 
-/** Names a Secret: of the object's own namespace, and for what has none, of the namespace that Rekindle is installed in. */
+/** A reference to a Secret in the resource's namespace, or in Rekindle's namespace for a cluster-scoped resource. */
 @ApiObject
 public record SecretReference(
-        @JsonPropertyDescription("Name of the Secret; there is no namespace to choose. Example: prod-client-tls.")
+        @JsonPropertyDescription(
+                "Name of the Secret, in this resource's namespace or, for a cluster-scoped resource, in Rekindle's. Example: prod-client-tls.")
         @Required
         @DnsName
         String name) {}

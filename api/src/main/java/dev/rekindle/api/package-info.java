@@ -1,4 +1,4 @@
-/** What the custom resources share: conditions, the closed list of their reasons, and references by name, never into another namespace. */
+/** Types that the custom resources share: conditions, reasons, and references, which never cross namespaces. */
 @NullMarked
 package dev.rekindle.api;
 

@@ -12,8 +12,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Changes to a sample, as the tables write them: {@code spec.source.etcdCluster.name = "Prod"}, {@code spec.timeout -} to take a field away,
- * {@code = "a" * 64} for a long text, several joined by {@code ;} between blanks, {@code as it is} for none.
+ * Edits to a sample, in the syntax of the tables: {@code spec.source.etcdCluster.name = "Prod"}, {@code spec.timeout -}
+ * to remove a field, {@code = "a" * 64} for a long string, {@code as it is} for no edit. Several are separated by
+ * {@code ;} with spaces around it.
  */
 record Change(List<String> edits) {
     private static final Pattern REPEATED = Pattern.compile("\"(.*)\" \\* ([0-9]+)");
@@ -27,7 +28,7 @@ record Change(List<String> edits) {
                         : Stream.of(text.split(" ; ", -1)).map(String::strip).toList());
     }
 
-    /** A changed copy. */
+    /** Returns an edited copy. */
     JsonNode apply(JsonNode sample) {
         JsonNode copy = sample.deepCopy();
         edits.forEach(edit -> edit(copy, edit));

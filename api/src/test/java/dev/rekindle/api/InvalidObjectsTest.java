@@ -16,8 +16,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * What a real API server refuses before anybody acts on it. Every row of {@code invalid.txt} is one change to a valid object, the field that the
- * server must name, and a part of what it must say; every other reason makes the row fail.
+ * Tests validation on a real API server. Each row of {@code invalid.txt} has an edit to a valid object, the expected
+ * field, and a part of the expected message. Any other error fails the row.
  */
 @ApiServer
 class InvalidObjectsTest {
@@ -31,7 +31,7 @@ class InvalidObjectsTest {
     }
 
     @Test
-    void areRefusedForTheReasonThatIsWrongWithThem() {
+    void rejectsInvalidObjectsWithExpectedErrors() {
         List<List<String>> rows = Table.rows("invalid.txt");
         var softly = new SoftAssertions();
         for (List<String> row : rows) {
@@ -43,7 +43,7 @@ class InvalidObjectsTest {
         assertThat(rows).doesNotHaveDuplicates().hasSizeGreaterThanOrEqualTo(FEWEST);
     }
 
-    /** Everything that the row expects is said, and nothing else. */
+    /** Asserts that the server reports exactly the row's errors. */
     private static void assertSaid(SoftAssertions softly, List<String> row, List<Refusal> refusals) {
         List<Refusal> expected = expected(row);
         softly.assertThat(refusals)
@@ -68,7 +68,7 @@ class InvalidObjectsTest {
     }
 
     @Test
-    void whatIsOddAndValidIsAccepted() {
+    void acceptsUnusualValidObjects() {
         List<List<String>> rows = Table.rows("valid.txt");
         var softly = new SoftAssertions();
         for (List<String> row : rows) {
@@ -82,9 +82,9 @@ class InvalidObjectsTest {
         assertThat(rows).doesNotHaveDuplicates().hasSizeGreaterThanOrEqualTo(20);
     }
 
-    /** {@code changes.txt}: a sample that is there, a change, and what is said to it; {@code accepted} for nothing. */
+    /** Each row of {@code changes.txt} has an existing sample, an edit, and the expected error or {@code accepted}. */
     @Test
-    void onlyWhatMayChangeCanBeChanged() {
+    void rejectsChangesToImmutableFields() {
         List<List<String>> rows = Table.rows("changes.txt");
         var created = new ArrayList<JsonNode>();
         var softly = new SoftAssertions();
@@ -114,7 +114,7 @@ class InvalidObjectsTest {
     }
 
     @Test
-    void aCancelledRestoreIsNotTakenUpAgain() {
+    void rejectsResumingCancelledRestore() {
         JsonNode cancelled =
                 server.create(Change.parse("spec.cancel = true").apply(Samples.named("restore-new-cluster")));
 
@@ -123,13 +123,13 @@ class InvalidObjectsTest {
 
         assertThat(refusals).singleElement().satisfies(refusal -> {
             assertThat(refusal.field()).isEqualTo("spec.cancel");
-            assertThat(refusal.message()).contains("cannot be taken up again");
+            assertThat(refusal.message()).contains("cannot be resumed");
         });
     }
 
-    /** The tables are of use only as long as a row fails that expects another field, another reason, one too many or one too few. */
+    /** Guards the tables: a row must fail for a wrong field, a wrong message, or an extra or missing error. */
     @Test
-    void aRowThatExpectsTheWrongThingFails() {
+    void failsRowWithWrongExpectation() {
         JsonNode noSource = Change.parse("spec.source -").apply(Samples.named("backup-etcdcluster-s3"));
         List<Refusal> refusals = server.refusalsToCreate(noSource);
 
@@ -142,7 +142,7 @@ class InvalidObjectsTest {
         assertThat(failures(List.of(), "spec.source", "Required value")).isNotEmpty();
     }
 
-    /** What {@link #assertSaid} finds wrong with a row that expects these fields and reasons. */
+    /** Returns the failures of {@link #assertSaid} for a row with these expectations. */
     private static List<Throwable> failures(List<Refusal> refusals, String... expected) {
         var softly = new SoftAssertions();
         assertSaid(

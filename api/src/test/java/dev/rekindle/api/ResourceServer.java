@@ -20,11 +20,11 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
 
-/** A real API server with our definitions, asked by HTTP and by {@code kubectl}, as users ask. */
+/** A real API server with Rekindle's CRDs, accessed by HTTP and {@code kubectl}. */
 final class ResourceServer {
     private static final Duration SOON = Duration.ofSeconds(60);
 
-    /** What the server adds where it stopped early; it is no reason. */
+    /** A note that the server adds when it stops validating early. It is not an error. */
     private static final String STOPPED_EARLY = "some validation rules were not checked";
 
     private final KubernetesApi api;
@@ -38,14 +38,10 @@ final class ResourceServer {
         this.namespace = namespace;
     }
 
-    /**
-     * One reason for a refusal.
-     *
-     * @param field such as {@code spec.source}; empty where the whole request is meant
-     */
+    /** A validation error. The field is empty if the error concerns the whole request. */
     record Refusal(String field, String message) {}
 
-    /** Applies the committed definitions, and waits until they are served. */
+    /** Applies the committed CRDs, and waits until they are served. */
     static ResourceServer install(KubernetesApi api, KubernetesClient client, TestNamespace namespace) {
         var server = new ResourceServer(api, client, namespace);
         server.kubectl("apply", "--server-side", "-k", Definitions.COMMITTED.toString())
@@ -61,14 +57,13 @@ final class ResourceServer {
         JsonNode definition = definition(name);
         String version = "/apis/" + definition.at("/spec/group").asText() + "/v1alpha1";
         String plural = definition.at("/spec/names/plural").asText();
-        // What kubectl looks for is in the list of the version, which follows later.
+        // kubectl needs the discovery document, which is updated later.
         return isTrue(definition, "Established")
                 && refusals(() -> client.raw(version + "/" + plural, "GET", null))
                         .isEmpty()
                 && String.valueOf(client.raw(version)).contains("\"" + plural + "\"");
     }
 
-    /** Whether a condition of a definition is true. */
     static boolean isTrue(JsonNode definition, String condition) {
         for (JsonNode one : definition.at("/status/conditions")) {
             if (one.path("type").asText().equals(condition)) {
@@ -78,7 +73,6 @@ final class ResourceServer {
         return false;
     }
 
-    /** A definition as the server has it. */
     JsonNode definition(String name) {
         return tree(
                 Objects.requireNonNull(client.raw("/apis/apiextensions.k8s.io/v1/customresourcedefinitions/" + name)));
@@ -89,7 +83,7 @@ final class ResourceServer {
         return kubectl(List.of("--namespace", namespace.name()), arguments);
     }
 
-    /** The same where each object says its namespace, or goes to the default one. */
+    /** Runs kubectl without a namespace flag. */
     CommandResult kubectlAnywhere(String... arguments) {
         return kubectl(List.of(), arguments);
     }
@@ -103,23 +97,23 @@ final class ResourceServer {
                 .run();
     }
 
-    /** What kubectl remembers of a server; what it learnt before our kinds were there is of no use. */
+    /** Returns a separate discovery cache for kubectl, since one from before the CRDs were installed is stale. */
     private Path discovered() {
         return Path.of("target", "kubectl", namespace.name(), installed ? "after" : "before")
                 .toAbsolutePath();
     }
 
-    /** Why an object would not be created; empty where it would. */
+    /** Returns the validation errors for creating the object. */
     List<Refusal> refusalsToCreate(JsonNode object) {
         return refusals(() -> client.raw(collection(object) + "?dryRun=All&fieldValidation=Strict", "POST", object));
     }
 
-    /** Why an object would not be replaced; empty where it would. */
+    /** Returns the validation errors for replacing the object. */
     List<Refusal> refusalsToReplace(JsonNode object) {
         return refusals(() -> client.raw(path(object) + "?dryRun=All&fieldValidation=Strict", "PUT", object));
     }
 
-    /** Creates an object, and returns it as the server has it. */
+    /** Creates an object, and returns the stored version. */
     JsonNode create(JsonNode object) {
         return tree(Objects.requireNonNull(client.raw(collection(object) + "?fieldValidation=Strict", "POST", object)));
     }
@@ -130,14 +124,13 @@ final class ResourceServer {
                 client.raw(path(object) + subresource + "?fieldValidation=Strict", "PUT", object)));
     }
 
-    /** The object as the server has it. */
     JsonNode get(JsonNode object) {
         return tree(Objects.requireNonNull(client.raw(path(object))));
     }
 
-    /** Takes an object away that has no namespace to go with. */
+    /** Deletes a cluster-scoped object, which outlives the test's namespace. */
     void delete(JsonNode object) {
-        // Not raw(): that of fabric8 7.5.2 sends a GET where there is no body.
+        // raw() in fabric8 7.5.2 sends a GET if there is no body.
         client.genericKubernetesResources(
                         object.path("apiVersion").asText(), object.path("kind").asText())
                 .withName(object.at("/metadata/name").asText())
@@ -183,7 +176,6 @@ final class ResourceServer {
         return "/apis/" + object.path("apiVersion").asText() + where + "/" + plural;
     }
 
-    /** Whether it has no namespace to go with. */
     static boolean isForTheWholeCluster(JsonNode object) {
         return Set.of("EtcdBackupDestination", "EtcdBackupPolicy")
                 .contains(object.path("kind").asText());

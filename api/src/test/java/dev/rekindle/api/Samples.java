@@ -13,7 +13,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The samples that people copy, and those of the kinds that people do not write. */
+/** The published samples, and samples of the internal kinds. */
 final class Samples {
     private static final Path FOR_PEOPLE = Path.of("..", "config", "samples");
     private static final Path INTERNAL = Path.of("src", "test", "resources", "dev", "rekindle", "api");
@@ -22,7 +22,6 @@ final class Samples {
 
     private Samples() {}
 
-    /** One of them. */
     static JsonNode named(String name) {
         JsonNode sample = all().get(name);
         if (sample == null) {
@@ -31,19 +30,19 @@ final class Samples {
         return sample;
     }
 
-    /** All samples for people by name, such as {@code destination-aws}. */
+    /** Returns the published samples by name, such as {@code destination-aws}. */
     static SortedMap<String, JsonNode> forPeople() {
         return in(FOR_PEOPLE);
     }
 
-    /** All samples by name. */
+    /** Returns all samples by name. */
     static SortedMap<String, JsonNode> all() {
         var all = new TreeMap<>(in(FOR_PEOPLE));
         all.putAll(in(INTERNAL));
         return all;
     }
 
-    /** The one resource of Rekindle in a file; beside it may stand what it takes of Kubernetes' own. */
+    /** Returns the single Rekindle resource in a file, which may also contain built-in resources. */
     private static JsonNode ours(Path file) throws IOException {
         try (MappingIterator<JsonNode> documents =
                 YAML.readerFor(JsonNode.class).readValues(file.toFile())) {
@@ -51,8 +50,7 @@ final class Samples {
                     .filter(one -> one.path("apiVersion").asText().contains("rekindle.dev/"))
                     .toList();
             if (ours.size() != 1) {
-                throw new IllegalArgumentException(
-                        file + " has " + ours.size() + " resources of Rekindle in place of one");
+                throw new IllegalArgumentException(file + " has " + ours.size() + " Rekindle resources instead of one");
             }
             return ours.getFirst();
         }

@@ -20,7 +20,7 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The samples on a real API server, which keeps all of them, and the definitions themselves. */
+/** Tests the samples and the CRDs on a real API server. */
 @ApiServer
 class SamplesTest {
     private ResourceServer server;
@@ -31,7 +31,7 @@ class SamplesTest {
     }
 
     @Test
-    void arePassedThroughTheTypesWithoutLoss() {
+    void samplesRoundTripThroughJavaTypes() {
         Samples.all().forEach((name, sample) -> {
             JsonNode kept = server.create(sample);
             try {
@@ -46,7 +46,7 @@ class SamplesTest {
     }
 
     @Test
-    void areAppliedAsAPersonAppliesThem() {
+    void samplesApplyWithKubectl() {
         server.kubectlAnywhere("create", "namespace", "rekindle-system");
         server.kubectlAnywhere("apply", "-f", "../config/samples").orFail();
         try {
@@ -62,7 +62,7 @@ class SamplesTest {
         }
     }
 
-    /** Kubernetes' own controllers do it elsewhere. Where nothing protects volumes they are gone already. */
+    /** Stands in for the Kubernetes controllers. Without volume protection, the volumes are already deleted. */
     private void letGoOfVolumes() {
         for (String volume : List.of("pv/node-backups", "pvc/node-backups")) {
             server.kubectlAnywhere(
@@ -77,7 +77,7 @@ class SamplesTest {
     }
 
     @Test
-    void aStatusIsWrittenByItselfAlone() {
+    void writesStatusOnlyThroughSubresource() {
         JsonNode backup = server.create(Samples.named("backup-etcdcluster-s3"));
         var withStatus = Statuses.completedBackup(backup);
 
@@ -92,9 +92,9 @@ class SamplesTest {
         assertThat(unchanged.at("/spec/deletionPolicy").asText()).isEqualTo("Retain");
     }
 
-    /** Names of members, versions and messages are others' to choose; a status that is refused for one of them would never be written. */
+    /** Member names, versions and messages come from outside, and must never block a status update. */
     @Test
-    void aStatusTakesTextsOfOthersOfAnyLength() {
+    void truncatesLongStatusStrings() {
         JsonNode backup = server.create(Samples.named("backup-etcdcluster-s3"));
         JsonNode restore = server.create(Samples.named("restore-in-place-archive"));
 
@@ -108,7 +108,7 @@ class SamplesTest {
         assertThat(kept.at("/status/message").asText()).hasSize(4096);
     }
 
-    /** Every {@code Word} and every {@code Sentence} of its status longer than its definition takes. */
+    /** Makes every {@code Word} and {@code Sentence} in the status longer than the CRD allows. */
     private static JsonNode withLongTexts(ObjectNode object) {
         JsonNode schema = Definitions.trees().values().stream()
                 .filter(one -> one.at("/spec/names/kind").equals(object.get("kind")))
@@ -137,7 +137,7 @@ class SamplesTest {
     }
 
     @Test
-    void aColumnTellsTheStory() {
+    void showsStatusInPrinterColumns() {
         JsonNode backup = server.create(Samples.named("backup-etcdcluster-s3"));
         JsonNode restore = server.create(Samples.named("restore-in-place-archive"));
         server.replace(Statuses.completedBackup(backup), "/status");
@@ -171,7 +171,7 @@ class SamplesTest {
     }
 
     @Test
-    void definitionsAreAcceptedTwiceAndSound() {
+    void crdsAreValidAndCanBeReapplied() {
         for (String name : Definitions.trees().keySet()) {
             JsonNode before = server.definition(name);
 
@@ -200,7 +200,7 @@ class SamplesTest {
         assertThat(explained)
                 .contains("foreignCluster", "roles", "template", "sha256")
                 .doesNotContain("<empty>");
-        assertThat(one).contains("Archive moves it aside", "ENUM:");
+        assertThat(one).contains("Archive moves the data aside", "ENUM:");
     }
 
     private String columns(String... arguments) {

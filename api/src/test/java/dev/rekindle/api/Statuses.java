@@ -7,7 +7,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/** Statuses as a controller writes them, with every field that there is. */
+/** Statuses with every field set. */
 final class Statuses {
     private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
 

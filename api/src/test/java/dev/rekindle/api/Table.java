@@ -7,11 +7,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A table of tests: a line for each, columns between bars, {@code #} for headings. */
+/** A table of test cases: one per line, with {@code |} between columns and {@code #} for comments. */
 final class Table {
     private Table() {}
 
-    /** The rows of a file beside this class. */
+    /** Reads the rows of a classpath resource. */
     static List<List<String>> rows(String name) {
         try (InputStream in = Table.class.getResourceAsStream(name)) {
             if (in == null) {

@@ -1,4 +1,4 @@
-/** The custom resources on a real API server: what it refuses, what it keeps, what it shows. */
+/** Tests the custom resources on a real API server. */
 @NullMarked
 package dev.rekindle.api;
 

@@ -2,27 +2,27 @@ package dev.rekindle.api.backup;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** A summary of the conditions, for a column. */
+/** A summary of the conditions, for {@code kubectl get}. */
 public enum BackupPhase {
-    /** Nobody has looked yet. */
+    /** Not processed yet. */
     @JsonProperty("Pending")
     PENDING,
-    /** Others come first. */
+    /** Waiting for other backups. */
     @JsonProperty("Queued")
     QUEUED,
-    /** A snapshot is taken, proved and stored. */
+    /** The snapshot is being taken, verified and stored. */
     @JsonProperty("Running")
     RUNNING,
-    /** An attempt failed, and another will be made. */
+    /** An attempt failed and will be retried. */
     @JsonProperty("Retrying")
     RETRYING,
-    /** The object is stored and proved. */
+    /** The object is stored and verified. */
     @JsonProperty("Completed")
     COMPLETED,
     /** There will be no further attempt. */
     @JsonProperty("Failed")
     FAILED,
-    /** The resource is being deleted, and with it what its policy says. */
+    /** The resource is being deleted according to its deletion policy. */
     @JsonProperty("Deleting")
     DELETING
 }

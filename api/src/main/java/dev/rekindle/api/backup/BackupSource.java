@@ -17,15 +17,15 @@ import io.fabric8.generator.annotation.ValidationRule;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Which etcd, and how to speak to it: exactly one of {@code etcdCluster}, {@code statefulSet} and {@code endpoints}. */
+/** The etcd to back up: exactly one of {@code etcdCluster}, {@code statefulSet} and {@code endpoints}. */
 @ApiObject
 @ValidationRule(
         value = "[has(self.etcdCluster), has(self.statefulSet), has(self.endpoints)].filter(given, given).size() == 1",
-        message = "name exactly one of etcdCluster, statefulSet and endpoints",
+        message = "set exactly one of etcdCluster, statefulSet and endpoints",
         reason = "FieldValueInvalid")
 @ValidationRule(
         value = "!has(self.endpoints) || !has(self.tls) || !self.endpoints.urls.exists(url, url.startsWith('http://'))",
-        message = "tls is for https:// URLs alone, and endpoints.urls has one with http://",
+        message = "tls requires https:// URLs, but endpoints.urls contains an http:// URL",
         reason = "FieldValueInvalid",
         fieldPath = ".tls")
 @SchemaSwap(originalType = EtcdAuth.class, fieldName = "reset")
@@ -34,41 +34,41 @@ public record BackupSource(
 
         @JsonPropertyDescription("A StatefulSet whose pods are the members.") @Nullable StatefulSetSource statefulSet,
 
-        @JsonPropertyDescription("Members by their client URLs, wherever they run.") @Nullable EndpointsSource endpoints,
+        @JsonPropertyDescription("Members identified by their client URLs.") @Nullable EndpointsSource endpoints,
 
-        @JsonPropertyDescription("TLS towards etcd. Left out, it is found in what the pods show.") @Nullable EtcdTls tls,
+        @JsonPropertyDescription("TLS settings for etcd. By default they are detected from the pods.") @Nullable EtcdTls tls,
 
-        @JsonPropertyDescription("A login, for an etcd whose authentication is on.") @Nullable EtcdAuth auth) {
+        @JsonPropertyDescription("Credentials, if etcd authentication is enabled.") @Nullable EtcdAuth auth) {
 
-    /** A cluster of the upstream operator. */
+    /** An EtcdCluster of etcd-operator. */
     @ApiObject
     public record EtcdClusterSource(
-            @JsonPropertyDescription("Its name, in the namespace of this object. Example: prod.") @Required @DnsLabel
+            @JsonPropertyDescription("Name of the EtcdCluster in this namespace. Example: prod.") @Required @DnsLabel
             String name) {}
 
-    /** Any StatefulSet of etcd. */
+    /** A StatefulSet that runs etcd. */
     @ApiObject
     public record StatefulSetSource(
-            @JsonPropertyDescription("Its name, in the namespace of this object. Example: etcd.") @Required @DnsName
+            @JsonPropertyDescription("Name of the StatefulSet in this namespace. Example: etcd.") @Required @DnsName
             String name,
 
-            @JsonPropertyDescription("The container that etcd runs in. Example: etcd.") @Default("etcd") @DnsLabel
+            @JsonPropertyDescription("Name of the etcd container. Example: etcd.") @Default("etcd") @DnsLabel
             String container) {
         public StatefulSetSource {
             container = Absent.or(container, "etcd");
         }
     }
 
-    /** Members by their URLs. */
+    /** Members identified by their client URLs. */
     @ApiObject
     @ValidationRule(
             value =
                     "!(self.urls.exists(url, url.startsWith('https://')) && self.urls.exists(url, url.startsWith('http://')))",
-            message = "either all URLs begin with https:// or all with http://",
+            message = "all URLs must use the same scheme, https:// or http://",
             reason = "FieldValueInvalid",
             fieldPath = ".urls")
     public record EndpointsSource(
-            @JsonPropertyDescription("What this etcd is called; its backups lie under this name. Example: edge.")
+            @JsonPropertyDescription("Name under which the backups of this etcd are stored. Example: edge.")
             @Required
             @DnsLabel
             String name,
@@ -78,7 +78,7 @@ public record BackupSource(
             @Size(min = 1, max = 16) List<@Pattern(Formats.ETCD_URL) @Size(min = 1, max = 300) String> urls,
 
             @JsonPropertyDescription(
-                    "Which members are spoken to: those that members advertise too, or the named ones only.")
+                    "Whether to also contact the URLs that members advertise, or only the listed ones.")
             @Default("Advertised")
             MemberDiscovery discovery) {
         public EndpointsSource {

@@ -13,35 +13,35 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The copy of a backup in one further store.
+ * The copy of a backup in one additional destination.
  *
  * @param phase {@code Pending}, {@code Running}, {@code Retrying}, {@code Completed} or {@code Failed}
  */
 @ApiObject
 public record CopyReport(
-        @JsonPropertyDescription("The EtcdBackupDestination. Example: elsewhere.") @Required @Word
+        @JsonPropertyDescription("Name of the EtcdBackupDestination. Example: elsewhere.") @Required @Word
         String destination,
 
-        @JsonPropertyDescription("How it stands.") @Required BackupPhase phase,
+        @JsonPropertyDescription("Phase of the copy.") @Required
+        BackupPhase phase,
 
-        @JsonPropertyDescription("How often it was tried. Example: 1.") @Required @Min(0) int attempts,
+        @JsonPropertyDescription("Number of attempts. Example: 1.") @Required @Min(0) int attempts,
 
-        @JsonPropertyDescription("When the last attempt began. Example: 2026-11-27T03:17:13Z.") @Timestamp @Nullable Instant startTime,
+        @JsonPropertyDescription("Start time of the last attempt. Example: 2026-11-27T03:17:13Z.") @Timestamp @Nullable Instant startTime,
 
-        @JsonPropertyDescription("When it ended; absent while it runs. Example: 2026-11-27T03:18:02Z.")
+        @JsonPropertyDescription("End time of the last attempt; absent while it runs. Example: 2026-11-27T03:18:02Z.")
         @Timestamp
         @Nullable Instant endTime,
 
-        @JsonPropertyDescription("How far the running attempt is.") @Nullable Progress progress,
+        @JsonPropertyDescription("Progress of the running attempt.") @Nullable Progress progress,
 
-        @JsonPropertyDescription("The object as it lies in that store.") @Nullable StoredObjectReport object,
+        @JsonPropertyDescription("The stored copy.") @Nullable StoredObjectReport object,
 
-        @JsonPropertyDescription(
-                "Why there is none, of the list in docs/reference/reasons.md. Example: StoreUnavailable.")
+        @JsonPropertyDescription("Why the copy is missing; see docs/reference/reasons.md. Example: StoreUnavailable.")
         @Word
         @Nullable String reason,
 
-        @JsonPropertyDescription("The same for people. Example: s3://elsewhere/: connection refused.")
+        @JsonPropertyDescription("Human-readable failure message. Example: s3://elsewhere/: connection refused.")
         @Sentence
         @Nullable String message) {
 

@@ -2,12 +2,12 @@ package dev.rekindle.api.backup;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** What becomes of the stored object when its resource is deleted. */
+/** What happens to the stored object when its resource is deleted. */
 public enum DeletionPolicy {
-    /** It stays. */
+    /** The object is kept. */
     @JsonProperty("Retain")
     RETAIN,
-    /** Exactly this version of it is deleted, and its manifest. */
+    /** This exact object version and its manifest are deleted. */
     @JsonProperty("Delete")
     DELETE
 }

@@ -9,21 +9,21 @@ import io.fabric8.generator.annotation.Required;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** That an {@link EtcdBackup} was made for what lay in a store, and has not taken it itself. */
+/** Details of an {@link EtcdBackup} that discovery created for an existing stored backup. */
 @ApiObject
 public record DiscoveredReport(
         @JsonPropertyDescription(
-                "Uid of the EtcdBackup that took it, by its manifest. Example: 5f3a9c1e-0b44-4d0f-9a53-7f4b7d0a2c11.")
+                "UID of the original EtcdBackup, from the manifest. Example: 5f3a9c1e-0b44-4d0f-9a53-7f4b7d0a2c11.")
         @Required
         @Word
         String backupUid,
 
-        @JsonPropertyDescription("When it was found. Example: 2026-11-27T03:16:00Z.") @Required @Timestamp
+        @JsonPropertyDescription("Time of discovery. Example: 2026-11-27T03:16:00Z.") @Required @Timestamp
         Instant time,
 
         @JsonPropertyDescription(
-                "The value of annotation rekindle.dev/verify that was answered last; another value asks anew. Example: 2026-11-27.")
+                "Last handled value of the rekindle.dev/verify annotation; a new value triggers another verification. Example: 2026-11-27.")
         @Sentence
         @Nullable String verifyAnswered,
 
-        @JsonPropertyDescription("When that was. Example: 2026-11-27T03:18:00Z.") @Timestamp @Nullable Instant verifyTime) {}
+        @JsonPropertyDescription("Time of the last verification. Example: 2026-11-27T03:18:00Z.") @Timestamp @Nullable Instant verifyTime) {}

@@ -11,17 +11,17 @@ import io.fabric8.kubernetes.model.annotation.ShortNames;
 import io.fabric8.kubernetes.model.annotation.Version;
 import org.jspecify.annotations.Nullable;
 
-/** One snapshot of one etcd, taken once, proved and stored. */
+/** A single verified and stored snapshot of an etcd cluster. */
 @Group("rekindle.dev")
 @Version("v1alpha1")
 @ShortNames("eb")
 @Categories("rekindle")
 @ValidationRule(
         value = "self.metadata.name.size() <= 63",
-        message = "a name has up to 63 characters, since labels and other objects carry it",
+        message = "the name must have at most 63 characters, because it is used in labels and other objects",
         reason = "FieldValueInvalid")
 @JsonClassDescription(
-        "EtcdBackup is one snapshot of one etcd: taken once, proved while it streams, stored so that it is never replaced.")
+        "EtcdBackup is a single snapshot of an etcd cluster. It is verified while it streams, and its stored object is never overwritten.")
 @AdditionalPrinterColumn(name = "Phase", jsonPath = ".status.phase", type = AdditionalPrinterColumn.Type.STRING)
 @AdditionalPrinterColumn(name = "Cluster", jsonPath = ".status.cluster", type = AdditionalPrinterColumn.Type.STRING)
 @AdditionalPrinterColumn(

@@ -16,10 +16,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an {@link EtcdBackup} is asked for. Nothing but the deletion policy changes afterwards: a snapshot is of one moment, and a second one is
- * another resource.
+ * The spec of an {@link EtcdBackup}. Only the deletion policy is mutable; another snapshot needs another resource.
  *
- * @param timeout as {@link dev.rekindle.api.schema.DurationText} reads it
+ * @param timeout parsed by {@link dev.rekindle.api.schema.DurationText}
  */
 @ApiObject
 @ValidationRule(
@@ -34,12 +33,12 @@ import org.jspecify.annotations.Nullable;
         fieldPath = ".destination")
 @ValidationRule(
         value = "!has(self.copies) || !(self.destination.name in self.copies)",
-        message = "a copy lies in another destination than the backup itself; leave destination.name out of copies",
+        message = "copies must not include the backup's own destination; remove destination.name from copies",
         reason = "FieldValueInvalid",
         fieldPath = ".copies")
 @ValidationRule(
         value = "has(self.copies) == has(oldSelf.copies) && (!has(self.copies) || self.copies == oldSelf.copies)",
-        message = "the copies of a backup cannot be changed; rekindle copy makes a further one",
+        message = "the copies of a backup cannot be changed; use rekindle copy to add one",
         reason = "FieldValueForbidden",
         fieldPath = ".copies")
 @ValidationRule(
@@ -69,38 +68,38 @@ import org.jspecify.annotations.Nullable;
         reason = "FieldValueForbidden",
         fieldPath = ".survivor")
 public record EtcdBackupSpec(
-        @JsonPropertyDescription("Which etcd. Cannot be changed.") @Required
+        @JsonPropertyDescription("The etcd to back up. Cannot be changed.") @Required
         BackupSource source,
 
-        @JsonPropertyDescription("Where to. Cannot be changed.") @Required
+        @JsonPropertyDescription("Where to store the backup. Cannot be changed.") @Required
         DestinationReference destination,
 
         @JsonPropertyDescription(
-                "Names of further destinations, up to four. Each is given a proved copy once the backup is complete, and status.copies tells of it. Cannot be changed. Example: elsewhere.")
+                "Up to four additional destinations. Each receives a verified copy after the backup completes; see status.copies. Cannot be changed. Example: elsewhere.")
         @Size(max = 4) List<@Pattern(Formats.DNS_NAME) @Size(min = 1, max = 253) String> copies,
 
         @JsonPropertyDescription(
-                "Whether the stored object stays when this resource is deleted. Delete removes exactly the version that this backup wrote, and its manifest. May be changed at any time.")
+                "Whether the stored object is kept when this resource is deleted. Delete removes exactly the version that this backup wrote, and its manifest. Can be changed at any time.")
         @Default("Retain")
         DeletionPolicy deletionPolicy,
 
         @JsonPropertyDescription(
-                "Whether every member's hash is compared with the snapshot's. Skip is for clusters where reading every database is too much. Cannot be changed.")
+                "Whether to compare every member's hash with the snapshot's. Use Skip if reading every member's database is too expensive. Cannot be changed.")
         @Default("Compare")
         MemberComparison memberComparison,
 
         @JsonPropertyDescription(
-                "Where the work is done. Job is for large fleets: a pod for each attempt, so that as many run as the cluster has room for. Its resources and its place are the destination's to say. Cannot be changed.")
+                "Where the backup runs. Job uses a pod for each attempt, so large fleets scale with the cluster's capacity. The destination configures the pod's resources and placement. Cannot be changed.")
         @Default("InProcess")
         Execution execution,
 
         @JsonPropertyDescription(
-                "How often it is tried in all. What cannot heal ends the first attempt. Cannot be changed. Example: 3.")
+                "Maximum number of attempts for a backup. Permanent errors are not retried. Cannot be changed. Example: 3.")
         @Default("3")
         @Min(1) @Max(10) Integer maxAttempts,
 
         @JsonPropertyDescription(
-                "The longest that all attempts may take together, from 1m to 24h. Cannot be changed. Example: 1h30m.")
+                "Time limit for all attempts of a backup, from 1m to 24h. Cannot be changed. Example: 1h30m.")
         @Default("1h")
         @Size(min = 2, max = 32) @ValidationRule(
                 value =
@@ -110,7 +109,7 @@ public record EtcdBackupSpec(
         String timeout,
 
         @JsonPropertyDescription(
-                "For an etcd that has lost its quorum: the one member to save, by the name of its pod, or by its URL of source.endpoints. Nobody can confirm that it has the newest data; status.source.withoutQuorum says so, and latest never chooses such a backup. Example: etcd-0.")
+                "For an etcd that has lost its quorum: the member to back up, by pod name or by its URL in source.endpoints. Its data may not be the newest, so status.source.withoutQuorum is set and a restore of latest never selects the backup. Example: etcd-0.")
         @Size(min = 1, max = 300) @Nullable String survivor) {
 
     public EtcdBackupSpec {
@@ -122,7 +121,7 @@ public record EtcdBackupSpec(
         timeout = Absent.or(timeout, "1h");
     }
 
-    /** Without what was added later. */
+    /** Creates a spec without {@code survivor}. */
     public EtcdBackupSpec(
             BackupSource source,
             DestinationReference destination,

@@ -2,12 +2,12 @@ package dev.rekindle.api.backup;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** Where the work of a backup is done. */
+/** Where a backup runs. */
 public enum Execution {
-    /** In the controller, which takes a few at a time and queues the rest. */
+    /** In the controller, which runs a few at a time and queues the rest. */
     @JsonProperty("InProcess")
     IN_PROCESS,
-    /** In a pod of its own, in the namespace that Rekindle is installed in: a Job for each attempt. */
+    /** In a Job for each attempt, in Rekindle's namespace. */
     @JsonProperty("Job")
     JOB
 }

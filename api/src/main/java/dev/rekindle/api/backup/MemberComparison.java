@@ -2,12 +2,12 @@ package dev.rekindle.api.backup;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** Whether the members are asked to agree with the snapshot. */
+/** Whether the members' hashes are compared with the snapshot's. */
 public enum MemberComparison {
-    /** HashKV of every member is compared; a backup of a member that differs fails. */
+    /** Compares every member's HashKV. The backup fails if its source member differs. */
     @JsonProperty("Compare")
     COMPARE,
-    /** For clusters where reading every database is too much. */
+    /** Skips the comparison, which reads every member's database. */
     @JsonProperty("Skip")
     SKIP
 }

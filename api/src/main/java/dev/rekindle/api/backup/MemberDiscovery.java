@@ -2,12 +2,12 @@ package dev.rekindle.api.backup;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** Which members are spoken to. */
+/** Which members are contacted. */
 public enum MemberDiscovery {
-    /** Also those at the client URLs that members advertise. */
+    /** The listed URLs and the client URLs that members advertise. */
     @JsonProperty("Advertised")
     ADVERTISED,
-    /** None but those that were named. */
+    /** Only the listed URLs. */
     @JsonProperty("NamedOnly")
     NAMED_ONLY
 }

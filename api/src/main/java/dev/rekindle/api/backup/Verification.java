@@ -8,24 +8,24 @@ import dev.rekindle.api.schema.Sentence;
 import io.fabric8.generator.annotation.Required;
 import org.jspecify.annotations.Nullable;
 
-/** One layer of the proof. */
+/** The result of one verification layer. */
 @ApiObject
 public record Verification(
-        @JsonPropertyDescription("What was looked at.") @Required
+        @JsonPropertyDescription("The layer that was checked.") @Required
         Layer layer,
 
-        @JsonPropertyDescription("What was found.") @Required
+        @JsonPropertyDescription("Result of the check.") @Required
         Result result,
 
-        @JsonPropertyDescription("Details for people. Example: 3 of 3 members agree.") @Sentence @Nullable String detail) {
+        @JsonPropertyDescription("Human-readable details. Example: 3 of 3 members agree.") @Sentence @Nullable String detail) {
 
     public Verification {
         result = Absent.or(result, Result.SKIPPED);
     }
 
-    /** What can be looked at, from the bytes up to their meaning. */
+    /** The verification layers. */
     public enum Layer {
-        /** Length and digest that etcd sends along. */
+        /** The length and digest sent by etcd. */
         @JsonProperty("Trailer")
         TRAILER,
         /** Pages, references and order of keys. */
@@ -37,7 +37,7 @@ public record Verification(
         /** The other members. */
         @JsonProperty("Members")
         MEMBERS,
-        /** Size and checksum that the store tells. */
+        /** The size and checksum reported by the store. */
         @JsonProperty("Store")
         STORE,
         /** The manifest, read back. */
@@ -45,15 +45,15 @@ public record Verification(
         MANIFEST
     }
 
-    /** What can be found. */
+    /** The result of a check. */
     public enum Result {
-        /** It is proved. */
+        /** The check passed. */
         @JsonProperty("Passed")
         PASSED,
-        /** It is not so. */
+        /** The check failed. */
         @JsonProperty("Failed")
         FAILED,
-        /** Nobody looked. */
+        /** The check was not run. */
         @JsonProperty("Skipped")
         SKIPPED
     }

@@ -1,4 +1,4 @@
-/** {@code EtcdBackup}: one snapshot of one etcd, taken once, and what was proved about it. */
+/** {@code EtcdBackup}: a single snapshot of an etcd cluster, and its verification results. */
 @NullMarked
 package dev.rekindle.api.backup;
 

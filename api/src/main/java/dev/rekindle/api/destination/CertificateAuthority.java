@@ -8,16 +8,19 @@ import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import org.jspecify.annotations.Nullable;
 
-/** Whose certificates are trusted: exactly one of {@code pem}, {@code configMap} and {@code secret}. To trust nobody in particular cannot be said. */
+/**
+ * Trusted CA certificates: exactly one of {@code pem}, {@code configMap} and {@code secret}. Certificate verification
+ * cannot be disabled.
+ */
 @ApiObject
 @ValidationRule(
         value = "[has(self.pem), has(self.configMap), has(self.secret)].filter(given, given).size() == 1",
-        message = "give exactly one of pem, configMap and secret",
+        message = "set exactly one of pem, configMap and secret",
         reason = "FieldValueInvalid")
 public record CertificateAuthority(
         @JsonPropertyDescription("Certificates in PEM. Example: -----BEGIN CERTIFICATE-----.")
         @Pattern(Formats.CERTIFICATES) @Size(min = 1, max = 65536) @Nullable String pem,
 
-        @JsonPropertyDescription("They lie in a ConfigMap.") @Nullable DataReference configMap,
+        @JsonPropertyDescription("ConfigMap key that holds the certificates.") @Nullable DataReference configMap,
 
-        @JsonPropertyDescription("They lie in a Secret.") @Nullable DataReference secret) {}
+        @JsonPropertyDescription("Secret key that holds the certificates.") @Nullable DataReference secret) {}

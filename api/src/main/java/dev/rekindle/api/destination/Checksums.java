@@ -2,12 +2,12 @@ package dev.rekindle.api.destination;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** Who finds damage on the way and at rest. */
+/** How corruption in transit and at rest is detected. */
 public enum Checksums {
-    /** The store, by a CRC32C of every part and of the whole. */
+    /** The store checks a CRC32C of each part and of the whole object. */
     @JsonProperty("Strict")
     STRICT,
-    /** We, by reading back: for stores without additional checksums. */
+    /** Rekindle reads the object back. For stores without additional checksums. */
     @JsonProperty("Compatible")
     COMPATIBLE
 }

@@ -12,21 +12,21 @@ import io.fabric8.generator.annotation.ValidationRule;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** For whom snapshots are encrypted: at least two, since a lost key is a lost backup. */
+/** Client-side encryption. It requires at least two recipients, because losing the only key loses the backups. */
 @ApiObject
 public record ClientEncryption(
         @JsonPropertyDescription(
-                "Public keys of those who can decrypt, as rekindle key generate makes them: at least two different ones, one of them kept offline. Example: {\"primaryKeyId\": 1, \"key\": []}.")
+                "Public keys of the recipients, from rekindle key generate. Use at least two different keys, and keep one private key offline. Example: {\"primaryKeyId\": 1, \"key\": []}.")
         @Required
         @Size(min = 2, max = 8) @ValidationRule(
                 value = "self.all(key, !key.contains('ASYMMETRIC_PRIVATE'))",
                 message =
-                        "holds a private key, which a backup does not need and must not have; give the public one, and make new keys, since others may have read this one",
+                        "contains a private key, which others may now have read; generate new keys and provide only the public ones",
                 reason = "FieldValueInvalid")
         List<@Pattern(Formats.RECIPIENT_KEY) @Size(min = 1, max = 8192) String> recipients,
 
         @JsonPropertyDescription(
-                "Secret with privateKey of one of them, needed to restore; left out, Rekindle can write and cannot read.")
+                "Secret whose privateKey belongs to a recipient; required to restore. Without it, Rekindle can write backups but not read them.")
         @Nullable SecretReference privateKeySecret) {
     public ClientEncryption {
         recipients = Absent.list(recipients);

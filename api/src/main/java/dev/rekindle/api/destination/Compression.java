@@ -2,12 +2,12 @@ package dev.rekindle.api.destination;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** What is done to a snapshot's bytes first. */
+/** How snapshots are compressed, before any encryption. */
 public enum Compression {
-    /** Nothing. */
+    /** No compression. */
     @JsonProperty("None")
     NONE,
-    /** In parallel members of gzip. */
+    /** Multi-member gzip, compressed in parallel. */
     @JsonProperty("Gzip")
     GZIP
 }

@@ -2,12 +2,12 @@ package dev.rekindle.api.destination;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** Who keeps an object from being replaced. */
+/** How overwriting an object is prevented. */
 public enum CreateOnly {
-    /** The store, in one step. */
+    /** The store rejects the write atomically. */
     @JsonProperty("Native")
     NATIVE,
-    /** We, by looking before and after: for stores that ignore If-None-Match. */
+    /** Rekindle checks before and after the write. For stores that ignore If-None-Match. */
     @JsonProperty("HeadGuard")
     HEAD_GUARD
 }

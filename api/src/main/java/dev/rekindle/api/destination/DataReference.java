@@ -8,14 +8,12 @@ import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 
-/** One value of a Secret or ConfigMap in the namespace that Rekindle is installed in. */
+/** A key of a Secret or ConfigMap in Rekindle's namespace. */
 @ApiObject
 public record DataReference(
-        @JsonPropertyDescription("Name of the object; there is no namespace to choose. Example: store-ca.")
-        @Required
-        @DnsName
+        @JsonPropertyDescription("Name of the object in Rekindle's namespace. Example: store-ca.") @Required @DnsName
         String name,
 
-        @JsonPropertyDescription("Which of its values. Example: ca.crt.")
+        @JsonPropertyDescription("Key within the object. Example: ca.crt.")
         @Required
         @Pattern(Formats.DATA_KEY) @Size(min = 1, max = 253) String key) {}

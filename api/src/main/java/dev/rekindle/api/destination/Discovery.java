@@ -10,13 +10,13 @@ import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 
 /**
- * How a destination is looked through for backups that have no EtcdBackup.
+ * Settings for finding stored backups that have no EtcdBackup.
  *
- * @param interval as {@link dev.rekindle.api.schema.DurationText} reads it
+ * @param interval parsed by {@link dev.rekindle.api.schema.DurationText}
  */
 @ApiObject
 public record Discovery(
-        @JsonPropertyDescription("How often, from 1m to 168h. Example: 1h.")
+        @JsonPropertyDescription("Interval between scans, from 1m to 168h. Example: 1h.")
         @Default("1h")
         @Size(min = 2, max = 32) @ValidationRule(
                 value =
@@ -26,7 +26,7 @@ public record Discovery(
         String interval,
 
         @JsonPropertyDescription(
-                "How many backups of each etcd are looked at, the newest by the times in their names. Example: 100.")
+                "Maximum number of backups to examine for each etcd, newest first by the time in their names. Example: 100.")
         @Default("100")
         @Min(1) @Max(1000) Integer limit) {
     public Discovery {

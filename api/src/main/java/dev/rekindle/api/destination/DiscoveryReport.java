@@ -12,57 +12,62 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What was found when an {@link EtcdBackupDestination} was last looked through. Counts are of the last run that came to its end. */
+/** The discovery results of an {@link EtcdBackupDestination}. Counts refer to the last complete run. */
 @ApiObject
 public record DiscoveryReport(
-        @JsonPropertyDescription("The metadata.generation that the last run was about. Example: 1.") @Min(0) @Nullable Long observedGeneration,
+        @JsonPropertyDescription("The metadata.generation that the last run was based on. Example: 1.")
+        @Min(0) @Nullable Long observedGeneration,
 
-        @JsonPropertyDescription("When the last run came to its end. Example: 2026-11-27T03:16:00Z.")
+        @JsonPropertyDescription("End time of the last complete run. Example: 2026-11-27T03:16:00Z.")
         @Timestamp
         @Nullable Instant lastRunTime,
 
         @JsonPropertyDescription(
-                "When a run last broke off; it is tried again soon. Absent after one that did not. Example: 2026-11-27T03:16:00Z.")
+                "Time of the last failed run, which is retried soon. Absent after a successful run. Example: 2026-11-27T03:16:00Z.")
         @Timestamp
         @Nullable Instant lastFailureTime,
 
         @JsonPropertyDescription("How long the last run took. Example: 840.") @Min(0) @Nullable Long durationMilliseconds,
 
-        @JsonPropertyDescription("Snapshots that lie there by their names. Example: 412.") @Min(0) @Nullable Long listed,
+        @JsonPropertyDescription("Number of objects that are named like snapshots. Example: 412.") @Min(0) @Nullable Long listed,
 
         @JsonPropertyDescription(
-                "Of the newest of each etcd: backups that are whole, trusted and of this destination's namespaces. Example: 100.")
+                "Number of examined backups that are complete, trusted and belong to a permitted namespace. Example: 100.")
         @Min(0) @Nullable Long found,
 
-        @JsonPropertyDescription("EtcdBackups that were created for them in the last run. Example: 100.")
-        @Min(0) @Nullable Long created,
+        @JsonPropertyDescription("Number of EtcdBackups created in the last run. Example: 100.") @Min(0) @Nullable Long created,
 
         @JsonPropertyDescription(
-                "What is no backup that an EtcdBackup has made: without a manifest, with one that is unreadable, of another object or signed by nobody that is trusted, or another file. Example: 2.")
+                "Number of objects not recognized as backups of an EtcdBackup: unrelated files, and snapshots whose manifest is missing, unreadable, mismatched or not signed by a trusted key. Example: 2.")
         @Min(0) @Nullable Long foreign,
 
         @JsonPropertyDescription(
-                "Snapshots of namespaces that are not there, may not use this destination, or do not let Rekindle work in them. Example: 12.")
+                "Number of snapshots whose namespace does not exist, may not use this destination, or has not granted Rekindle access. Example: 12.")
         @Min(0) @Nullable Long elsewhere,
 
-        @JsonPropertyDescription("Some of the foreign and the elsewhere, and why.") @Size(max = 16) List<Note> notes,
+        @JsonPropertyDescription("Examples of the objects counted in foreign and elsewhere, with reasons.")
+        @Size(max = 16) List<Note> notes,
 
-        @JsonPropertyDescription("What came of it. Example: 412 snapshots, 100 found, 100 created.") @Sentence @Nullable String message) {
+        @JsonPropertyDescription("Summary of the last run. Example: 412 snapshots, 100 found, 100 created.")
+        @Sentence
+        @Nullable String message) {
 
-    /** The longest list of notes. */
+    /** The maximum number of notes. */
     public static final int MOST_NOTES = 16;
 
     public DiscoveryReport {
         notes = Absent.list(notes);
     }
 
-    /** One thing for which no EtcdBackup is made, or all of one namespace. */
+    /** An object or a whole namespace that discovery skipped. */
     @ApiObject
     public record Note(
-            @JsonPropertyDescription("A key, or a namespace and /. Example: team-b/.") @Required @Sentence
+            @JsonPropertyDescription("An object key, or a namespace followed by a slash. Example: team-b/.")
+            @Required
+            @Sentence
             String where,
 
-            @JsonPropertyDescription("Why, and what to do. Example: there is no namespace team-b; create it.")
+            @JsonPropertyDescription("Cause and next step. Example: there is no namespace team-b; create it.")
             @Required
             @Sentence
             String message) {}

@@ -10,17 +10,17 @@ import io.fabric8.kubernetes.model.annotation.ShortNames;
 import io.fabric8.kubernetes.model.annotation.Version;
 import org.jspecify.annotations.Nullable;
 
-/** Where backups live. It belongs to administrators; everybody else names it. */
+/** A storage location for backups. Administrators manage it; other users refer to it by name. */
 @Group("rekindle.dev")
 @Version("v1alpha1")
 @ShortNames("ebd")
 @Categories("rekindle")
 @ValidationRule(
         value = "self.metadata.name.size() <= 63",
-        message = "a name has up to 63 characters, since labels and other objects carry it",
+        message = "the name must have at most 63 characters, because it is used in labels and other objects",
         reason = "FieldValueInvalid")
 @JsonClassDescription(
-        "EtcdBackupDestination is a place where backups live: a bucket or a volume, how to reach it, and which namespaces may use it. It belongs to administrators, since a snapshot holds every Secret of its cluster.")
+        "EtcdBackupDestination is a bucket or volume for backups, with its connection settings and the namespaces that may use it. Administrators manage it, because a snapshot contains every Secret of its cluster.")
 @AdditionalPrinterColumn(
         name = "Ready",
         jsonPath = ".status.conditions[?(@.type==\"Ready\")].status",

@@ -9,44 +9,43 @@ import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import org.jspecify.annotations.Nullable;
 
-/** Exactly one of {@code s3}, {@code gcs} and {@code pvc}, and who may use it. Where it is never changes, since backups name it. */
+/** Exactly one of {@code s3}, {@code gcs} and {@code pvc}. The location is immutable, because backups refer to it. */
 @ApiObject
 @ValidationRule(
         value = "[has(self.s3), has(self.gcs), has(self.pvc)].filter(given, given).size() == 1",
-        message = "give exactly one of s3, gcs and pvc",
+        message = "set exactly one of s3, gcs and pvc",
         reason = "FieldValueInvalid")
 @ValidationRule(
         value =
                 "has(self.s3) == has(oldSelf.s3) && has(self.gcs) == has(oldSelf.gcs) && has(self.pvc) == has(oldSelf.pvc)",
-        message = "a destination cannot become another kind of store, since backups name it; create another one",
+        message = "the kind of store cannot be changed, because backups refer to it; create another destination",
         reason = "FieldValueForbidden")
 public record EtcdBackupDestinationSpec(
-        @JsonPropertyDescription("A bucket of Amazon S3, or of a store that speaks its language.") @Nullable S3Destination s3,
+        @JsonPropertyDescription("A bucket in Amazon S3 or an S3-compatible store.") @Nullable S3Destination s3,
 
-        @JsonPropertyDescription("A bucket of Google Cloud Storage.") @Nullable GcsDestination gcs,
+        @JsonPropertyDescription("A Google Cloud Storage bucket.") @Nullable GcsDestination gcs,
 
         @JsonPropertyDescription(
-                "A volume in the namespace that Rekindle is installed in. A directory of a node is one, too, as a PersistentVolume of kind local.")
+                "A volume in Rekindle's namespace. For a directory on a node, use a local PersistentVolume.")
         @Nullable PvcDestination pvc,
 
         @JsonPropertyDescription(
-                "Which namespaces may name this destination. Whoever may write to one can keep every key of an etcd in it, and whoever may read can restore them.")
+                "Namespaces that may use this destination. Write access allows storing all keys of an etcd here, and read access allows restoring them.")
         @Required
         NamespaceAccess namespaces,
 
-        @JsonPropertyDescription("Encryption before anything leaves Rekindle; without it the store's own is used.")
-        @Nullable ClientEncryption encryption,
+        @JsonPropertyDescription("Client-side encryption. If unset, only the store's own encryption applies.") @Nullable ClientEncryption encryption,
 
-        @JsonPropertyDescription("Signatures of manifests.") @Nullable ManifestSigning signing,
+        @JsonPropertyDescription("Signing and verification of manifests.") @Nullable ManifestSigning signing,
 
         @JsonPropertyDescription(
-                "Whether snapshots are compressed; stock etcdutl restores only those that are neither compressed nor encrypted.")
+                "Snapshot compression. Plain etcdutl restores only snapshots that are neither compressed nor encrypted.")
         @Default("None")
         Compression compression,
 
-        @JsonPropertyDescription("Pods of backups to this destination with execution: Job.") @Nullable JobSettings jobs,
+        @JsonPropertyDescription("Pod settings for backups to this destination with execution: Job.") @Nullable JobSettings jobs,
 
-        @JsonPropertyDescription("How often it is looked whether the store works, from 30s to 24h. Example: 5m.")
+        @JsonPropertyDescription("Interval between probes of the store, from 30s to 24h. Example: 5m.")
         @Default("5m")
         @Size(min = 2, max = 32) @ValidationRule(
                 value =
@@ -56,18 +55,18 @@ public record EtcdBackupDestinationSpec(
         String probeInterval,
 
         @JsonPropertyDescription(
-                "Looks for backups that have no EtcdBackup, as after the loss of everything, and creates them. Left out, nobody looks.")
+                "Creates EtcdBackups for stored backups that have none, for example after losing the cluster. Disabled if unset.")
         @Nullable Discovery discovery,
 
         @JsonPropertyDescription(
-                "Whether a namespace gets backups that are older than itself. Refuse them if names of namespaces pass from one team to another, and allow them to recover a lost namespace or cluster. If unset, they are allowed with a warning.")
+                "Whether a namespace can use backups that are older than the namespace. Refuse them if namespace names pass between teams; allow them to recover a lost namespace or cluster. If unset, they are allowed with a warning.")
         @Nullable InheritedBackups inheritedBackups) {
     public EtcdBackupDestinationSpec {
         compression = Absent.or(compression, Compression.NONE);
         probeInterval = Absent.or(probeInterval, "5m");
     }
 
-    /** A spec without {@code inheritedBackups}. */
+    /** Creates a spec without {@code inheritedBackups}. */
     public EtcdBackupDestinationSpec(
             @Nullable S3Destination s3,
             @Nullable GcsDestination gcs,

@@ -15,67 +15,65 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Whether an {@link EtcdBackupDestination} works, as it was found by trying. */
+/** The status of an {@link EtcdBackupDestination}, from its last probe. */
 @ApiObject
 public record EtcdBackupDestinationStatus(
-        @JsonPropertyDescription("The metadata.generation that this status is about. Example: 1.") @Min(0) @Nullable Long observedGeneration,
+        @JsonPropertyDescription("The metadata.generation that this status is based on. Example: 1.") @Min(0) @Nullable Long observedGeneration,
 
         @JsonPropertyDescription(
                 "Ready, Reconciling and Stalled; and PoliciesEnforced, which is false while an admission policy of Rekindle is missing or weakened.")
         @Size(max = 16) List<Condition> conditions,
 
-        @JsonPropertyDescription("What was found last, in one sentence. Example: everything that a backup needs works.")
+        @JsonPropertyDescription("Summary of the last probe. Example: everything that a backup needs works.")
         @Sentence
         @Nullable String message,
 
-        @JsonPropertyDescription("Where it is, without secrets. Example: s3://acme-etcd-backups/production/.")
+        @JsonPropertyDescription("URL of the store, without credentials. Example: s3://acme-etcd-backups/production/.")
         @Sentence
         @Nullable String location,
 
-        @JsonPropertyDescription("When the store was last tried. Example: 2026-11-27T03:16:00Z.") @Timestamp @Nullable Instant lastProbeTime,
+        @JsonPropertyDescription("Time of the last probe. Example: 2026-11-27T03:16:00Z.") @Timestamp @Nullable Instant lastProbeTime,
 
         @JsonPropertyDescription(
-                "By how much the store's clock is ahead of ours; presigned URLs need it to be small. Example: 120.")
+                "How far the store's clock is ahead of the controller's. Presigned URLs require a small skew. Example: 120.")
         @Nullable Long clockSkewMilliseconds,
 
-        @JsonPropertyDescription("What the store can and cannot do.") @Size(max = 32) List<Finding> findings,
+        @JsonPropertyDescription("Results of the probe's checks.") @Size(max = 32) List<Finding> findings,
 
-        @JsonPropertyDescription("What was found when it was last looked through, as spec.discovery asks.") @Nullable DiscoveryReport discovery) {
+        @JsonPropertyDescription("Result of the last discovery run; see spec.discovery.") @Nullable DiscoveryReport discovery) {
 
     public EtcdBackupDestinationStatus {
         conditions = Absent.list(conditions);
         findings = Absent.list(findings);
     }
 
-    /** One thing that was tried. */
+    /** One check of a probe. */
     @ApiObject
     public record Finding(
-            @JsonPropertyDescription("What was tried. Example: CreateOnly.") @Required @Word
+            @JsonPropertyDescription("Name of the check. Example: CreateOnly.") @Required @Word
             String check,
 
-            @JsonPropertyDescription(
-                    "What was found: Bad stands in the way of backups, Warning is for a person to know.")
-            @Required
+            @JsonPropertyDescription("Result of the check. Bad blocks backups; Warning does not.") @Required
             Verdict verdict,
 
-            @JsonPropertyDescription("Details, and what to do. Example: a taken key was refused.") @Sentence @Nullable String detail) {
+            @JsonPropertyDescription("Details and next step. Example: a taken key was refused.") @Sentence @Nullable String detail) {
         public Finding {
             verdict = Absent.or(verdict, Verdict.UNKNOWN);
         }
     }
 
-    /** What can be found. */
+    /** The result of a check. */
     public enum Verdict {
-        /** As a backup wants it. */
+        /** The check passed. */
         @JsonProperty("Good")
         GOOD,
-        /** Backups work, and a person should know. */
+        /** Backups work, but the finding needs attention. */
         @JsonProperty("Warning")
         WARNING,
         /** Backups cannot work, or would not be safe. */
         @JsonProperty("Bad")
         BAD,
-        /** The store does not tell. */
+        /** The store does not report this. */
         @JsonProperty("Unknown")
         UNKNOWN
     }

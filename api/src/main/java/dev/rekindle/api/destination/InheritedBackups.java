@@ -4,10 +4,10 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 
 /** Whether a namespace gets the backups of an earlier namespace with its name. */
 public enum InheritedBackups {
-    /** It does, as after the loss of a namespace or a cluster. */
+    /** Allowed, for example to recover a lost namespace or cluster. */
     @JsonProperty("Allowed")
     ALLOWED,
-    /** It does not, since the name may have gone to somebody else. */
+    /** Refused, because the name may have passed to another team. */
     @JsonProperty("Refused")
     REFUSED
 }

@@ -14,24 +14,24 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Pods of backups with {@code execution: Job}: an administrator's to say, as they run in the namespace of the install. */
+/** Pod settings for {@code execution: Job}. Administrators set them, because the pods run in Rekindle's namespace. */
 @ApiObject
 public record JobSettings(
-        @JsonPropertyDescription("Labels of the nodes that may run them. Example: pool: backups.") @Nullable Map<String, @Pattern(Formats.LABEL_VALUE) @Size(max = 63) String> nodeSelector,
+        @JsonPropertyDescription("Node selector of the pods. Example: pool: backups.") @Nullable Map<String, @Pattern(Formats.LABEL_VALUE) @Size(max = 63) String> nodeSelector,
 
-        @JsonPropertyDescription("Taints that they bear.") @Size(max = 16) List<Toleration> tolerations,
+        @JsonPropertyDescription("Tolerations of the pods.") @Size(max = 16) List<Toleration> tolerations,
 
-        @JsonPropertyDescription("Name of their PriorityClass. Example: backups.") @DnsName @Nullable String priorityClassName,
+        @JsonPropertyDescription("PriorityClass of the pods. Example: backups.") @DnsName @Nullable String priorityClassName,
 
-        @JsonPropertyDescription("How much CPU each asks for. Example: 250m.")
+        @JsonPropertyDescription("CPU request of each pod. Example: 250m.")
         @Default("100m")
         @Pattern(Formats.CPU) @Size(min = 1, max = 16) String cpu,
 
-        @JsonPropertyDescription("How much memory each asks for, and may have at most. Example: 512Mi.")
+        @JsonPropertyDescription("Memory request and limit of each pod. Example: 512Mi.")
         @Default("384Mi")
         @Pattern(Formats.SIZE) @Size(min = 1, max = 16) String memory,
 
-        @JsonPropertyDescription("How long a Job that is over stays to be looked at, from 1m to 24h. Example: 1h.")
+        @JsonPropertyDescription("How long a finished Job is kept, from 1m to 24h. Example: 1h.")
         @Default("10m")
         @Size(min = 2, max = 32) @ValidationRule(
                 value =
@@ -40,7 +40,7 @@ public record JobSettings(
                 reason = "FieldValueInvalid")
         String ttlAfterFinished) {
 
-    /** What is so where nothing is said. */
+    /** The default settings. */
     public static final JobSettings USUAL = new JobSettings(null, List.of(), null, "100m", "384Mi", "10m");
 
     public JobSettings {

@@ -2,12 +2,12 @@ package dev.rekindle.api.destination;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** Whether a store that is not Amazon's may see requests signed with the machine's credentials. */
+/** Whether a store other than Amazon S3 may receive requests signed with ambient or web identity credentials. */
 public enum MachineCredentials {
     /** Never. */
     @JsonProperty("Withheld")
     WITHHELD,
-    /** Yes, by TLS. */
+    /** Only over TLS. */
     @JsonProperty("Sent")
     SENT
 }

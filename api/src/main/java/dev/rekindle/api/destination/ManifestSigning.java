@@ -12,27 +12,25 @@ import io.fabric8.generator.annotation.ValidationRule;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Signatures of manifests (Ed25519): they bind which cluster, when and which revision to the bytes. */
+/** Ed25519 manifest signatures, which bind the cluster, time and revision to the snapshot's bytes. */
 @ApiObject
 @ValidationRule(
         value = "!self.required || has(self.trustedKeys)",
-        message = "required needs trustedKeys, or every signature would be a stranger's",
+        message = "required needs trustedKeys, otherwise no signature would be trusted",
         reason = "FieldValueRequired",
         fieldPath = ".trustedKeys")
 @ValidationRule(
         value = "has(self.keySecret) || has(self.trustedKeys)",
-        message = "give keySecret to sign, trustedKeys to check, or both",
+        message = "set keySecret to sign, trustedKeys to verify, or both",
         reason = "FieldValueRequired")
 public record ManifestSigning(
-        @JsonPropertyDescription("Secret with privateKey in PEM (Ed25519) that new manifests are signed with.")
-        @Nullable SecretReference keySecret,
+        @JsonPropertyDescription("Secret whose privateKey (Ed25519, PEM) signs new manifests.") @Nullable SecretReference keySecret,
 
         @JsonPropertyDescription(
-                "Public keys in PEM (Ed25519) whose signatures are believed. Example: -----BEGIN PUBLIC KEY-----.")
+                "Public keys (Ed25519, PEM) whose signatures are trusted. Example: -----BEGIN PUBLIC KEY-----.")
         @Size(min = 1, max = 16) List<@Pattern(Formats.PUBLIC_KEY) @Size(min = 1, max = 8192) String> trustedKeys,
 
-        @JsonPropertyDescription("Whether a backup without a signature that is believed is refused by restores.")
-        @Default("false")
+        @JsonPropertyDescription("Whether restores refuse a backup without a trusted signature.") @Default("false")
         Boolean required) {
     public ManifestSigning {
         trustedKeys = Absent.list(trustedKeys);

@@ -14,31 +14,31 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Which namespaces may use a destination; there is no default, so that somebody has thought about it. */
+/** The namespaces that may use a destination. There is no default, so that access is a deliberate choice. */
 @ApiObject
 @ValidationRule(
         value = "has(self.names) == (self.from == 'Names')",
-        message = "names belongs to from: Names, which needs it",
+        message = "names must be set if and only if from is Names",
         reason = "FieldValueInvalid",
         fieldPath = ".names")
 @ValidationRule(
         value = "has(self.matchLabels) == (self.from == 'Labels')",
-        message = "matchLabels belongs to from: Labels, which needs it",
+        message = "matchLabels must be set if and only if from is Labels",
         reason = "FieldValueInvalid",
         fieldPath = ".matchLabels")
 public record NamespaceAccess(
-        @JsonPropertyDescription("How they are chosen.") @Required
+        @JsonPropertyDescription("How namespaces are selected.") @Required
         From from,
 
-        @JsonPropertyDescription("For from: Names, these. Example: team-a.") @Size(min = 1, max = 128) List<@Pattern(Formats.DNS_LABEL) @Size(min = 1, max = 63) String> names,
+        @JsonPropertyDescription("Namespace names, for from: Names. Example: team-a.") @Size(min = 1, max = 128) List<@Pattern(Formats.DNS_LABEL) @Size(min = 1, max = 63) String> names,
 
         @JsonPropertyDescription(
-                "For from: Labels, namespaces that carry all of these. Example: rekindle.dev/destination: offsite.")
+                "Labels that a namespace must all have, for from: Labels. Example: rekindle.dev/destination: offsite.")
         @Nullable Map<String, @Size(max = 63) String> matchLabels) {
 
     /** How namespaces are chosen. */
     public enum From {
-        /** Every one. */
+        /** All namespaces. */
         @JsonProperty("All")
         ALL,
         /** By name. */
@@ -50,7 +50,7 @@ public record NamespaceAccess(
     }
 
     public NamespaceAccess {
-        // Only of a choice that a later release knows is nothing said; it must not let everybody in.
+        // Absent only for a value of a later release, which must not grant access to everyone.
         from = Absent.or(from, From.NAMES);
         names = Absent.list(names);
         matchLabels = matchLabels == null ? null : new TreeMap<>(matchLabels);

@@ -11,13 +11,13 @@ import io.fabric8.generator.annotation.Required;
 @ApiObject
 public record ObjectLock(
         @JsonPropertyDescription(
-                "Who can lift it: users with a special permission (Governance), or nobody at all until it ends (Compliance).")
+                "Governance: users with a special permission can remove the lock. Compliance: nobody can until it expires.")
         @Required
         Mode mode,
 
-        @JsonPropertyDescription("For how long, in days. Example: 30.") @Required @Min(1) @Max(36500) int days) {
+        @JsonPropertyDescription("Lock duration in days. Example: 30.") @Required @Min(1) @Max(36500) int days) {
 
-    /** Who can lift it. */
+    /** Who can remove the lock. */
     public enum Mode {
         /** Users with a special permission. */
         @JsonProperty("Governance")

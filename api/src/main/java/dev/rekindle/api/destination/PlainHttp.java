@@ -7,7 +7,7 @@ public enum PlainHttp {
     /** Never. */
     @JsonProperty("Refused")
     REFUSED,
-    /** Where an administrator says so. */
+    /** Explicitly allowed by an administrator. */
     @JsonProperty("Allowed")
     ALLOWED
 }

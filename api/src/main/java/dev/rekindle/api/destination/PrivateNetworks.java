@@ -2,12 +2,12 @@ package dev.rekindle.api.destination;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** Whether a store may live where the internet does not route to. */
+/** Whether a store may have a private address. */
 public enum PrivateNetworks {
     /** Public addresses only. */
     @JsonProperty("Refused")
     REFUSED,
-    /** Also those of RFC 1918, RFC 4193 and RFC 6598; the metadata services of clouds are never reached. */
+    /** Also RFC 1918, RFC 4193 and RFC 6598 addresses. Cloud metadata services are always blocked. */
     @JsonProperty("Allowed")
     ALLOWED
 }

@@ -11,26 +11,26 @@ import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import org.jspecify.annotations.Nullable;
 
-/** Where the keys come from that requests are signed with. */
+/** The credentials that sign S3 requests. */
 @ApiObject
 @ValidationRule(
         value = "has(self.secret) == (self.from == 'Secret')",
-        message = "secret belongs to from: Secret, which needs it",
+        message = "secret must be set if and only if from is Secret",
         reason = "FieldValueInvalid",
         fieldPath = ".secret")
 @ValidationRule(
         value = "has(self.roleArn) == (self.from == 'WebIdentity')",
-        message = "roleArn belongs to from: WebIdentity, which needs it",
+        message = "roleArn must be set if and only if from is WebIdentity",
         reason = "FieldValueInvalid",
         fieldPath = ".roleArn")
 public record S3Credentials(
         @JsonPropertyDescription(
-                "Ambient: what Rekindle's pod has, such as IRSA, Pod Identity or an instance's role. WebIdentity: the role below, by the pod's token. Secret: keys in the Secret below.")
+                "Ambient: the credentials of Rekindle's pod, such as IRSA, Pod Identity or an instance role. WebIdentity: assumes roleArn with the pod's token. Secret: access keys in secret.")
         @Required
         From from,
 
         @JsonPropertyDescription(
-                "Secret with accessKeyID, secretAccessKey and, if need be, sessionToken, in the namespace that Rekindle is installed in.")
+                "Secret with accessKeyID, secretAccessKey and optionally sessionToken, in Rekindle's namespace.")
         @Nullable SecretReference secret,
 
         @JsonPropertyDescription("The role to assume. Example: arn:aws:iam::123456789012:role/etcd-backup.")
@@ -38,13 +38,13 @@ public record S3Credentials(
 
     /** Where keys come from. */
     public enum From {
-        /** What the process finds around it. */
+        /** The default credentials of the process. */
         @JsonProperty("Ambient")
         AMBIENT,
-        /** A role, by a token in a file. */
+        /** A role assumed with a token file. */
         @JsonProperty("WebIdentity")
         WEB_IDENTITY,
-        /** A Secret of the install's namespace. */
+        /** A Secret in Rekindle's namespace. */
         @JsonProperty("Secret")
         SECRET
     }

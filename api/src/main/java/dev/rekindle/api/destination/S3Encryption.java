@@ -9,37 +9,37 @@ import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import org.jspecify.annotations.Nullable;
 
-/** Who encrypts objects at rest, and with which key. */
+/** Server-side encryption settings. */
 @ApiObject
 @ValidationRule(
         value = "self.mode == 'KmsKey' || (!has(self.kmsKeyId) && !has(self.bucketKey))",
-        message = "kmsKeyId and bucketKey belong to mode: KmsKey",
+        message = "kmsKeyId and bucketKey require mode: KmsKey",
         reason = "FieldValueInvalid",
         fieldPath = ".kmsKeyId")
 @ValidationRule(
         value = "has(self.customerKeySecret) == (self.mode == 'CustomerKey')",
-        message = "customerKeySecret belongs to mode: CustomerKey, which needs it",
+        message = "customerKeySecret must be set if and only if mode is CustomerKey",
         reason = "FieldValueInvalid",
         fieldPath = ".customerKeySecret")
 public record S3Encryption(
         @JsonPropertyDescription(
-                "StoreKey is SSE-S3, KmsKey is SSE-KMS, CustomerKey is SSE-C, with a key that the store forgets.")
+                "StoreKey is SSE-S3, KmsKey is SSE-KMS, and CustomerKey is SSE-C, whose key the store does not keep.")
         @Required
         Mode mode,
 
         @JsonPropertyDescription(
-                "The key of KmsKey; left out, the account's default. Example: arn:aws:kms:eu-west-1:123456789012:key/0d1c9f02-5d0e-4c7b-9a39-3f5f2f0d8c11.")
+                "KMS key for mode: KmsKey. Defaults to the account's default key. Example: arn:aws:kms:eu-west-1:123456789012:key/0d1c9f02-5d0e-4c7b-9a39-3f5f2f0d8c11.")
         @Size(min = 1, max = 2048) @Nullable String kmsKeyId,
 
         @JsonPropertyDescription(
-                "Whether S3 asks the key service once for a bucket rather than once for an object; left out, as the bucket is set up.")
+                "Whether to use an S3 Bucket Key instead of calling KMS for each object. Defaults to the bucket's setting.")
         @Nullable BucketKey bucketKey,
 
         @JsonPropertyDescription(
-                "Secret with key: 32 bytes in Base64. Without it the backups are lost. Each restore puts this key into a Secret of its namespace, so prefer encryption.recipients for a shared destination.")
+                "Secret with the SSE-C key in the entry key: 32 bytes in Base64. Losing it loses the backups. Each restore copies it to a Secret in its namespace, so prefer encryption.recipients for a shared destination.")
         @Nullable SecretReference customerKeySecret) {
 
-    /** Who encrypts. */
+    /** The kind of server-side encryption. */
     public enum Mode {
         /** SSE-S3. */
         @JsonProperty("StoreKey")
@@ -52,7 +52,7 @@ public record S3Encryption(
         CUSTOMER_KEY
     }
 
-    /** How often the key service is asked. */
+    /** How often S3 calls KMS. */
     public enum BucketKey {
         /** Once for a bucket. */
         @JsonProperty("Enabled")

@@ -11,49 +11,50 @@ import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import org.jspecify.annotations.Nullable;
 
-/** A taint that a pod bears, as in the spec of any pod. */
+/** A toleration, as in a pod spec. */
 @ApiObject
 @ValidationRule(
         value = "has(self.key) || self.operator == 'Exists'",
-        message = "a toleration without a key needs operator: Exists, and bears every taint",
+        message = "a toleration without a key needs operator: Exists, and tolerates every taint",
         reason = "FieldValueInvalid",
         fieldPath = ".key")
 @ValidationRule(
         value = "!has(self.value) || self.operator == 'Equal'",
-        message = "value belongs to operator: Equal",
+        message = "value requires operator: Equal",
         reason = "FieldValueInvalid",
         fieldPath = ".value")
 public record Toleration(
-        @JsonPropertyDescription("Key of the taint; left out: any. Example: node-role.kubernetes.io/control-plane.")
+        @JsonPropertyDescription(
+                "Key of the taint. Matches all keys if unset. Example: node-role.kubernetes.io/control-plane.")
         @Pattern(Formats.LABEL_KEY) @Size(min = 1, max = 317) @Nullable String key,
 
-        @JsonPropertyDescription("Whether the value has to be the same, or the key is enough.") @Default("Equal")
+        @JsonPropertyDescription("Equal matches key and value; Exists matches only the key.") @Default("Equal")
         Operator operator,
 
         @JsonPropertyDescription("Value of the taint. Example: etcd.")
         @Pattern(Formats.LABEL_VALUE) @Size(max = 63) @Nullable String value,
 
-        @JsonPropertyDescription("Effect of the taint; left out: any.") @Nullable Effect effect) {
+        @JsonPropertyDescription("Effect of the taint. Matches all effects if unset.") @Nullable Effect effect) {
 
     /** How the taint is compared. */
     public enum Operator {
         /** Key and value. */
         @JsonProperty("Equal")
         EQUAL,
-        /** The key alone. */
+        /** Only the key. */
         @JsonProperty("Exists")
         EXISTS
     }
 
-    /** What the taint does to pods that do not bear it. */
+    /** The effect of a taint on pods that do not tolerate it. */
     public enum Effect {
-        /** They are not placed there. */
+        /** They are not scheduled on the node. */
         @JsonProperty("NoSchedule")
         NO_SCHEDULE,
-        /** They are placed there at last. */
+        /** The scheduler avoids the node. */
         @JsonProperty("PreferNoSchedule")
         PREFER_NO_SCHEDULE,
-        /** They are taken away from there. */
+        /** They are evicted. */
         @JsonProperty("NoExecute")
         NO_EXECUTE
     }

@@ -1,4 +1,4 @@
-/** {@code EtcdBackupDestination}: where backups live, which is for administrators to say. */
+/** {@code EtcdBackupDestination}: a storage location for backups, managed by administrators. */
 @NullMarked
 package dev.rekindle.api.destination;
 

@@ -8,11 +8,11 @@ import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Version;
 import org.jspecify.annotations.Nullable;
 
-/** Says of a cluster that it has been bootstrapped, so that a member without data joins it and never founds an empty one in its place. */
+/** Records that a cluster is bootstrapped, so that a member without data joins it instead of starting an empty one. */
 @Group("internal.rekindle.dev")
 @Version("v1alpha1")
 @JsonClassDescription(
-        "BootstrapGuard says that an etcd cluster has been bootstrapped and who its members are. A member that lost its volume then starts as existing, and never founds an empty cluster in the place of a full one. Rekindle's controller alone writes it; it goes with its cluster.")
+        "BootstrapGuard records that an etcd cluster is bootstrapped, and lists its members. A member that lost its volume then starts with cluster state existing instead of bootstrapping an empty cluster. Only Rekindle's controller writes it; it is deleted with its cluster.")
 @AdditionalPrinterColumn(name = "Owner", jsonPath = ".spec.owner.name", type = AdditionalPrinterColumn.Type.STRING)
 @AdditionalPrinterColumn(
         name = "Members",

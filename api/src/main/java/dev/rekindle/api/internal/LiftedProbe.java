@@ -2,7 +2,7 @@ package dev.rekindle.api.internal;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** A probe of the etcd container that pods of a restore come without; its owner's pods have it again before the restore is complete. */
+/** A probe that is removed from the etcd container during a restore, and is back before the restore completes. */
 public enum LiftedProbe {
     /** {@code readinessProbe}. */
     @JsonProperty("Readiness")

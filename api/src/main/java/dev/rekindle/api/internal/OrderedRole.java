@@ -2,18 +2,18 @@ package dev.rekindle.api.internal;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** What an order gives to a pod: one of the roles that people may name too, or the way back, which is Rekindle's alone to order. */
+/** A role in a RestoreInjection: one that users can also assign, or rollback, which only Rekindle assigns. */
 public enum OrderedRole {
-    /** Restores a cluster of one: the member that an operator starts first. */
+    /** Restores a single-member cluster. Used for the member that an operator starts first. */
     @JsonProperty("Seed")
     SEED,
-    /** Restores with the whole initial cluster: every pod of a static set. */
+    /** Restores with the full initial cluster. Used for every pod of a static cluster. */
     @JsonProperty("Member")
     MEMBER,
     /** Moves old data aside and starts empty: the other members of an operator's cluster. */
     @JsonProperty("Joiner")
     JOINER,
-    /** Takes back what the restore of this token has done to the volume. */
+    /** Reverts the changes that the restore with this token made to the volume. */
     @JsonProperty("Rollback")
     ROLLBACK
 }

@@ -8,11 +8,11 @@ import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Version;
 import org.jspecify.annotations.Nullable;
 
-/** The order that a mutating policy adds {@code restore-localize} to pods by: it is there while a restore is, and gone afterwards. */
+/** Instructs a mutating admission policy to add {@code restore-localize} to pods. Exists only during a restore. */
 @Group("internal.rekindle.dev")
 @Version("v1alpha1")
 @JsonClassDescription(
-        "RestoreInjection is the order to add the init container restore-localize to the pods of one etcd. Rekindle's controller alone writes it, and takes it away as soon as the restored members are proved.")
+        "RestoreInjection adds the restore-localize init container to the pods of one etcd. Only Rekindle's controller writes it, and deletes it as soon as the restored members are verified.")
 @AdditionalPrinterColumn(name = "Restore", jsonPath = ".spec.restore", type = AdditionalPrinterColumn.Type.STRING)
 @AdditionalPrinterColumn(name = "Owner", jsonPath = ".spec.owner.name", type = AdditionalPrinterColumn.Type.STRING)
 @AdditionalPrinterColumn(

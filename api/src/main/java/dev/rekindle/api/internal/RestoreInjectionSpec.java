@@ -12,41 +12,43 @@ import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import java.util.List;
 
-/** Which pods get which role. It has no image, no bucket and no credential. */
+/** Assigns roles to pods. Contains no image, bucket or credentials. */
 @ApiObject
 @ValidationRule(
         value = "self == oldSelf",
-        message = "an order cannot be changed; take it away and write another",
+        message = "a RestoreInjection cannot be changed; delete it and create another",
         reason = "FieldValueForbidden")
 @ValidationRule(
         value = "!has(self.roles) || self.roles.all(one, one.pod in self.podNames)",
-        message = "roles names a pod that podNames does not",
+        message = "roles contains a pod that is not in podNames",
         reason = "FieldValueInvalid",
         fieldPath = ".roles")
 @ValidationRule(
         value = "!has(self.heldPods) || self.heldPods.all(one, one in self.podNames)",
-        message = "heldPods names a pod that podNames does not",
+        message = "heldPods contains a pod that is not in podNames",
         reason = "FieldValueInvalid",
         fieldPath = ".heldPods")
 public record RestoreInjectionSpec(
-        @JsonPropertyDescription("The EtcdRestore, in this namespace. Example: prod-after-outage.") @Required @DnsName
+        @JsonPropertyDescription("Name of the EtcdRestore in this namespace. Example: prod-after-outage.")
+        @Required
+        @DnsName
         String restore,
 
         @JsonPropertyDescription(
-                "Fresh for every restore, and the token of the restored cluster. Example: 7f3k2m9q-prod.")
+                "Unique token of this restore, also used as the restored cluster's token. Example: 7f3k2m9q-prod.")
         @Required
         @Pattern(Formats.TOKEN) @Size(min = 1, max = 63) String token,
 
-        @JsonPropertyDescription("The container that etcd runs in. Example: etcd.") @Required @DnsLabel
+        @JsonPropertyDescription("Name of the etcd container. Example: etcd.") @Required @DnsLabel
         String container,
 
-        @JsonPropertyDescription("The pods, and the one of the dry-run handshake. Example: prod-0.")
+        @JsonPropertyDescription("Pods to inject, including the dry-run pod that tests the injection. Example: prod-0.")
         @Required
         @Size(min = 1, max = 16) List<@Pattern(Formats.DNS_NAME) @Size(min = 1, max = 253) String> podNames,
 
-        @JsonPropertyDescription("What each pod gets; a pod that is not named is a Member.") @Size(max = 16) List<OrderedPod> roles,
+        @JsonPropertyDescription("Role of each pod. Unlisted pods have the role Member.") @Size(max = 16) List<OrderedPod> roles,
 
-        @JsonPropertyDescription("Whose pods they are.") @Required
+        @JsonPropertyDescription("Owner of the pods.") @Required
         PodOwner owner,
 
         @JsonPropertyDescription("Secret with the ticket, in this namespace. Example: prod-after-outage-ticket.")
@@ -55,11 +57,11 @@ public record RestoreInjectionSpec(
         String ticketSecret,
 
         @JsonPropertyDescription(
-                "Probes that the etcd container comes without: of several members whose owner waits for the first to be ready, that one waits for a quorum. Example: Readiness.")
+                "Probes to remove from the etcd container. Otherwise the owner could wait for the first member to be ready while that member waits for a quorum. Example: Readiness.")
         @Size(max = 2) List<LiftedProbe> liftedProbes,
 
         @JsonPropertyDescription(
-                "Pods that may not be created while this order stands: they join the first member, whose restored data is not proved yet. Example: prod-1.")
+                "Pods that cannot be created while this injection exists, because they would join a member whose restored data is not verified yet. Example: prod-1.")
         @Size(max = 16) List<@Pattern(Formats.DNS_NAME) @Size(min = 1, max = 253) String> heldPods) {
     public RestoreInjectionSpec {
         podNames = Absent.list(podNames);
@@ -68,7 +70,7 @@ public record RestoreInjectionSpec(
         heldPods = Absent.list(heldPods);
     }
 
-    /** An order that holds no pod back. */
+    /** Creates a spec without {@code heldPods}. */
     public RestoreInjectionSpec(
             String restore,
             String token,

@@ -1,4 +1,4 @@
-/** What the controller writes for the API server to act on, and nobody else: injections of an init container, and guards of clusters. */
+/** Resources that only the controller writes, as input for admission policies: injections and bootstrap guards. */
 @NullMarked
 package dev.rekindle.api.internal;
 

@@ -11,7 +11,7 @@ import io.fabric8.kubernetes.model.annotation.ShortNames;
 import io.fabric8.kubernetes.model.annotation.Version;
 import org.jspecify.annotations.Nullable;
 
-/** Has every etcd that is found backed up by a schedule of its own. It belongs to administrators. */
+/** Finds etcd clusters and creates a backup schedule for each. Administrators manage it. */
 @Group("rekindle.dev")
 @Version("v1alpha1")
 @Plural("etcdbackuppolicies")
@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
 @Categories("rekindle")
 @ValidationRule(
         value = "self.metadata.name.size() <= 63",
-        message = "a name has up to 63 characters, since labels carry it",
+        message = "the name must have at most 63 characters, because it is used in labels",
         reason = "FieldValueInvalid")
 @JsonClassDescription(
-        "EtcdBackupPolicy finds etcds and gives each that no EtcdBackupSchedule covers one of its own, which a person may edit. It belongs to administrators. An etcd with the annotation rekindle.dev/backup: disabled is left alone. Deleting a policy keeps schedules and backups.")
+        "EtcdBackupPolicy finds etcd clusters and creates an editable EtcdBackupSchedule for each one that has none. Administrators manage it. It skips an etcd with the annotation rekindle.dev/backup: disabled. Deleting a policy keeps its schedules and backups.")
 @AdditionalPrinterColumn(name = "Found", jsonPath = ".status.found", type = AdditionalPrinterColumn.Type.INTEGER)
 @AdditionalPrinterColumn(name = "Backed up", jsonPath = ".status.backedUp", type = AdditionalPrinterColumn.Type.INTEGER)
 @AdditionalPrinterColumn(name = "Opted out", jsonPath = ".status.optedOut", type = AdditionalPrinterColumn.Type.INTEGER)

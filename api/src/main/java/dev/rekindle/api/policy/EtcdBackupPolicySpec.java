@@ -15,34 +15,34 @@ import io.fabric8.generator.annotation.Size;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Which etcds, and what the schedule of each begins with. A schedule that nobody has edited follows a change; one that a person has edited stays as it is. */
+/** Selects etcd clusters and configures their schedules. Changes apply only to schedules that no user has edited. */
 @ApiObject
 public record EtcdBackupPolicySpec(
         @JsonPropertyDescription(
-                "In which namespaces etcds are looked for. Where several policies mean the same etcd, the one with Names has it, then the one with Labels, then the one with All.")
+                "Namespaces to search for etcd clusters. If several policies select the same etcd, Names takes precedence over Labels, and Labels over All.")
         @Required
         NamespaceAccess namespaces,
 
         @JsonPropertyDescription(
-                "Which StatefulSets are etcds, beside every EtcdCluster: those that carry, themselves or in their template, all labels of any of these. Left out, those with app.kubernetes.io/name: etcd, app.kubernetes.io/component: etcd or app: etcd.")
+                "Selects StatefulSets that have, themselves or in their pod template, all labels of any entry. Defaults to app.kubernetes.io/name: etcd, app.kubernetes.io/component: etcd or app: etcd. EtcdClusters are always selected.")
         @Size(max = 16) @Nullable List<LabelSet> statefulSets,
 
         @JsonPropertyDescription(
-                "When, as in a schedule; H is a minute, or an hour, that follows from the name of the etcd, so that they do not all begin at once. Example: H 3 * * *.")
+                "Cron expression. H in the minute or hour field is replaced by a hash of the etcd's name, to spread the backups. Example: H 3 * * *.")
         @Default("H * * * *")
         @Pattern(Formats.SPREAD_CRON) @Size(min = 1, max = 120) String schedule,
 
-        @JsonPropertyDescription("In which time zone, by its name in the IANA list. Example: Europe/Berlin.")
+        @JsonPropertyDescription("IANA time zone of the schedule. Example: Europe/Berlin.")
         @Default("UTC")
         @Pattern(Formats.TIME_ZONE) @Size(min = 1, max = 64) String timeZone,
 
-        @JsonPropertyDescription("In which destination backups are stored. Nothing begins before it is ready.")
+        @JsonPropertyDescription("Where to store the backups. No schedule is created until the destination is ready.")
         @Required
         DestinationReference destination,
 
-        @JsonPropertyDescription("Which backups of each etcd stay. Left out, all of them.") @Nullable Retention retention,
+        @JsonPropertyDescription("Which backups of each etcd to keep. All are kept if unset.") @Nullable Retention retention,
 
-        @JsonPropertyDescription("Where the work is done. Job is for large fleets: a pod for each attempt.")
+        @JsonPropertyDescription("Where backups run. Job uses a pod for each attempt, for large fleets.")
         @Default("InProcess")
         Execution execution) {
 

@@ -11,42 +11,43 @@ import io.fabric8.generator.annotation.Size;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** How the etcds of an {@link EtcdBackupPolicy} stand. Each that was found is counted in one of the others. */
+/** The status of an {@link EtcdBackupPolicy}. Each etcd in {@code found} is in exactly one of the other counts. */
 @ApiObject
 public record EtcdBackupPolicyStatus(
-        @JsonPropertyDescription("The metadata.generation that this status is about. Example: 1.") @Min(0) @Nullable Long observedGeneration,
+        @JsonPropertyDescription("The metadata.generation that this status is based on. Example: 1.") @Min(0) @Nullable Long observedGeneration,
 
         @JsonPropertyDescription(
-                "What is so: Ready, Reconciling and Stalled. Ready is true when every etcd that was found has a verified backup, or is opted out.")
+                "Ready, Reconciling and Stalled. Ready is true when every etcd found has a verified backup or is opted out.")
         @Size(max = 16) List<Condition> conditions,
 
         @JsonPropertyDescription(
-                "How things stand, in one sentence. Example: 7 found: 5 backed up, 0 awaited, 1 opted out, 1 in trouble.")
+                "Human-readable summary of the current state. Example: 7 found: 5 backed up, 0 awaited, 1 opted out, 1 in trouble.")
         @Sentence
         @Nullable String message,
 
-        @JsonPropertyDescription("How many etcds there are. Example: 7.") @Min(0) @Nullable Integer found,
+        @JsonPropertyDescription("Number of etcd clusters found. Example: 7.") @Min(0) @Nullable Integer found,
 
         @JsonPropertyDescription(
-                "Those with a verified backup whose newest run did not fail, by a schedule of this policy or of a person. Example: 5.")
+                "Clusters that have a verified backup and whose latest run did not fail, under a schedule of this policy or of a user. Example: 5.")
         @Min(0) @Nullable Integer backedUp,
 
-        @JsonPropertyDescription("Those whose first backup is under way, or waits for a restore to end. Example: 0.")
+        @JsonPropertyDescription(
+                "Clusters whose first backup is in progress or waits for a restore to finish. Example: 0.")
         @Min(0) @Nullable Integer awaited,
 
         @JsonPropertyDescription(
-                "Those for which a person wants none for now: by the annotation rekindle.dev/backup: disabled, by a schedule that is suspended, or by replicas: 0. Example: 1.")
+                "Clusters excluded by the annotation rekindle.dev/backup: disabled, a suspended schedule, or replicas: 0. Example: 1.")
         @Min(0) @Nullable Integer optedOut,
 
-        @JsonPropertyDescription("Those that are not backed up and should be. Example: 1.") @Min(0) @Nullable Integer troubled,
+        @JsonPropertyDescription("Clusters that should be backed up but are not. Example: 1.") @Min(0) @Nullable Integer troubled,
 
-        @JsonPropertyDescription("Some of those in trouble, and what to do.") @Size(max = 16) List<Trouble> troubles,
+        @JsonPropertyDescription("Up to 16 troubled clusters, with next steps.") @Size(max = 16) List<Trouble> troubles,
 
         @JsonPropertyDescription(
-                "Some etcds that were seen and that no policy or schedule backs up, and what to do. They are not counted in found.")
+                "Up to 16 detected clusters that no policy or schedule backs up, with next steps. They are not counted in found.")
         @Size(max = 16) List<Trouble> unprotected) {
 
-    /** The longest list of troubles. */
+    /** The maximum length of {@code troubles} and {@code unprotected}. */
     public static final int MOST_TROUBLES = 16;
 
     public EtcdBackupPolicyStatus {
@@ -55,7 +56,7 @@ public record EtcdBackupPolicyStatus(
         unprotected = Absent.list(unprotected);
     }
 
-    /** Without unprotected etcds. */
+    /** Creates a status without {@code unprotected}. */
     public EtcdBackupPolicyStatus(
             @Nullable Long observedGeneration,
             List<Condition> conditions,
@@ -79,14 +80,14 @@ public record EtcdBackupPolicyStatus(
                 List.of());
     }
 
-    /** One etcd that is not backed up and should be. */
+    /** An etcd that should be backed up but is not. */
     @ApiObject
     public record Trouble(
             @JsonPropertyDescription("Namespace, kind and name. Example: team-a/StatefulSet/etcd.") @Required @Sentence
             String etcd,
 
             @JsonPropertyDescription(
-                    "Why, and what to do. Example: namespace team-a may not use destination default; allow it in its spec.namespaces.")
+                    "Cause and next step. Example: namespace team-a may not use destination default; allow it in its spec.namespaces.")
             @Required
             @Sentence
             String message) {}

@@ -8,14 +8,14 @@ import io.fabric8.generator.annotation.ValidationRule;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Labels that an object carries, all of them. */
+/** A label selector. */
 @ApiObject
 public record LabelSet(
-        @JsonPropertyDescription("All of these. Example: app.kubernetes.io/name: etcd.")
+        @JsonPropertyDescription("Labels that must all match. Example: app.kubernetes.io/name: etcd.")
         @Required
         @ValidationRule(
                 value = "self.size() > 0",
-                message = "name at least one label, since no label at all would be every StatefulSet",
+                message = "set at least one label, because an empty selector would match every StatefulSet",
                 reason = "FieldValueInvalid")
         Map<String, @Size(max = 63) String> matchLabels) {
 

@@ -1,4 +1,4 @@
-/** {@link dev.rekindle.api.policy.EtcdBackupPolicy}: which etcds are backed up without anybody asking for each. */
+/** {@code EtcdBackupPolicy}: automatic backups of all selected etcd clusters. */
 @NullMarked
 package dev.rekindle.api.policy;
 

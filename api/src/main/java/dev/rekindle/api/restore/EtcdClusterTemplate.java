@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * An EtcdCluster to create.
  *
- * @param spec as the upstream operator defines it, in whichever of its versions is installed
+ * @param spec as defined by the installed version of etcd-operator
  */
 @ApiObject
 public record EtcdClusterTemplate(

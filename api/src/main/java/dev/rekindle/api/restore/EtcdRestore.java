@@ -11,21 +11,21 @@ import io.fabric8.kubernetes.model.annotation.ShortNames;
 import io.fabric8.kubernetes.model.annotation.Version;
 import org.jspecify.annotations.Nullable;
 
-/** One return of one snapshot into one etcd. */
+/** Restores one snapshot into an etcd cluster. */
 @Group("rekindle.dev")
 @Version("v1alpha1")
 @ShortNames("er")
 @Categories("rekindle")
 @ValidationRule(
         value = "self.metadata.name.size() <= 63",
-        message = "a name has up to 63 characters, since labels and other objects carry it",
+        message = "the name must have at most 63 characters, because it is used in labels and other objects",
         reason = "FieldValueInvalid")
 @ValidationRule(
         value = "!self.metadata.name.endsWith('-joiners') && !self.metadata.name.endsWith('-rollback')",
-        message = "names that end in -joiners or -rollback are those of other restores' orders",
+        message = "names that end in -joiners or -rollback are reserved for RestoreInjections",
         reason = "FieldValueInvalid")
 @JsonClassDescription(
-        "EtcdRestore brings one snapshot back into one etcd, a new one or one in place. Nothing is touched before everything that stands in the way has been named and is gone.")
+        "EtcdRestore restores one snapshot into a new or existing etcd cluster. The target is not changed until all preflight checks pass.")
 @AdditionalPrinterColumn(name = "Target", jsonPath = ".status.target", type = AdditionalPrinterColumn.Type.STRING)
 @AdditionalPrinterColumn(name = "Phase", jsonPath = ".status.phase", type = AdditionalPrinterColumn.Type.STRING)
 @AdditionalPrinterColumn(

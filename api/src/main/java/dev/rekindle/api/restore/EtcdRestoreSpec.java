@@ -10,9 +10,9 @@ import io.fabric8.generator.annotation.ValidationRule;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an {@link EtcdRestore} is asked for. Nothing but {@code cancel} changes afterwards.
+ * The spec of an {@link EtcdRestore}. Only {@code cancel} is mutable.
  *
- * @param timeout as {@link dev.rekindle.api.schema.DurationText} reads it
+ * @param timeout parsed by {@link dev.rekindle.api.schema.DurationText}
  */
 @ApiObject
 @ValidationRule(
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(
         value =
                 "self.existingData == oldSelf.existingData && has(self.rollback) == has(oldSelf.rollback) && (!has(self.rollback) || self.rollback == oldSelf.rollback)",
-        message = "what is done with existing data cannot be changed; create another EtcdRestore",
+        message = "existingData and rollback cannot be changed; create another EtcdRestore",
         reason = "FieldValueForbidden",
         fieldPath = ".existingData")
 @ValidationRule(
@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
         fieldPath = ".foreignCluster")
 @ValidationRule(
         value = "self.dryRun == oldSelf.dryRun",
-        message = "a dry run cannot become a real one, nor the other way round; create another EtcdRestore",
+        message = "dryRun cannot be changed; create another EtcdRestore",
         reason = "FieldValueForbidden",
         fieldPath = ".dryRun")
 @ValidationRule(
@@ -53,38 +53,38 @@ import org.jspecify.annotations.Nullable;
         fieldPath = ".timeout")
 @ValidationRule(
         value = "self.cancel || !oldSelf.cancel",
-        message = "a cancelled restore cannot be taken up again; create another EtcdRestore",
+        message = "a cancelled restore cannot be resumed; create another EtcdRestore",
         reason = "FieldValueForbidden",
         fieldPath = ".cancel")
 @ValidationRule(
         value = "!has(self.rollback) || self.existingData == 'Archive'",
-        message = "rollback belongs to existingData: Archive; without an archive there is nothing to go back to",
+        message = "rollback requires existingData: Archive, because it restores the archived data",
         reason = "FieldValueInvalid",
         fieldPath = ".rollback")
 @ValidationRule(
         value =
                 "self.existingData != 'Archive' || !has(self.target.etcdCluster) || self.target.etcdCluster.mode != 'Awaited' || has(self.target.roles)",
-        message = "Archive with mode: Awaited needs target.roles, since nobody can see yet which volumes survived",
+        message = "Archive with mode: Awaited needs target.roles, because the surviving volumes are not known yet",
         reason = "FieldValueInvalid",
         fieldPath = ".existingData")
 public record EtcdRestoreSpec(
-        @JsonPropertyDescription("Which snapshot. Cannot be changed.") @Required
+        @JsonPropertyDescription("The snapshot to restore. Cannot be changed.") @Required
         RestoreSource source,
 
-        @JsonPropertyDescription("Into which etcd. Cannot be changed.") @Required
+        @JsonPropertyDescription("The etcd to restore into. Cannot be changed.") @Required
         RestoreTarget target,
 
         @JsonPropertyDescription(
-                "What is done with data that the target has: Refuse ends before anything is touched, Archive moves it aside on its volume and keeps it until a person deletes it. Cannot be changed.")
+                "How to handle existing data. Refuse stops before changing anything. Archive moves the data aside on its volume and keeps it until you delete it. Cannot be changed.")
         @Default("Refuse")
         ExistingData existingData,
 
         @JsonPropertyDescription(
-                "With existingData: Archive, whether the old data is to come back where the new does not boot or cannot be proved, and nobody cancelled the restore; left out, Automatic. What the restore had made is moved aside, never deleted. Cannot be changed.")
+                "With existingData: Archive, whether to move the old data back if the restored data fails to boot or to verify. Does not apply to a cancelled restore. Defaults to Automatic. The restored data is moved aside, never deleted. Cannot be changed.")
         @Nullable Rollback rollback,
 
         @JsonPropertyDescription(
-                "By how much the revision is raised, so that no watcher sees it go back. Cannot be changed.")
+                "How much to increase the revision, so that watchers never see it decrease. Cannot be changed.")
         @Default("{}")
         RevisionBump revisionBump,
 
@@ -94,19 +94,20 @@ public record EtcdRestoreSpec(
         ForeignCluster foreignCluster,
 
         @JsonPropertyDescription(
-                "Whether the restored cluster is guarded from a member that lost its volume and would found an empty one in its place. Cannot be changed.")
+                "Whether to prevent a member that loses its volume from bootstrapping an empty cluster after the restore. Cannot be changed.")
         @Default("Auto")
         GuardChoice bootstrapGuard,
 
         @JsonPropertyDescription(
-                "Ends with the report of everything that stands in the way; writes nothing. Cannot be changed.")
+                "Runs only the preflight checks and reports all obstacles; changes nothing. Cannot be changed.")
         @Default("false")
         Boolean dryRun,
 
-        @JsonPropertyDescription("Ends the restore as soon as that is safe. Once true, it stays so.") @Default("false")
+        @JsonPropertyDescription("Stops the restore as soon as that is safe. Cannot be set back to false.")
+        @Default("false")
         Boolean cancel,
 
-        @JsonPropertyDescription("The longest that it may take, from 1m to 24h. Cannot be changed. Example: 30m.")
+        @JsonPropertyDescription("Time limit for the restore, from 1m to 24h. Cannot be changed. Example: 30m.")
         @Default("30m")
         @Size(min = 2, max = 32) @ValidationRule(
                 value =

@@ -2,12 +2,12 @@ package dev.rekindle.api.restore;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** What is done with data that is already there. */
+/** How to handle existing data. */
 public enum ExistingData {
-    /** Nothing: the restore is refused. */
+    /** The restore is refused. */
     @JsonProperty("Refuse")
     REFUSE,
-    /** It is moved aside on its volume, and kept until a person deletes it. */
+    /** The data is moved aside on its volume, and kept until a user deletes it. */
     @JsonProperty("Archive")
     ARCHIVE
 }

@@ -2,12 +2,12 @@ package dev.rekindle.api.restore;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** What is done with a snapshot of another cluster than the target. */
+/** How to handle a snapshot of a different cluster. */
 public enum ForeignCluster {
     /** The restore is refused. */
     @JsonProperty("Refuse")
     REFUSE,
-    /** It is restored all the same. */
+    /** The snapshot is restored anyway. */
     @JsonProperty("Allow")
     ALLOW
 }

@@ -4,10 +4,10 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 
 /** Whether the restored cluster gets a bootstrap guard. */
 public enum GuardChoice {
-    /** Where its owner would start a member without data as a new cluster. */
+    /** If its owner would bootstrap a new cluster from a member without data. */
     @JsonProperty("Auto")
     AUTO,
-    /** Not by this restore. */
+    /** This restore creates no guard. */
     @JsonProperty("Never")
     NEVER
 }

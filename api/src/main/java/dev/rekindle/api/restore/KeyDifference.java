@@ -6,7 +6,10 @@ import dev.rekindle.api.schema.Sentence;
 import io.fabric8.generator.annotation.Min;
 import org.jspecify.annotations.Nullable;
 
-/** By how many keys an etcd differs from the snapshot that replaces it. It names no key: whoever reads an EtcdRestore need not be allowed to read its etcd. */
+/**
+ * Counts the keys that differ between an etcd and the snapshot that replaces it. It names no keys, because readers of
+ * an EtcdRestore may lack access to the etcd.
+ */
 @ApiObject
 public record KeyDifference(
         @JsonPropertyDescription("Keys that were created after the backup, and are lost. Example: 50.")
@@ -19,6 +22,6 @@ public record KeyDifference(
         @Min(0) @Nullable Long reverted,
 
         @JsonPropertyDescription(
-                "The same in one sentence, or why the keys were not counted. Example: revisions written after the backup: 562; keys that are lost: 50, that come back: 500, that get their old value back: 12.")
+                "Summary of the counts, or why the keys were not counted. Example: revisions written after the backup: 562; keys that are lost: 50, that come back: 500, that get their old value back: 12.")
         @Sentence
         @Nullable String message) {}

@@ -7,7 +7,7 @@ public enum ManifestNeed {
     /** Without one, the restore is refused. */
     @JsonProperty("Required")
     REQUIRED,
-    /** For snapshots that another tool has taken; what only a manifest can tell is then not proved. */
+    /** For snapshots taken by other tools. Checks that need a manifest are skipped. */
     @JsonProperty("Optional")
     OPTIONAL
 }

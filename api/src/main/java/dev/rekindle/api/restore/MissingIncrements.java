@@ -2,12 +2,12 @@ package dev.rekindle.api.restore;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** What is done with a full snapshot of etcd-druid after which it has stored events. */
+/** How to handle a full etcd-druid snapshot that has later delta snapshots. */
 public enum MissingIncrements {
-    /** The restore is refused, and says how much would be missing. */
+    /** The restore is refused and reports how much would be missing. */
     @JsonProperty("Refuse")
     REFUSE,
-    /** It is restored without them. */
+    /** The full snapshot is restored without the deltas. */
     @JsonProperty("Allow")
     ALLOW
 }

@@ -12,26 +12,27 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Everything that stands in the way, all at once; the verdict of a dry run is that of the real one. */
+/** The result of all preflight checks. A dry run gets the same result as a real restore. */
 @ApiObject
 public record PreflightReport(
-        @JsonPropertyDescription("When it was looked. Example: 2026-11-27T03:16:01Z.") @Timestamp @Nullable Instant time,
+        @JsonPropertyDescription("Time of the checks. Example: 2026-11-27T03:16:01Z.") @Timestamp @Nullable Instant time,
 
-        @JsonPropertyDescription("Whether nothing stands in the way.") @Required
+        @JsonPropertyDescription("Whether all checks passed.") @Required
         boolean clear,
 
-        @JsonPropertyDescription("What stands in the way; a person or time has to remove each.") @Size(max = 64) List<Obstacle> obstacles,
+        @JsonPropertyDescription("Problems that block the restore. Each needs user action or resolves with time.")
+        @Size(max = 64) List<Obstacle> obstacles,
 
         @JsonPropertyDescription(
-                "What to know beforehand. Example: authentication is on in the snapshot; have a login ready.")
+                "Warnings that do not block the restore. Example: authentication is on in the snapshot; have a login ready.")
         @Size(max = 64) List<@Size(max = 1024) String> warnings,
 
-        @JsonPropertyDescription("What each pod will get.") @Size(max = 16) List<PodRole> roles,
+        @JsonPropertyDescription("Planned role of each pod.") @Size(max = 16) List<PodRole> roles,
 
-        @JsonPropertyDescription("How the init container will get into the pods. Example: Admission.") @Nullable InjectionWay injection,
+        @JsonPropertyDescription("How the init container will be added to the pods. Example: Admission.") @Nullable InjectionWay injection,
 
         @JsonPropertyDescription(
-                "What becomes of the keys of the etcd that is replaced; absent if something stands in the way, or if it does not answer.")
+                "Effect on the keys of the current etcd; absent if the restore is blocked or etcd is unreachable.")
         @Nullable KeyDifference keys) {
 
     public PreflightReport {
@@ -40,7 +41,7 @@ public record PreflightReport(
         roles = Absent.list(roles);
     }
 
-    /** Without what was added later. */
+    /** Creates a report without {@code keys}. */
     public PreflightReport(
             @Nullable Instant time,
             boolean clear,
@@ -51,20 +52,20 @@ public record PreflightReport(
         this(time, clear, obstacles, warnings, roles, injection, null);
     }
 
-    /** One thing that stands in the way. */
+    /** A problem that blocks the restore. */
     @ApiObject
     public record Obstacle(
-            @JsonPropertyDescription("Of the list in docs/reference/reasons.md. Example: TargetNotEmpty.")
+            @JsonPropertyDescription("Reason code; see docs/reference/reasons.md. Example: TargetNotEmpty.")
             @Required
             @Word
             String reason,
 
-            @JsonPropertyDescription("Where it is. Example: PersistentVolumeClaim/etcd-data-prod-0.")
+            @JsonPropertyDescription("The affected object. Example: PersistentVolumeClaim/etcd-data-prod-0.")
             @Sentence
             @Nullable String where,
 
             @JsonPropertyDescription(
-                    "What it is, and what to do. Example: the volume holds data; set existingData: Archive to move it aside.")
+                    "Cause and next step. Example: the volume holds data; set existingData: Archive to move it aside.")
             @Required
             @Sentence
             String message,

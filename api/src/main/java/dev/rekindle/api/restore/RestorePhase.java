@@ -2,39 +2,39 @@ package dev.rekindle.api.restore;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** A summary of the conditions, for a column. */
+/** A summary of the conditions, for {@code kubectl get}. */
 public enum RestorePhase {
-    /** Nobody has looked yet. */
+    /** Not processed yet. */
     @JsonProperty("Pending")
     PENDING,
-    /** Another restore holds the target, or the target is not there yet. */
+    /** Another restore has locked the target, or the target does not exist yet. */
     @JsonProperty("Waiting")
     WAITING,
-    /** It is looked at what stands in the way; nothing has been touched. */
+    /** Preflight checks are running; nothing has been changed. */
     @JsonProperty("Preflight")
     PREFLIGHT,
-    /** The target is locked, and its pods get the snapshot. */
+    /** The target is locked, and its pods are restoring the snapshot. */
     @JsonProperty("Restoring")
     RESTORING,
-    /** etcd is up, and is asked for its hashes. */
+    /** etcd is running, and its hashes are being verified. */
     @JsonProperty("Proving")
     PROVING,
-    /** The old data is moved back. */
+    /** The old data is being moved back. */
     @JsonProperty("RollingBack")
     ROLLING_BACK,
     /** The old data is in service again. */
     @JsonProperty("RolledBack")
     ROLLED_BACK,
-    /** The restored data is proved and in service; after a dry run: nothing stands in the way. */
+    /** The restored data is verified and in service, or a dry run has passed. */
     @JsonProperty("Completed")
     COMPLETED,
-    /** Something stands in the way; nothing was touched. */
+    /** Preflight failed; nothing was changed. */
     @JsonProperty("Refused")
     REFUSED,
-    /** A person ended it. */
+    /** Cancelled by the user. */
     @JsonProperty("Cancelled")
     CANCELLED,
-    /** It ended without success; the message says what state the target is in. */
+    /** The restore failed; the message describes the state of the target. */
     @JsonProperty("Failed")
     FAILED
 }

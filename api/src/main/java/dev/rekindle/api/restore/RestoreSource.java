@@ -16,20 +16,20 @@ import io.fabric8.generator.annotation.ValidationRule;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** Which snapshot: exactly one of {@code backup}, {@code latest} and {@code object}. */
+/** The snapshot to restore: exactly one of {@code backup}, {@code latest} and {@code object}. */
 @ApiObject
 @ValidationRule(
         value = "[has(self.backup), has(self.latest), has(self.object)].filter(given, given).size() == 1",
-        message = "name exactly one of backup, latest and object",
+        message = "set exactly one of backup, latest and object",
         reason = "FieldValueInvalid")
 public record RestoreSource(
         @JsonPropertyDescription("An EtcdBackup.") @Nullable BackupReference backup,
 
-        @JsonPropertyDescription("The newest proved backup of a cluster or schedule.") @Nullable Latest latest,
+        @JsonPropertyDescription("The newest verified backup of a cluster or schedule.") @Nullable Latest latest,
 
-        @JsonPropertyDescription("Any object of a destination, for when all resources are lost.") @Nullable ObjectReference object) {
+        @JsonPropertyDescription("Any object in a destination, for example after all resources were lost.") @Nullable ObjectReference object) {
 
-    /** A resource that knows its object. */
+    /** A reference to an EtcdBackup. */
     @ApiObject
     public record BackupReference(
             @JsonPropertyDescription("Name of an EtcdBackup in this namespace. Example: prod-before-upgrade.")
@@ -38,43 +38,40 @@ public record RestoreSource(
             String name,
 
             @JsonPropertyDescription(
-                    "Take the copy in this destination, one of the backup's status.copies. Left out: the store that the backup was written to. Example: elsewhere.")
+                    "Restores the copy in this destination, which must be in the backup's status.copies. Defaults to the backup's own destination. Example: elsewhere.")
             @DnsName
             @Nullable String from) {}
 
-    /** Which is meant is settled once, when the restore begins, and stands in its status. */
+    /** Selects the newest backup. It is resolved once, when the restore starts, and recorded in the status. */
     @ApiObject
     @ValidationRule(
             value = "has(self.schedule) != has(self.cluster)",
-            message = "name exactly one of schedule and cluster",
+            message = "set exactly one of schedule and cluster",
             reason = "FieldValueInvalid")
     @ValidationRule(
             value = "!has(self.schedule) || !has(self.destination)",
-            message = "destination belongs to cluster; a schedule has one of its own",
+            message = "destination can only be set with cluster; a schedule has its own",
             reason = "FieldValueInvalid",
             fieldPath = ".destination")
     public record Latest(
             @JsonPropertyDescription("Name of an EtcdBackupSchedule. Example: prod-hourly.") @DnsName @Nullable String schedule,
 
-            @JsonPropertyDescription("What the etcd is called, as its backups have it. Example: prod.")
-            @DnsLabel
-            @Nullable String cluster,
+            @JsonPropertyDescription("Name of the etcd, as recorded in its backups. Example: prod.") @DnsLabel @Nullable String cluster,
 
-            @JsonPropertyDescription(
-                    "Look into this destination's catalogue in place of the EtcdBackups, which may be lost.")
+            @JsonPropertyDescription("Searches this destination instead of the EtcdBackups, which may be lost.")
             @Nullable DestinationReference destination,
 
             @JsonPropertyDescription(
-                    "The newest that was complete before this moment, such as that of an accident. Example: 2026-11-27T03:00:00Z.")
+                    "Considers only backups completed before this time, such as the time of an incident. Example: 2026-11-27T03:00:00Z.")
             @Timestamp
             @Nullable Instant before,
 
             @JsonPropertyDescription(
-                    "The namespace in which the etcd was backed up, for a clone or after a rename. You need the verb restore on the EtcdBackups of that namespace, and foreignCluster: Allow. Left out: this one. Example: shop.")
+                    "Namespace in which the etcd was backed up, for a clone or after a rename. Requires the restore verb on that namespace's EtcdBackups, and foreignCluster: Allow. Defaults to this namespace. Example: shop.")
             @DnsLabel
             @Nullable String namespace) {
 
-        /** In the namespace of the restore. */
+        /** Selects a backup in the namespace of the restore. */
         public Latest(
                 @Nullable String schedule,
                 @Nullable String cluster,
@@ -84,14 +81,14 @@ public record RestoreSource(
         }
     }
 
-    /** An object by its key. */
+    /** A reference to a stored object. */
     @ApiObject
     public record ObjectReference(
-            @JsonPropertyDescription("Where it is.") @Required
+            @JsonPropertyDescription("Destination that contains the object.") @Required
             DestinationReference destination,
 
             @JsonPropertyDescription(
-                    "Its key, below the destination's prefix. Example: team-a/prod/nightly-20261127T031600Z.db.")
+                    "Object key, relative to the destination's prefix. Example: team-a/prod/nightly-20261127T031600Z.db.")
             @Required
             @Pattern(Formats.OBJECT_KEY) @Size(min = 1, max = 1024) @ValidationRule(
                     value = "!self.split('/').exists(segment, segment == '..' || segment == '.')",
@@ -100,25 +97,24 @@ public record RestoreSource(
             String key,
 
             @JsonPropertyDescription(
-                    "Exactly this version or generation; left out, the one that the manifest names. Example: 1764213432000000.")
+                    "Exact version or generation. Defaults to the one in the manifest. Example: 1764213432000000.")
             @Size(min = 1, max = 1024) @Nullable String version,
 
             @JsonPropertyDescription(
-                    "The digest of the object as you know it from elsewhere; another one is refused. Example: 9f3c5a0e0d5c3c1b7f0c1a2b3c4d5e6f708192a3b4c5d6e7f8091a2b3c4d5e6f.")
+                    "Expected SHA-256 of the object, from an independent source. A mismatch is refused. Example: 9f3c5a0e0d5c3c1b7f0c1a2b3c4d5e6f708192a3b4c5d6e7f8091a2b3c4d5e6f.")
             @Pattern(Formats.SHA_256) @Size(min = 64, max = 64) @Nullable String sha256,
 
             @JsonPropertyDescription(
-                    "Whether the object needs a manifest beside it. Optional is for what another tool has stored; gzip, zlib and zip with one file are unpacked.")
+                    "Whether the object needs a manifest. Use Optional for snapshots from other tools; gzip, zlib and single-file zip are unpacked.")
             @Default("Required")
             ManifestNeed manifest,
 
             @JsonPropertyDescription(
-                    "Of an object without a manifest, whether it needs the SHA-256 that etcd puts at the end of a snapshot. Skip is for the db file of a stopped member.")
+                    "Whether an object without a manifest needs the SHA-256 that etcd appends to a snapshot. Use Skip for the db file of a stopped member.")
             @Default("Required")
             HashCheck hashCheck,
 
-            @JsonPropertyDescription(
-                    "Whether a full snapshot of etcd-druid is restored without the events that it has stored afterwards.")
+            @JsonPropertyDescription("Whether to restore a full etcd-druid snapshot without its later delta snapshots.")
             @Default("Refuse")
             MissingIncrements missingIncrements) {
         public ObjectReference {
@@ -127,7 +123,7 @@ public record RestoreSource(
             missingIncrements = Absent.or(missingIncrements, MissingIncrements.REFUSE);
         }
 
-        /** Without what was added later. */
+        /** Creates a reference with the default {@code hashCheck} and {@code missingIncrements}. */
         public ObjectReference(
                 DestinationReference destination,
                 String key,

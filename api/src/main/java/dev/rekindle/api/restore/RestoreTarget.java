@@ -16,22 +16,22 @@ import io.fabric8.generator.annotation.ValidationRule;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Into which etcd: exactly one of {@code etcdCluster}, {@code statefulSet} and {@code owner}. */
+/** The etcd to restore into: exactly one of {@code etcdCluster}, {@code statefulSet} and {@code owner}. */
 @ApiObject
 @ValidationRule(
         value = "[has(self.etcdCluster), has(self.statefulSet), has(self.owner)].filter(given, given).size() == 1",
-        message = "name exactly one of etcdCluster, statefulSet and owner",
+        message = "set exactly one of etcdCluster, statefulSet and owner",
         reason = "FieldValueInvalid")
 @ValidationRule(
         value = "!has(self.owner) || has(self.roles)",
-        message = "an owner that Rekindle does not know needs roles: who restores, and who joins",
+        message = "a custom owner needs roles, to define which pods restore and which join",
         reason = "FieldValueRequired",
         fieldPath = ".roles")
 @ValidationRule(
         value =
                 "!has(self.roles) || self.roles.all(one, one.role == 'Member') || (self.roles.exists_one(one, one.role == 'Seed') && !self.roles.exists(one, one.role == 'Member'))",
         message =
-                "roles are either all Member, or exactly one Seed and the others Joiner; any other mix would not be one cluster",
+                "roles must be either all Member, or exactly one Seed and the others Joiner; any other mix would not form one cluster",
         reason = "FieldValueInvalid",
         fieldPath = ".roles")
 public record RestoreTarget(
@@ -41,69 +41,70 @@ public record RestoreTarget(
 
         @JsonPropertyDescription("Pods of any other owner.") @Nullable OwnerTarget owner,
 
-        @JsonPropertyDescription("What each pod gets. Left out, it is settled by how the owner grows its clusters.")
+        @JsonPropertyDescription("Role of each pod. By default, roles follow from how the owner scales its clusters.")
         @Size(min = 1, max = 15) List<PodRole> roles,
 
         @JsonPropertyDescription(
-                "TLS towards the restored etcd, to prove it. Left out, it is found in what the pods show.")
+                "TLS settings for verifying the restored etcd. By default they are detected from the pods.")
         @Nullable EtcdTls tls,
 
-        @JsonPropertyDescription("A login for the restored etcd, where the snapshot has authentication on.") @Nullable EtcdAuth auth) {
+        @JsonPropertyDescription("Credentials for the restored etcd, if authentication is enabled in the snapshot.")
+        @Nullable EtcdAuth auth) {
 
     public RestoreTarget {
         roles = Absent.list(roles);
     }
 
-    /** A cluster of the upstream operator. */
+    /** An EtcdCluster of etcd-operator. */
     @ApiObject
     @ValidationRule(
             value = "has(self.template) == (self.mode == 'Created')",
-            message = "template belongs to mode: Created, which needs it",
+            message = "template must be set if and only if mode is Created",
             reason = "FieldValueInvalid",
             fieldPath = ".template")
     public record EtcdClusterTarget(
-            @JsonPropertyDescription("Its name, in the namespace of this object. Example: prod.") @Required @DnsLabel
+            @JsonPropertyDescription("Name of the object in this namespace. Example: prod.") @Required @DnsLabel
             String name,
 
             @JsonPropertyDescription(
-                    "Existing restores in place, Awaited waits until somebody creates the cluster, Created makes it from the template.")
+                    "Existing restores in place, Awaited waits for the cluster to be created, Created creates it from the template.")
             @Default("Existing")
             TargetMode mode,
 
-            @JsonPropertyDescription("What to create.") @Nullable EtcdClusterTemplate template) {
+            @JsonPropertyDescription("The EtcdCluster to create.") @Nullable EtcdClusterTemplate template) {
         public EtcdClusterTarget {
             mode = Absent.or(mode, TargetMode.EXISTING);
         }
     }
 
-    /** Any StatefulSet of etcd. */
+    /** A StatefulSet that runs etcd. */
     @ApiObject
     public record StatefulSetTarget(
-            @JsonPropertyDescription("Its name, in the namespace of this object. Example: etcd.") @Required @DnsName
+            @JsonPropertyDescription("Name of the StatefulSet in this namespace. Example: etcd.") @Required @DnsName
             String name,
 
-            @JsonPropertyDescription("The container that etcd runs in. Example: etcd.") @Default("etcd") @DnsLabel
+            @JsonPropertyDescription("Name of the etcd container. Example: etcd.") @Default("etcd") @DnsLabel
             String container) {
         public StatefulSetTarget {
             container = Absent.or(container, "etcd");
         }
     }
 
-    /** Whoever owns the pods; they are those that roles names. */
+    /** Any other owner of pods. {@code roles} lists the pods. */
     @ApiObject
     public record OwnerTarget(
             @JsonPropertyDescription("Group and version of the owner. Example: etcd.example.com/v1.")
             @Required
             @Pattern(Formats.API_VERSION) @Size(min = 2, max = 253) String apiVersion,
 
-            @JsonPropertyDescription("Its kind. Example: EtcdCluster.")
+            @JsonPropertyDescription("Kind of the owner. Example: EtcdCluster.")
             @Required
             @Pattern(Formats.KIND) @Size(min = 1, max = 63) String kind,
 
-            @JsonPropertyDescription("Its name, in the namespace of this object. Example: prod.") @Required @DnsName
+            @JsonPropertyDescription("Name of the object in this namespace. Example: prod.") @Required @DnsName
             String name,
 
-            @JsonPropertyDescription("The container that etcd runs in. Example: etcd.") @Default("etcd") @DnsLabel
+            @JsonPropertyDescription("Name of the etcd container. Example: etcd.") @Default("etcd") @DnsLabel
             String container) {
         public OwnerTarget {
             container = Absent.or(container, "etcd");

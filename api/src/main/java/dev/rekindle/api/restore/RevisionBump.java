@@ -10,34 +10,35 @@ import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.ValidationRule;
 import org.jspecify.annotations.Nullable;
 
-/** By how much the revision is raised, so that no watcher sees it go back. */
+/** How much to increase the revision, so that watchers never see it decrease. */
 @ApiObject
 @ValidationRule(
         value = "has(self.amount) == (self.mode == 'Fixed')",
-        message = "amount belongs to mode: Fixed, which needs it",
+        message = "amount must be set if and only if mode is Fixed",
         reason = "FieldValueInvalid",
         fieldPath = ".amount")
 public record RevisionBump(
         @JsonPropertyDescription(
-                "Auto: past the highest revision that was ever seen of this cluster, or by 1,000,000,000. Fixed: by the amount. None: not at all; clients that watch must then be restarted.")
+                "Auto: past the highest revision observed for this cluster, or by 1,000,000,000. Fixed: by amount. None: no bump; watching clients must then be restarted.")
         @Default("Auto")
         Mode mode,
 
-        @JsonPropertyDescription("For mode: Fixed. Example: 1000000000.") @Min(1) @Max(1_000_000_000_000_000d) @Nullable Long amount) {
+        @JsonPropertyDescription("Amount to add, for mode: Fixed. Example: 1000000000.")
+        @Min(1) @Max(1_000_000_000_000_000d) @Nullable Long amount) {
 
     public RevisionBump {
         mode = Absent.or(mode, Mode.AUTO);
     }
 
-    /** How it is sized. */
+    /** How the amount is chosen. */
     public enum Mode {
-        /** By what was seen. */
+        /** From the observed revisions. */
         @JsonProperty("Auto")
         AUTO,
-        /** By a person. */
+        /** By the user. */
         @JsonProperty("Fixed")
         FIXED,
-        /** It is not raised. */
+        /** The revision is not increased. */
         @JsonProperty("None")
         NONE
     }

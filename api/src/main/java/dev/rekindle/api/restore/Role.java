@@ -2,12 +2,12 @@ package dev.rekindle.api.restore;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** What a pod gets, by how the owner of its cluster makes it grow. */
+/** A pod's role in a restore, which depends on how its owner scales the cluster. */
 public enum Role {
-    /** Restores a cluster of one: the member that an operator starts first. */
+    /** Restores a single-member cluster. Used for the member that an operator starts first. */
     @JsonProperty("Seed")
     SEED,
-    /** Restores with the whole initial cluster: every pod of a static set. */
+    /** Restores with the full initial cluster. Used for every pod of a static cluster. */
     @JsonProperty("Member")
     MEMBER,
     /** Moves old data aside and starts empty: the other members of an operator's cluster. */

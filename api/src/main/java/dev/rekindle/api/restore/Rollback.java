@@ -2,12 +2,12 @@ package dev.rekindle.api.restore;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** What is done where the restored data does not boot. */
+/** What happens if the restored data does not boot. */
 public enum Rollback {
     /** The old data is moved back. */
     @JsonProperty("Automatic")
     AUTOMATIC,
-    /** Everything is left as it is, for a person to look at. */
+    /** Everything is left in place for inspection. */
     @JsonProperty("Never")
     NEVER
 }

@@ -2,15 +2,15 @@ package dev.rekindle.api.restore;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** How the target comes to be. */
+/** How the target is created. */
 public enum TargetMode {
-    /** It is there. */
+    /** It already exists. */
     @JsonProperty("Existing")
     EXISTING,
-    /** Somebody will create it, and the restore waits. */
+    /** The restore waits for someone else to create it. */
     @JsonProperty("Awaited")
     AWAITED,
-    /** We create it from the template. */
+    /** Rekindle creates it from the template. */
     @JsonProperty("Created")
     CREATED
 }

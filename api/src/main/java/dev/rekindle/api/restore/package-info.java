@@ -1,4 +1,4 @@
-/** {@code EtcdRestore}: one return of one snapshot into one etcd, and all that stood in its way. */
+/** {@code EtcdRestore}: restores one snapshot into an etcd cluster, after preflight checks. */
 @NullMarked
 package dev.rekindle.api.restore;
 

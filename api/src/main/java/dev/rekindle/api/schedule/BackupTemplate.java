@@ -21,24 +21,24 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What every EtcdBackup of a schedule is asked for.
+ * The template for a schedule's EtcdBackups.
  *
- * @param timeout as {@link dev.rekindle.api.schema.DurationText} reads it
+ * @param timeout parsed by {@link dev.rekindle.api.schema.DurationText}
  */
 @ApiObject
 @ValidationRule(
         value = "!has(self.labels) || self.labels.all(key, !key.startsWith('rekindle.dev/'))",
-        message = "labels that begin with rekindle.dev/ are written by Rekindle alone",
+        message = "labels with the prefix rekindle.dev/ are reserved for Rekindle",
         reason = "FieldValueForbidden",
         fieldPath = ".labels")
 @ValidationRule(
         value = "!has(self.annotations) || self.annotations.all(key, !key.startsWith('rekindle.dev/'))",
-        message = "annotations that begin with rekindle.dev/ are written by Rekindle alone",
+        message = "annotations with the prefix rekindle.dev/ are reserved for Rekindle",
         reason = "FieldValueForbidden",
         fieldPath = ".annotations")
 @ValidationRule(
         value = "!has(self.copies) || !(self.destination.name in self.copies)",
-        message = "a copy lies in another destination than the backup itself; leave destination.name out of copies",
+        message = "copies must not include the backup's own destination; remove destination.name from copies",
         reason = "FieldValueInvalid",
         fieldPath = ".copies")
 public record BackupTemplate(
@@ -46,36 +46,37 @@ public record BackupTemplate(
 
         @JsonPropertyDescription("Annotations of each EtcdBackup. Example: example.com/owner: team-a.") @Nullable Map<String, @Size(max = 4096) String> annotations,
 
-        @JsonPropertyDescription("Which etcd.") @Required BackupSource source,
+        @JsonPropertyDescription("The etcd to back up.") @Required
+        BackupSource source,
 
-        @JsonPropertyDescription("In which destination they are stored.") @Required
+        @JsonPropertyDescription("Where to store the backups.") @Required
         DestinationReference destination,
 
         @JsonPropertyDescription(
-                "Names of further destinations, up to four, each of which is given a proved copy of every backup. Example: elsewhere.")
+                "Up to four additional destinations. Each receives a verified copy of every backup. Example: elsewhere.")
         @Size(max = 4) List<@Pattern(Formats.DNS_NAME) @Size(min = 1, max = 253) String> copies,
 
         @JsonPropertyDescription(
-                "Whether the stored object stays when a person deletes an EtcdBackup of this schedule, or its namespace. What retention removes, it removes with its object in either case.")
+                "Whether the stored object is kept when a user deletes an EtcdBackup or its namespace. Retention always deletes the object.")
         @Default("Retain")
         DeletionPolicy deletionPolicy,
 
         @JsonPropertyDescription(
-                "Whether every member's hash is compared with the snapshot's. Skip is for clusters where reading every database is too much.")
+                "Whether to compare every member's hash with the snapshot's. Use Skip if reading every member's database is too expensive.")
         @Default("Compare")
         MemberComparison memberComparison,
 
         @JsonPropertyDescription(
-                "Where the work is done. Job is for large fleets: a pod for each attempt, so that as many run as the cluster has room for. Its resources and its place are the destination's to say.")
+                "Where the backup runs. Job uses a pod for each attempt, so large fleets scale with the cluster's capacity. The destination configures the pod's resources and placement.")
         @Default("InProcess")
         Execution execution,
 
-        @JsonPropertyDescription("How often each is tried in all. What cannot heal ends the first attempt. Example: 3.")
+        @JsonPropertyDescription(
+                "Maximum number of attempts for a backup. Permanent errors are not retried. Example: 3.")
         @Default("3")
         @Min(1) @Max(10) Integer maxAttempts,
 
-        @JsonPropertyDescription(
-                "The longest that all attempts of one may take together, from 1m to 24h. Example: 1h30m.")
+        @JsonPropertyDescription("Time limit for all attempts of a backup, from 1m to 24h. Example: 1h30m.")
         @Default("1h")
         @Size(min = 2, max = 32) @ValidationRule(
                 value =

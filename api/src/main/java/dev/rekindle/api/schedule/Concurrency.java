@@ -2,12 +2,15 @@ package dev.rekindle.api.schedule;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** What happens when a backup is due while an earlier one still runs. To end the earlier one is no choice: where backups take longer than their interval there would never be one. */
+/**
+ * What happens when a backup is due while an earlier one is running. Replacing the earlier one is not offered: backups
+ * that take longer than their interval would never complete.
+ */
 public enum Concurrency {
-    /** It waits for the earlier one; of several that wait, only the newest is taken. */
+    /** It waits. If several are waiting, only the newest is taken. */
     @JsonProperty("Forbid")
     FORBID,
-    /** It is taken beside the earlier one. */
+    /** Both run concurrently. */
     @JsonProperty("Allow")
     ALLOW
 }

@@ -11,17 +11,17 @@ import io.fabric8.kubernetes.model.annotation.ShortNames;
 import io.fabric8.kubernetes.model.annotation.Version;
 import org.jspecify.annotations.Nullable;
 
-/** Takes backups of one etcd again and again, and removes those that are not wanted any more. */
+/** Backs up one etcd periodically, and deletes backups that are past retention. */
 @Group("rekindle.dev")
 @Version("v1alpha1")
 @ShortNames("ebs")
 @Categories("rekindle")
 @ValidationRule(
         value = "self.metadata.name.size() <= 48",
-        message = "a name has up to 48 characters, since the time is added to it for the name of each backup",
+        message = "the name must have at most 48 characters, because backup names append a timestamp to it",
         reason = "FieldValueInvalid")
 @JsonClassDescription(
-        "EtcdBackupSchedule takes backups of one etcd at set times, and removes those that its retention does not keep. Deleting it keeps its backups.")
+        "EtcdBackupSchedule backs up one etcd periodically, and deletes backups that are past retention. Deleting the schedule keeps its backups.")
 @AdditionalPrinterColumn(name = "Schedule", jsonPath = ".spec.schedule", type = AdditionalPrinterColumn.Type.STRING)
 @AdditionalPrinterColumn(name = "Suspended", jsonPath = ".spec.suspend", type = AdditionalPrinterColumn.Type.BOOLEAN)
 @AdditionalPrinterColumn(

@@ -7,11 +7,13 @@ import dev.rekindle.api.schema.Timestamp;
 import io.fabric8.generator.annotation.Required;
 import java.time.Instant;
 
-/** A time at which a backup was due and none was taken. */
+/** A scheduled run that was not started. */
 @ApiObject
 public record MissedRun(
-        @JsonPropertyDescription("When it was due. Example: 2026-11-27T03:00:00Z.") @Required @Timestamp
+        @JsonPropertyDescription("Scheduled time. Example: 2026-11-27T03:00:00Z.") @Required @Timestamp
         Instant scheduledTime,
 
-        @JsonPropertyDescription("Why there is none. Example: a newer one was taken in its place.") @Required @Sentence
+        @JsonPropertyDescription("Why the run was missed. Example: it could not start within spec.startingDeadline.")
+        @Required
+        @Sentence
         String message) {}

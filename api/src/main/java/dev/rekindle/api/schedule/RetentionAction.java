@@ -2,18 +2,18 @@ package dev.rekindle.api.schedule;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** What is to happen with one backup. */
+/** The retention decision for one backup. */
 public enum RetentionAction {
-    /** It stays because it is wanted. */
+    /** The backup is within retention. */
     @JsonProperty("Keep")
     KEEP,
-    /** Nobody wants it, or nobody can tell, and it stays for now. */
+    /** The backup is past retention or cannot be assessed, but is kept for now. */
     @JsonProperty("Hold")
     HOLD,
-    /** It goes after the next backup, if it is unwanted then, too. */
+    /** The backup is deleted after the next backup, if it is still past retention. */
     @JsonProperty("Candidate")
     CANDIDATE,
-    /** It goes now, with its object. */
+    /** The backup and its object are deleted now. */
     @JsonProperty("Delete")
     DELETE
 }

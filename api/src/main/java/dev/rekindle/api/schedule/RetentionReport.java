@@ -14,19 +14,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last plan of a schedule's retention. It is written before anything goes.
+ * A schedule's latest retention plan, which is written before anything is deleted.
  *
- * @param decisions what goes first, the oldest before; then the others, newest first; 200 at most
+ * @param decisions at most 200: deletions, oldest first, then the others, newest first
  */
 @ApiObject
 public record RetentionReport(
-        @JsonPropertyDescription("When the plan was made. Example: 2026-11-27T03:01:14Z.") @Required @Timestamp
+        @JsonPropertyDescription("Time when the plan was computed. Example: 2026-11-27T03:01:14Z.") @Required @Timestamp
         Instant plannedTime,
 
-        @JsonPropertyDescription("The metadata.generation of which it was made. Example: 2.") @Min(0) @Nullable Long observedGeneration,
+        @JsonPropertyDescription("The metadata.generation that the plan is based on. Example: 2.") @Min(0) @Nullable Long observedGeneration,
 
         @JsonPropertyDescription(
-                "The newest verified backup, on which it relies. Example: prod-nightly-20261127030000.")
+                "The newest verified backup, on which the plan relies. Example: prod-nightly-20261127030000.")
         @Word
         @Nullable String after,
 
@@ -35,16 +35,16 @@ public record RetentionReport(
         @Sentence
         @Nullable String message,
 
-        @JsonPropertyDescription("What is to happen with each backup, and why; 200 of them at most.") @Size(max = 200) List<Decided> decisions,
+        @JsonPropertyDescription("Decision and reason for each backup, at most 200.") @Size(max = 200) List<Decided> decisions,
 
         @JsonPropertyDescription(
-                "What a person should know of the whole. Example: the rules keep 120 bytes, more than maxTotalSize (100): keep fewer, or allow more.")
+                "Warnings about the plan as a whole. Example: the rules keep 120 bytes, more than maxTotalSize (100): keep fewer, or allow more.")
         @Size(max = 32) List<@Size(max = 4096) String> notes,
 
-        @JsonPropertyDescription("When the plan was carried out. Example: 2026-11-27T03:01:15Z.") @Timestamp @Nullable Instant actedTime,
+        @JsonPropertyDescription("Time when the plan was executed. Example: 2026-11-27T03:01:15Z.") @Timestamp @Nullable Instant actedTime,
 
         @JsonPropertyDescription(
-                "How many backups retention has removed since this schedule was created. Example: 120.")
+                "Number of backups that retention has deleted since the schedule was created. Example: 120.")
         @Min(0) @Nullable Long removed) {
 
     public RetentionReport {
@@ -52,16 +52,16 @@ public record RetentionReport(
         notes = Absent.list(notes);
     }
 
-    /** What is to happen with one backup. */
+    /** The retention decision for one backup. */
     @ApiObject
     public record Decided(
-            @JsonPropertyDescription("The EtcdBackup. Example: prod-nightly-20261112030000.") @Required @Word
+            @JsonPropertyDescription("Name of the EtcdBackup. Example: prod-nightly-20261112030000.") @Required @Word
             String backup,
 
-            @JsonPropertyDescription("What is to happen.") @Required
+            @JsonPropertyDescription("The planned action.") @Required
             RetentionAction action,
 
-            @JsonPropertyDescription("Why. Example: one of the last 7.") @Required @Sentence
+            @JsonPropertyDescription("Reason for the action. Example: one of the last 7.") @Required @Sentence
             String reason) {
         public Decided {
             action = Absent.or(action, RetentionAction.KEEP);

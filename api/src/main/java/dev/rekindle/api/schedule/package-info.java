@@ -1,4 +1,4 @@
-/** {@code EtcdBackupSchedule}: backups that take themselves, and clean up after themselves. */
+/** {@code EtcdBackupSchedule}: periodic backups with retention. */
 @NullMarked
 package dev.rekindle.api.schedule;
 

@@ -6,25 +6,25 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a field that was left out means, as the API server fills it in; for objects that have not been there. Also for values that only a later release knows, which
+ * Applies the CRD defaults to objects that did not come from the API server, and to values of a later release, which
  * are read as absent.
  */
 public final class Absent {
     private Absent() {}
 
-    /** The value, or what it is by default. */
+    /** Returns the value, or the default if it is null. */
     public static <T> T or(@Nullable T value, T usual) {
         return value == null ? usual : value;
     }
 
-    /** The list, empty where it was left out, and without items that a later release has written and this one cannot read. */
+    /** Returns the list without unreadable items of a later release, or an empty list if it is null. */
     public static <T> List<T> list(@Nullable List<T> values) {
         return values == null
                 ? List.of()
                 : values.stream().filter(Objects::nonNull).toList();
     }
 
-    /** The same without items that lack this part. The definition requires it, so they could not be written again. */
+    /** Also drops items that lack a required part, because the API server would reject them on the next write. */
     public static <T> List<T> list(@Nullable List<T> values, Function<T, @Nullable Object> part) {
         return list(values).stream().filter(item -> part.apply(item) != null).toList();
     }

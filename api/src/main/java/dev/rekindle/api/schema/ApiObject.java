@@ -9,7 +9,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** A part of a resource: what is absent is not written, and fields that a later version adds are passed over. */
+/** Marks a part of a resource: empty fields are not written, and unknown fields are ignored. */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Durations as Kubernetes writes them, {@code 90s}, {@code 1h30m}, {@code 1.5h}, and whole days: {@code 30d}. */
+/** Parses Kubernetes durations ({@code 90s}, {@code 1h30m}, {@code 1.5h}) and whole days ({@code 30d}). */
 public final class DurationText {
     private static final Pattern DAYS = Pattern.compile("([0-9]{1,4})d");
     private static final Pattern WHOLE = Pattern.compile("(?:[0-9]+(?:\\.[0-9]+)?(?:ms|s|m|h))+");
@@ -15,7 +15,7 @@ public final class DurationText {
 
     private DurationText() {}
 
-    /** Reads days, or hours, minutes, seconds and milliseconds. Throws {@link IllegalArgumentException} that shows the text and the form expected. */
+    /** Parses a duration. Throws {@link IllegalArgumentException} with the text and the expected format. */
     public static Duration parse(String text) {
         Matcher days = DAYS.matcher(text);
         if (days.matches()) {

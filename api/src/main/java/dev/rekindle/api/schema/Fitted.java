@@ -10,8 +10,8 @@ import io.fabric8.generator.annotation.Size;
 import java.io.IOException;
 
 /**
- * Writes a text no longer than its definition takes. What a status repeats of others, such as the name of an etcd, may be of any length, and one field that is
- * too long has the API server refuse the whole status.
+ * Truncates a string to its maximum length in the CRD. A status may quote external text of any length, and one
+ * oversized field makes the API server reject the whole status.
  */
 final class Fitted extends StdScalarSerializer<String> implements ContextualSerializer {
     private static final long serialVersionUID = 1L;
@@ -19,7 +19,7 @@ final class Fitted extends StdScalarSerializer<String> implements ContextualSeri
 
     private final int longest;
 
-    /** For Jackson, which then asks for the one of each field. */
+    /** Used by Jackson, which then calls {@link #createContextual} for each field. */
     Fitted() {
         this(Integer.MAX_VALUE);
     }

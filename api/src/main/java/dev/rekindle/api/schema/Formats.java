@@ -3,8 +3,8 @@ package dev.rekindle.api.schema;
 import java.util.Map;
 
 /**
- * What texts must look like, as regular expressions. A definition holds them as rules of CEL with a message for people, since the API server
- * shows no more of a {@code pattern} than itself.
+ * Regular expressions for string fields. The CRDs contain them as CEL rules with readable messages, because the API
+ * server reports a failed {@code pattern} only by quoting it.
  */
 public final class Formats {
     /** RFC 1123 label. */
@@ -13,50 +13,50 @@ public final class Formats {
     /** RFC 1123 subdomain. */
     public static final String DNS_NAME = "^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$";
 
-    /** Scheme, host and port alone. */
+    /** An etcd URL: only scheme, host and port. */
     public static final String ETCD_URL = "^https?://([A-Za-z0-9._-]+|[[][0-9A-Fa-f:.]+[]])(:[0-9]{1,5})?$";
 
-    /** The same, of a store. */
+    /** A store URL: only scheme, host and port. */
     public static final String ENDPOINT = "^https?://([A-Za-z0-9._-]+|[[][0-9A-Fa-f:.]+[]])(:[0-9]{1,5})?/?$";
 
-    /** A proxy without a login. */
+    /** A proxy URL without credentials. */
     public static final String PROXY = "^http://([A-Za-z0-9.-]+|[[][0-9A-Fa-f:.]+[]]):[0-9]{1,5}$";
 
-    /** Path segments, none of them empty, without control characters and backslashes; that none is {@code ..} is a rule of its own. */
+    /** Non-empty path segments without control characters and backslashes. A separate rule rejects {@code ..}. */
     public static final String OBJECT_KEY = "^[^/\\x00-\\x1f\\x7f-\\x{9f}\\\\]+(/[^/\\x00-\\x1f\\x7f-\\x{9f}\\\\]+)*$";
 
-    /** The same, ending in a slash. */
+    /** An object key that ends in a slash. */
     public static final String OBJECT_PREFIX = "^([^/\\x00-\\x1f\\x7f-\\x{9f}\\\\]+/)+$";
 
-    /** The widest rule of any S3 store; an access point's ARN has ':' and '/'. */
+    /** The most permissive bucket name of any S3 store. An access point ARN contains ':' and '/'. */
     public static final String S3_BUCKET = "^[A-Za-z0-9][A-Za-z0-9._:/-]{1,253}$";
 
-    /** Google's rule. */
+    /** A Google Cloud Storage bucket name. */
     public static final String GCS_BUCKET = "^[a-z0-9][a-z0-9._-]{1,220}[a-z0-9]$";
 
-    /** Such as {@code eu-west-1}. */
+    /** A region, such as {@code eu-west-1}. */
     public static final String REGION = "^[A-Za-z0-9-]{1,63}$";
 
     /** An upper-case word. */
     public static final String STORAGE_CLASS = "^[A-Z0-9_]+$";
 
-    /** A role of Amazon's, in any of its partitions. */
+    /** An IAM role in any AWS partition. */
     public static final String ROLE_ARN = "^arn:aws[a-z-]*:iam::[0-9]{12}:role/[A-Za-z0-9+=,.@_/-]+$";
 
-    /** A key of Cloud KMS. */
+    /** A Cloud KMS key. */
     public static final String GOOGLE_KEY = "^projects/[^/]+/locations/[^/]+/keyRings/[^/]+/cryptoKeys/[^/]+$";
 
-    /** A project of Google's. */
+    /** A Google Cloud project ID. */
     public static final String GOOGLE_PROJECT = "^[a-z][a-z0-9:.-]{4,61}[a-z0-9]$";
 
-    /** Names a label or a taint, with its prefix if it has one. */
+    /** A label or taint key, with an optional prefix. */
     public static final String LABEL_KEY =
             "^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$";
 
-    /** What a label or a taint says. */
+    /** A label or taint value. */
     public static final String LABEL_VALUE = "^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$";
 
-    /** Names a key in a Secret or ConfigMap. */
+    /** A key in a Secret or ConfigMap. */
     public static final String DATA_KEY = "^[-._a-zA-Z0-9]+$";
 
     /** Certificates in PEM. */
@@ -71,40 +71,40 @@ public final class Formats {
     /** A SHA-256, 64 hex digits. */
     public static final String SHA_256 = "^[0-9a-f]{64}$";
 
-    /** A group and a version of Kubernetes. */
+    /** A Kubernetes API group and version. */
     public static final String API_VERSION = "^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?v[0-9]+((alpha|beta)[0-9]+)?$";
 
-    /** A kind of Kubernetes. */
+    /** A Kubernetes kind. */
     public static final String KIND = "^[A-Z][A-Za-z0-9]*$";
 
-    /** Printable ASCII that is a host name. */
+    /** An ASCII host name. */
     public static final String SERVER_NAME = "^[A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?$";
 
-    /** The fresh token of a restore. */
+    /** The unique token of a restore. */
     public static final String TOKEN = "^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$";
 
-    /** What {@code --initial-cluster} of etcd takes. */
+    /** The value of etcd's {@code --initial-cluster}. */
     public static final String INITIAL_CLUSTER = "^[^=,\\s]+=https?://[^=,\\s]+(,[^=,\\s]+=https?://[^=,\\s]+)*$";
 
-    /** When backups are due: five fields, a word for them, or an interval; perhaps with a time zone before them. */
+    /** A cron expression: five fields, a macro or an interval, with an optional time zone prefix. */
     public static final String CRON = "^((CRON_)?TZ=[A-Za-z0-9_+/:-]+ +)?"
             + "(@(yearly|annually|monthly|weekly|daily|midnight|hourly)|@every +([0-9]+([.][0-9]+)?(ms|s|m|h|d|w))+"
             + "|[0-9A-Za-z*/,?-]+( [0-9A-Za-z*/,?-]+){4})$";
 
-    /** The five fields, where {@code H} stands for a minute or an hour that is different for each etcd. */
+    /** Five cron fields, in which {@code H} is a minute or hour that differs for each etcd. */
     public static final String SPREAD_CRON = "^(H|[0-9*/,-]+) (H|[0-9*/,-]+)( ([0-9*/,-]|[A-Za-z]{3})+){3}$";
 
-    /** Names a time zone of the IANA list. */
+    /** An IANA time zone name. */
     public static final String TIME_ZONE = "^[A-Za-z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+)*$";
 
-    /** An amount of CPU, in cores or thousandths of them. */
+    /** An amount of CPU, in cores or millicores. */
     public static final String CPU = "^([1-9][0-9]{0,3}|[1-9][0-9]{0,6}m)$";
 
-    /** What {@link SizeText} reads: 1 byte up to an exabyte. */
+    /** A size for {@link SizeText}, from 1 byte to an exabyte. */
     public static final String SIZE =
             "^([1-9][0-9]{0,14}(k|Ki)?|[1-9][0-9]{0,11}(M|Mi)|[1-9][0-9]{0,8}(G|Gi)|[1-9][0-9]{0,5}(T|Ti))$";
 
-    /** What a text of each format is, for the end of a sentence that begins "must be". */
+    /** A description of each format, which completes a message that starts with "must be". */
     public static final Map<String, String> MEANINGS = Map.ofEntries(
             Map.entry(
                     DNS_LABEL,
@@ -113,7 +113,7 @@ public final class Formats {
             Map.entry(ETCD_URL, "http:// or https://, a host and a port, and nothing else: no user, path or query"),
             Map.entry(
                     ENDPOINT,
-                    "http:// or https:// and a host, with a port if need be, and nothing else: no user, path or query"),
+                    "http:// or https:// and a host, with an optional port, and nothing else: no user, path or query"),
             Map.entry(PROXY, "http://host:port without a user"),
             Map.entry(
                     OBJECT_KEY,
@@ -131,7 +131,7 @@ public final class Formats {
             Map.entry(DATA_KEY, "a key of a Secret or ConfigMap: letters, digits, '-', '_' and '.'"),
             Map.entry(CERTIFICATES, "certificates in PEM: -----BEGIN CERTIFICATE-----"),
             Map.entry(PUBLIC_KEY, "a public key in PEM: -----BEGIN PUBLIC KEY-----"),
-            Map.entry(RECIPIENT_KEY, "a public key as rekindle key generate makes it, in JSON"),
+            Map.entry(RECIPIENT_KEY, "a public key from rekindle key generate, in JSON"),
             Map.entry(LABEL_KEY, "the key of a label, such as node-role.kubernetes.io/control-plane"),
             Map.entry(LABEL_VALUE, "the value of a label: letters, digits, '-', '_' and '.'"),
             Map.entry(SHA_256, "a SHA-256: 64 lower-case hex digits"),
@@ -143,12 +143,12 @@ public final class Formats {
                     "five fields joined by one space (minute, hour, day of the month, month, day of the week), such as 0 3 * * *, or @hourly, @daily, @weekly, @monthly or @yearly, or @every 20m"),
             Map.entry(
                     SPREAD_CRON,
-                    "five fields joined by one space (minute, hour, day of the month, month, day of the week), the first two also H, such as H * * * * or H 3 * * *"),
+                    "five fields joined by one space (minute, hour, day of the month, month, day of the week), of which the first two may be H, such as H * * * * or H 3 * * *"),
             Map.entry(TIME_ZONE, "the name of a time zone, such as UTC or Europe/Berlin"),
-            Map.entry(CPU, "an amount of CPU: cores, or thousandths such as 250m"),
+            Map.entry(CPU, "an amount of CPU: cores, or millicores such as 250m"),
             Map.entry(SIZE, "a size in whole bytes, such as 500M or 100Gi"),
             Map.entry(TOKEN, "up to 63 lower-case letters, digits and '-'"),
-            Map.entry(INITIAL_CLUSTER, "name=URL, joined by ',', as etcd's --initial-cluster takes it"));
+            Map.entry(INITIAL_CLUSTER, "name=URL, joined by ',', as in etcd's --initial-cluster"));
 
     private Formats() {}
 }

@@ -4,14 +4,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Sizes as Kubernetes writes them: whole bytes, or with a unit of 1000 ({@code k}, {@code M}, {@code G}, {@code T}) or of 1024 ({@code Ki}, {@code Mi}, {@code Gi}, {@code Ti}). */
+/**
+ * Parses Kubernetes sizes: whole bytes, with an optional decimal ({@code k}, {@code M}, {@code G}, {@code T}) or binary
+ * ({@code Ki}, {@code Mi}, {@code Gi}, {@code Ti}) unit.
+ */
 public final class SizeText {
     private static final Pattern WHOLE = Pattern.compile("([1-9][0-9]{0,14})(k|M|G|T|Ki|Mi|Gi|Ti)?");
     private static final int LONGEST = 20;
 
     private SizeText() {}
 
-    /** Reads bytes. Throws {@link IllegalArgumentException} that shows the text and the form expected. */
+    /** Parses a size in bytes. Throws {@link IllegalArgumentException} with the text and the expected format. */
     public static long parse(String text) {
         Matcher matcher = WHOLE.matcher(text);
         if (!matcher.matches()) {

@@ -9,7 +9,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** A short text that we write, such as an id, a name or a version. What is longer is cut as it is written, since others may have chosen it. */
+/** A short status string, such as an ID, name or version. It is truncated on write, since it may come from outside. */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.FIELD, ElementType.METHOD})

@@ -1,4 +1,4 @@
-/** The words in which the types say to the generator of their definitions what a field may hold. */
+/** Annotations and formats that constrain fields in the generated CRDs. */
 @NullMarked
 package dev.rekindle.api.schema;
 

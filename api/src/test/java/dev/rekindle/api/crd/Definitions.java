@@ -22,9 +22,8 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The definitions, as the types say them now. */
+/** Generates the CRDs from the Java types. */
 public final class Definitions {
-    /** Every kind that there is. */
     public static final List<Class<? extends CustomResource<?, ?>>> KINDS = List.of(
             EtcdBackup.class,
             EtcdBackupDestination.class,
@@ -34,7 +33,6 @@ public final class Definitions {
             RestoreInjection.class,
             BootstrapGuard.class);
 
-    /** Where the definitions are committed. */
     public static final Path COMMITTED =
             Path.of("..", "config", "crd").toAbsolutePath().normalize();
 
@@ -47,7 +45,7 @@ public final class Definitions {
 
     private Definitions() {}
 
-    /** Each definition by its name, such as {@code etcdbackups.rekindle.dev}. */
+    /** Returns the CRDs by name, such as {@code etcdbackups.rekindle.dev}. */
     public static SortedMap<String, ObjectNode> trees() {
         var trees = new TreeMap<String, ObjectNode>();
         for (Class<? extends CustomResource<?, ?>> kind : KINDS) {
@@ -57,7 +55,7 @@ public final class Definitions {
         return trees;
     }
 
-    /** Each file by its name, such as {@code rekindle.dev_etcdbackups.yaml}. */
+    /** Returns the CRD files by name, such as {@code rekindle.dev_etcdbackups.yaml}. */
     static SortedMap<String, String> files() {
         var files = new TreeMap<String, String>();
         trees().values().forEach(tree -> files.put(fileName(tree), text(tree)));
@@ -71,7 +69,8 @@ public final class Definitions {
 
     private static String text(ObjectNode tree) {
         try {
-            return "# Made from the types in api/; do not edit. See api/README.md.\n" + YAML.writeValueAsString(tree);
+            return "# Generated from the types in api/; do not edit. See api/README.md.\n"
+                    + YAML.writeValueAsString(tree);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -13,12 +13,12 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** {@code config/crd} is what the types say, and every field of it says what it is. */
+/** Checks that {@code config/crd} matches the Java types and documents every field. */
 class DefinitionsPageTest {
     private static final Path BUILT = Path.of("target", "crd");
 
     @Test
-    void areUpToDate() throws IOException {
+    void crdsAreUpToDate() throws IOException {
         var files = Definitions.files();
         write(BUILT, files);
         if (System.getProperty("rekindle.docs", "").equals("write")) {
@@ -32,13 +32,13 @@ class DefinitionsPageTest {
                     .containsExactlyInAnyOrderElementsOf(files.keySet());
         }
         files.forEach((name, content) -> assertThat(Definitions.COMMITTED.resolve(name))
-                .as("stale; write it anew: hack/test -Drekindle.docs=write '*PageTest'")
+                .as("stale; regenerate it: hack/test -Drekindle.docs=write '*PageTest'")
                 .content()
                 .isEqualTo(content));
     }
 
     @Test
-    void areTheSameWhenMadeAgain() {
+    void generationIsDeterministic() {
         assertThat(Definitions.files()).isEqualTo(Definitions.files());
     }
 
@@ -53,7 +53,7 @@ class DefinitionsPageTest {
                                 .endsWith("."));
     }
 
-    /** What a person has to fill in by hand, or reads as a bare value, is shown by an example; a word of a list and a yes or no speak for themselves. */
+    /** Enums and booleans need no example. */
     @Test
     void everyTextAndNumberHasAnExample() {
         assertThat(fields())
@@ -65,9 +65,9 @@ class DefinitionsPageTest {
                                 .contains("Example: "));
     }
 
-    /** Why something failed is seen without {@code -o wide}. */
+    /** The cause of a failure must be visible without {@code -o wide}. */
     @Test
-    void everyListThatPeopleReadHasAReasonOrAMessage() {
+    void everyPublicKindHasReasonOrMessageColumn() {
         assertThat(Definitions.trees().values())
                 .filteredOn(tree -> tree.at("/spec/group").asText().equals("rekindle.dev"))
                 .hasSize(5)
@@ -79,7 +79,7 @@ class DefinitionsPageTest {
 
     /** Each such field needs a check in config/policy/access.yaml. */
     @Test
-    void onlyTheLatestBackupMayBeOfAnotherNamespace() {
+    void onlyLatestSourceReferencesAnotherNamespace() {
         assertThat(fields())
                 .filteredOn(field -> field.name().matches("namespace|.*Namespace"))
                 .extracting(Field::path)
@@ -87,7 +87,7 @@ class DefinitionsPageTest {
     }
 
     @Test
-    void everyRuleSaysWhatItWants() {
+    void everyRuleHasMessageAndReason() {
         var rules = new ArrayList<JsonNode>();
         Definitions.trees()
                 .values()

@@ -6,13 +6,13 @@ import java.util.Map;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-/** Walks a definition. */
+/** Traverses a CRD. */
 final class Fields {
     private static final List<String> OF_EVERY_OBJECT = List.of("apiVersion", "kind", "metadata");
 
     private Fields() {}
 
-    /** All fields of spec and status, a parent before its children. */
+    /** Returns all fields of spec and status, parents first. */
     static Stream<Field> of(JsonNode definition) {
         JsonNode root = definition.at("/spec/versions/0/schema/openAPIV3Schema");
         return below(definition.at("/spec/names/kind").asText(), root)
@@ -20,7 +20,7 @@ final class Fields {
                         field.path().substring(field.path().indexOf('.') + 1)));
     }
 
-    /** Whether a value is written by hand. */
+    /** Returns whether the value is free-form. */
     static boolean holdsTextsOrNumbers(JsonNode schema) {
         JsonNode value = schema.path("type").asText().equals("array") ? schema.get("items") : schema;
         return List.of("string", "integer").contains(value.path("type").asText()) && !value.has("enum");

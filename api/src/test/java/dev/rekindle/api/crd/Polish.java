@@ -17,9 +17,9 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Makes of a generated definition one that a reviewer of Kubernetes APIs would accept: types of lists, formats and whole numbers, a required
- * {@code spec}, descriptions of what every object has, rules with messages in place of bare patterns, each rule once. It refuses a text or list
- * without a limit, since the cost of rules hangs on limits.
+ * Applies Kubernetes API conventions to a generated CRD: list types, integer formats, a required {@code spec},
+ * descriptions of standard fields, CEL rules instead of patterns, and no duplicate rules. Rejects unbounded strings and
+ * lists, because the cost of CEL rules depends on their limits.
  */
 final class Polish {
     /** Lists that are merged by a key of their items. */
@@ -31,7 +31,7 @@ final class Polish {
             "roles", "pod",
             "findings", "check");
 
-    /** Lists in which nothing stands twice. */
+    /** Lists without duplicates. */
     private static final List<String> SETS =
             List.of("urls", "podNames", "names", "recipients", "trustedKeys", "alarms", "copies");
 
@@ -51,13 +51,13 @@ final class Polish {
         ObjectNode properties = (ObjectNode) root.get("properties");
         Type[] parts = ((ParameterizedType) kind.getGenericSuperclass()).getActualTypeArguments();
         schema("spec", (ObjectNode) properties.get("spec"), parts[0]);
-        describe(properties.get("spec"), "What is asked for.");
+        describe(properties.get("spec"), "The desired state.");
         if (parts[1] == Void.class) {
             properties.remove("status");
             version.remove("subresources");
         } else {
             schema("status", (ObjectNode) properties.get("status"), parts[1]);
-            describe(properties.get("status"), "What became of it. Rekindle alone writes it.");
+            describe(properties.get("status"), "The observed state. Only Rekindle writes it.");
         }
         properties
                 .putObject("apiVersion")
@@ -112,7 +112,7 @@ final class Polish {
             return;
         }
         for (RecordComponent component : ((Class<?>) type).getRecordComponents()) {
-            // A field that @SchemaSwap takes out of this definition has no schema.
+            // A field that @SchemaSwap removes from this CRD has no schema.
             if (schema.at("/properties/" + component.getName()) instanceof ObjectNode property) {
                 schema(component.getName(), property, component.getGenericType());
             }
@@ -146,7 +146,7 @@ final class Polish {
         }
     }
 
-    /** A pattern is shown to people as it is; a rule has a message. */
+    /** Replaces a pattern with a rule, which can have a readable message. */
     private static void patternToRule(String name, ObjectNode schema) {
         JsonNode pattern = schema.remove("pattern");
         if (pattern == null) {
@@ -154,7 +154,7 @@ final class Polish {
         }
         String meaning = Formats.MEANINGS.get(pattern.asText());
         if (meaning == null || pattern.asText().contains("'")) {
-            throw new IllegalStateException(name + " has a pattern that is none of Formats: " + pattern);
+            throw new IllegalStateException(name + " has a pattern that is not in Formats: " + pattern);
         }
         ArrayNode rules = NODES.arrayNode();
         rules.addObject()
@@ -165,7 +165,7 @@ final class Polish {
         schema.set("x-kubernetes-validations", rules);
     }
 
-    /** The generator finds the annotation of a record's component twice, at its field and at its accessor. */
+    /** Removes duplicates: the generator finds a record component's annotation on both its field and its accessor. */
     private static void rulesOnce(ObjectNode schema) {
         if (schema.has("x-kubernetes-validations")) {
             var once = new LinkedHashSet<JsonNode>();
@@ -182,7 +182,7 @@ final class Polish {
         }
     }
 
-    /** The generator sorts them; people read them in the order of the annotations. A priority of 0 is what there is without one. */
+    /** Restores the declared order of the columns, which the generator sorts. Omits the default priority 0. */
     private void columns(ObjectNode version) {
         JsonNode sorted = version.path("additionalPrinterColumns");
         ArrayNode columns = NODES.arrayNode();

@@ -25,7 +25,7 @@ class PolishTest {
     private record Part(String pod) {}
 
     @Test
-    void saysHowListsAreMerged() {
+    void setsListTypes() {
         JsonNode spec = polished(sound()).at("/properties/spec/properties");
 
         assertThat(spec.at("/roles/x-kubernetes-list-type").asText()).isEqualTo("map");
@@ -34,7 +34,7 @@ class PolishTest {
     }
 
     @Test
-    void tellsNumbersApart() {
+    void setsIntegerFormats() {
         JsonNode spec = polished(sound()).at("/properties/spec/properties");
 
         assertThat(spec.at("/few/format").asText()).isEqualTo("int32");
@@ -43,7 +43,7 @@ class PolishTest {
     }
 
     @Test
-    void makesARuleWithAMessageOfAPattern() {
+    void convertsPatternToRuleWithMessage() {
         JsonNode name = polished(sound()).at("/properties/spec/properties/name");
 
         assertThat(name.has("pattern")).isFalse();
@@ -59,7 +59,7 @@ class PolishTest {
     }
 
     @Test
-    void requiresASpecAndDescribesWhatEveryObjectHas() {
+    void requiresSpecAndDescribesStandardFields() {
         JsonNode root = polished(sound());
 
         assertThat(root.at("/required/0").asText()).isEqualTo("spec");
@@ -69,7 +69,7 @@ class PolishTest {
     }
 
     @Test
-    void refusesATextWithoutALimit() {
+    void rejectsUnboundedString() {
         String unlimited = sound().replace("maxLength: 63, ", "");
 
         assertThatExceptionOfType(IllegalStateException.class)
@@ -78,7 +78,7 @@ class PolishTest {
     }
 
     @Test
-    void refusesAListWithoutALimit() {
+    void rejectsUnboundedList() {
         String unlimited = sound().replace("maxItems: 3, ", "");
 
         assertThatExceptionOfType(IllegalStateException.class)
@@ -87,7 +87,7 @@ class PolishTest {
     }
 
     @Test
-    void refusesAPatternThatNobodyExplains() {
+    void rejectsPatternWithoutDescription() {
         String unexplained = sound().replace(Formats.DNS_LABEL, "^x$");
 
         assertThatExceptionOfType(IllegalStateException.class)

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/reference/resources.md} and {@code reasons.md} are what the definitions and the list of reasons say. */
+/** Generates and checks {@code docs/reference/resources.md} and {@code reasons.md}. */
 class ResourcesPageTest {
     private static final Path PAGES =
             Path.of("..", "docs", "reference").toAbsolutePath().normalize();
@@ -34,7 +34,7 @@ class ResourcesPageTest {
     }
 
     @Test
-    void everyReasonIsAWordAndIsExplained() {
+    void everyReasonIsCamelCaseAndDocumented() {
         assertThat(Reason.values())
                 .extracting(Reason::toString)
                 .doesNotHaveDuplicates()
@@ -45,9 +45,8 @@ class ResourcesPageTest {
         });
     }
 
-    /** The reasons that docs and examples of fields name are of the list. */
     @Test
-    void noFieldNamesAReasonThatThereIsNot() {
+    void examplesUseOnlyKnownReasons() {
         List<String> known =
                 Arrays.stream(Reason.values()).map(Reason::toString).toList();
 
@@ -67,7 +66,7 @@ class ResourcesPageTest {
             Files.writeString(page, content);
         }
         assertThat(page)
-                .as("stale; write it anew: hack/test -Drekindle.docs=write '*PageTest'")
+                .as("stale; regenerate it: hack/test -Drekindle.docs=write '*PageTest'")
                 .content()
                 .isEqualTo(content);
     }
@@ -76,17 +75,17 @@ class ResourcesPageTest {
         var page = new StringBuilder("""
                 # Reasons
 
-                Generated from `Reason`; do not edit. Conditions, obstacles, attempts and members carry one of these words; the message beside it says what, where, expected and
-                found. What is retried goes on by itself until attempts or time run out; what failed needs a person.
+                Generated from `Reason`; do not edit. Conditions, obstacles, attempts and members have one of these reason codes, and a message with the details.
+                Retries continue until the attempts or the timeout run out.
                 """);
         for (Map.Entry<Reason.Meaning, String> part : List.of(
-                Map.entry(Reason.Meaning.PROGRESS, "It goes on"),
-                Map.entry(Reason.Meaning.SUCCESS, "It went well"),
-                Map.entry(Reason.Meaning.RETRIED, "It is tried again"),
-                Map.entry(Reason.Meaning.FAILURE, "It needs a person"))) {
+                Map.entry(Reason.Meaning.PROGRESS, "In progress"),
+                Map.entry(Reason.Meaning.SUCCESS, "Succeeded"),
+                Map.entry(Reason.Meaning.RETRIED, "Retried automatically"),
+                Map.entry(Reason.Meaning.FAILURE, "Needs user action"))) {
             page.append("\n## ")
                     .append(part.getValue())
-                    .append("\n\n| reason | what is so | what to do |\n|---|---|---|\n");
+                    .append("\n\n| reason | meaning | what to do |\n|---|---|---|\n");
             Arrays.stream(Reason.values())
                     .filter(reason -> reason.meaning() == part.getKey())
                     .forEach(reason -> page.append(
@@ -99,8 +98,8 @@ class ResourcesPageTest {
         var page = new StringBuilder("""
                 # Resources
 
-                Generated from the definitions in `config/crd`; do not edit. `kubectl explain etcdbackup.spec` says the same. Fields in **bold** are required; `=` is what a field is
-                where it is left out. What a person copies is in `config/samples`, what reasons mean in [reasons.md](reasons.md).
+                Generated from the CRDs in `config/crd`; do not edit. `kubectl explain etcdbackup.spec` shows the same text. Fields in **bold** are required;
+                `=` gives the default. Examples are in `config/samples`, and reason codes in [reasons.md](reasons.md).
 
                 """);
         for (ObjectNode tree : Definitions.trees().values()) {
@@ -150,7 +149,7 @@ class ResourcesPageTest {
         return (list ? "list of " : "") + name + usual;
     }
 
-    /** What the server refuses beyond types, in its own words, each once. */
+    /** Returns the distinct validation messages, except those about formats. */
     private static Stream<String> rules(JsonNode tree) {
         List<String> messages = tree.findValues("x-kubernetes-validations").stream()
                 .flatMap(list -> StreamSupport.stream(list.spliterator(), false))
@@ -161,6 +160,8 @@ class ResourcesPageTest {
                 .toList();
         return messages.isEmpty()
                 ? Stream.of()
-                : Stream.concat(Stream.of("\nRefused at once, with these words:\n\n"), messages.stream());
+                : Stream.concat(
+                        Stream.of("\nThe API server rejects invalid objects with these messages:\n\n"),
+                        messages.stream());
     }
 }

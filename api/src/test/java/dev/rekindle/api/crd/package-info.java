@@ -1,4 +1,4 @@
-/** Makes the definitions of the custom resources from their types, and holds them against the committed ones. */
+/** Generates the CRDs from the Java types, and compares them with the committed ones. */
 @NullMarked
 package dev.rekindle.api.crd;
 

@@ -21,20 +21,20 @@ class DurationTextTest {
         "24h, PT24H",
         "30d, PT720H"
     })
-    void readsWhatKubernetesWrites(String text, Duration meant) {
+    void parsesKubernetesDurations(String text, Duration meant) {
         assertThat(DurationText.parse(text)).isEqualTo(meant);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "1", "h", "PT1H", "1d12h", "1.5d", "-5m", "1h 30m", "1,5h", "soon"})
-    void refusesEverythingElse(String text) {
+    void rejectsInvalidDurations(String text) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> DurationText.parse(text))
                 .withMessage("'" + text + "' is not a duration such as 90s, 10m or 1h30m");
     }
 
     @Test
-    void showsNoMoreThanTheStartOfALongText() {
+    void truncatesLongInputInError() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> DurationText.parse("1".repeat(1000)))
                 .satisfies(refused -> assertThat(refused.getMessage()).hasSizeLessThan(100));

@@ -1,4 +1,4 @@
-/** What texts mean. */
+/** Tests the parsers of field values. */
 @NullMarked
 package dev.rekindle.api.schema;
 
