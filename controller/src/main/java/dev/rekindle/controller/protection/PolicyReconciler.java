@@ -86,8 +86,8 @@ public final class PolicyReconciler implements Reconciler<EtcdBackupPolicy> {
      * Adds one interval for each second that the pass took. With thousands of etcds, passes then take a fifteenth of
      * the time, or a quarter while first backups are pending.
      */
-    static Duration pause(Duration look, boolean isAwaited) {
-        return (isAwaited ? WHILE_AWAITED : USUALLY).multipliedBy(Math.clamp(1 + look.toSeconds(), 1, MOST_PAUSES));
+    static Duration pause(Duration elapsed, boolean isAwaited) {
+        return (isAwaited ? WHILE_AWAITED : USUALLY).multipliedBy(Math.clamp(1 + elapsed.toSeconds(), 1, MOST_PAUSES));
     }
 
     private EtcdBackupPolicyStatus status(EtcdBackupPolicy policy, List<EtcdBackupPolicy> policies) {

@@ -25,7 +25,7 @@ class EventsTest {
     private static final Duration SOON = Duration.ofMinutes(1);
 
     @Test
-    void twoControllersThatSeeTheSameWriteOneEvent(KubernetesApi api, TestNamespace namespace) {
+    void twoControllersWriteOneEvent(KubernetesApi api, TestNamespace namespace) {
         var one = Watches.create();
         var other = Watches.create();
         try (var first = new Events(api.client(), InstantSource.system());
@@ -66,9 +66,9 @@ class EventsTest {
         }
     }
 
-    /** The condition is the same after each. */
+    /** Consecutive failures do not change the condition. */
     @Test
-    void eachRunOfAScheduleThatFailsIsToldOf(KubernetesApi api, TestNamespace namespace) {
+    void reportsEveryFailedScheduledRun(KubernetesApi api, TestNamespace namespace) {
         var watches = Watches.create();
         try (var events = new Events(api.client(), InstantSource.system())) {
             events.tellOf(watches);
@@ -104,9 +104,9 @@ class EventsTest {
                 """.formatted(namespace.name(), failed), EtcdBackupSchedule.class);
     }
 
-    /** What has no namespace has its Events where Kubernetes puts those of its own: in default. */
+    /** Kubernetes does the same for its own cluster-scoped objects. */
     @Test
-    void aDestinationHasItsEventsInDefault(KubernetesApi api) {
+    void writesDestinationEventsToDefaultNamespace(KubernetesApi api) {
         var watches = Watches.create();
         try (var events = new Events(api.client(), InstantSource.system())) {
             events.tellOf(watches);
@@ -122,9 +122,9 @@ class EventsTest {
         }
     }
 
-    /** A controller that may not write them, or reaches no API server, goes on as if it had. */
+    /** The controller continues if it lacks permission or cannot reach the API server. */
     @Test
-    void whatCannotBeWrittenIsLeftOut(KubernetesApi api, TestNamespace namespace) {
+    void dropsEventsThatCannotBeWritten(KubernetesApi api, TestNamespace namespace) {
         var watches = Watches.create();
         try (KubernetesClient nobody = api.server().client(api.serviceAccount(namespace.name(), "nobody"));
                 var events = new Events(nobody, InstantSource.system())) {

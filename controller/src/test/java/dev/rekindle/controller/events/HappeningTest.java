@@ -11,12 +11,11 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What is news, and how much of it. */
 class HappeningTest {
     private static final Instant NOW = Instant.parse("2026-11-27T03:00:00Z");
 
     @Test
-    void anotherReasonIsNews() {
+    void reportsChangedReason() {
         assertThat(Happening.of(of(Reason.RUNNING, "runs"), of(Reason.COMPLETED, "stored")))
                 .contains(new Happening(Happening.Kind.NORMAL, "Completed", "stored"));
         assertThat(Happening.of(List.of(), of(Reason.RUNNING, "runs")))
@@ -24,18 +23,18 @@ class HappeningTest {
     }
 
     @Test
-    void theSameReasonIsNone() {
+    void ignoresUnchangedReason() {
         assertThat(Happening.of(of(Reason.RUNNING, "runs"), of(Reason.RUNNING, "runs on")))
                 .isEmpty();
     }
 
     @Test
-    void aPlaceInAQueueIsNone() {
+    void ignoresQueueing() {
         assertThat(Happening.of(List.of(), of(Reason.QUEUED, "2 come first"))).isEmpty();
     }
 
     @Test
-    void whatAPersonShouldLookAtIsAWarning() {
+    void reportsProblemsAsWarnings() {
         assertThat(Happening.of(List.of(), of(Reason.RETRYING, "again"))
                         .orElseThrow()
                         .kind())
@@ -55,7 +54,7 @@ class HappeningTest {
     }
 
     @Test
-    void tenAreTheMostInAnHourAndTheLastIsForTheEnd() {
+    void limitsToTenPerHourAndReservesLastForOutcome() {
         var budget = new Budget();
 
         long flaps = IntStream.range(0, 50)

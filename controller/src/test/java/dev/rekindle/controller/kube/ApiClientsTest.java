@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 @ApiServer
 class ApiClientsTest {
     @Test
-    void aWatchWithoutWebSocketsOutlastsThePatienceForAnAnswer(KubernetesApi api, TestNamespace namespace) {
+    void httpWatchOutlastsResponseTimeout(KubernetesApi api, TestNamespace namespace) {
         var patience = new ApiClients.Patience(Duration.ofSeconds(30), Duration.ofSeconds(1));
         try (KubernetesClient client = ApiClients.of(api.server().config(api.admin()), patience)) {
             // The API server ends it after three seconds.

@@ -14,9 +14,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * A resource as a later release may write it: every field is there, and every enum has a value that this release does not know.
+ * Simulates a resource of a later release: every field is set, and every enum has an unknown value.
  *
- * @param unknown the fields with these values, such as {@code status.phase}; without the places in lists
+ * @param unknown the paths of the enum fields, such as {@code status.phase}, without list indexes
  */
 public record LaterResource(ObjectNode json, SortedSet<String> unknown) {
     /** The value that no release has. */
@@ -24,7 +24,6 @@ public record LaterResource(ObjectNode json, SortedSet<String> unknown) {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** One of this type. */
     public static LaterResource of(Class<? extends RekindleResource<?, ?>> type) {
         var resource = new LaterResource(JSON.createObjectNode(), new TreeSet<>());
         resource.json

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class KnownRestoresTest {
 
     @Test
-    void tellOnlyOfWhatIsKnownToServeOrToBeGone() {
+    void countsOnlyCompletedAndRolledBackRestores() {
         RestoredClusters known = KnownRestores.of(Stream.of(
                 restore("status: {phase: Completed, aftermath: {clusterId: aa}}"),
                 restore("status: {phase: RolledBack, aftermath: {clusterId: bb}}"),

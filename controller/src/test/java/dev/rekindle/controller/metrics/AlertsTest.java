@@ -23,12 +23,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The alerts and the dashboard that we ship, held against Prometheus' own {@code promtool}. */
+/** Checks the shipped alerts and dashboard with {@code promtool}. */
 class AlertsTest {
     private static final Path DOCS = Path.of("..", "docs");
     private static final String RUNBOOKS = "docs/";
 
-    /** Of the alerts themselves, as promtool runs them. */
+    /** The promtool unit tests of the alerts. */
     private static final List<String> TESTS = List.of("prometheus/tests.yaml", "prometheus/tests-of-days.yaml");
 
     private final YAMLMapper yaml = new YAMLMapper();
@@ -44,15 +44,15 @@ class AlertsTest {
         promtool("check", "rules", "--lint=all", "--lint-fatal", rules().toString());
     }
 
-    /** For every change some of their tests, since for each Prometheus computes hours or days of all alerts. */
+    /** Runs only a sample, because each test evaluates all alerts over hours or days. */
     @Test
-    void someAlertsFireWhereTheyShouldAndNotWhereTheyShouldNot() throws IOException {
+    void sampleOfAlertTestsPasses() throws IOException {
         runTests(Sample.oneIn(8));
     }
 
     @Tag("soak")
     @Test
-    void eachAlertFiresWhereItShouldAndNotWhereItShouldNot() throws IOException {
+    void allAlertTestsPass() throws IOException {
         runTests(Sample.ALL);
     }
 
@@ -71,7 +71,7 @@ class AlertsTest {
     }
 
     @Test
-    void eachAlertHasATestInWhichItFiresAndOneInWhichItDoesNot() throws IOException {
+    void everyAlertHasFiringAndQuietTest() throws IOException {
         var fires = new TreeMap<String, Integer>();
         var quiet = new TreeMap<String, Integer>();
         for (String name : TESTS) {
@@ -91,7 +91,7 @@ class AlertsTest {
     }
 
     @Test
-    void eachAlertSaysHowBadItIsAndWhatToDo() throws IOException {
+    void everyAlertHasSeverityAndRunbook() throws IOException {
         for (JsonNode rule : definitions()) {
             String name = rule.path("alert").asText();
             assertThat(rule.at("/labels/severity").asText()).as(name).isIn("critical", "warning", "info");
@@ -107,9 +107,8 @@ class AlertsTest {
         }
     }
 
-    /** No page tells of an alert that there is not. */
     @Test
-    void eachSectionOfThePageIsOfAnAlert() throws IOException {
+    void runbookSectionsMatchAlerts() throws IOException {
         assertThat(Files.readString(DOCS.resolve("how-to/alerts.md"))
                         .lines()
                         .filter(line -> line.startsWith("## Etcd"))
@@ -118,7 +117,7 @@ class AlertsTest {
     }
 
     @Test
-    void eachQueryOfTheDashboardIsOne() throws IOException {
+    void dashboardQueriesAreValid() throws IOException {
         Map<String, String> queries = Queries.dashboard();
         var rules = new ArrayList<Map<String, String>>();
         queries.values()
@@ -131,7 +130,7 @@ class AlertsTest {
         assertThat(queries).hasSizeGreaterThan(20);
     }
 
-    /** A person who looks at a panel is told what it shows; none has the place of another. */
+    /** Also checks that no two panels have the same position. */
     @Test
     void eachPanelIsNamedAndExplained() throws IOException {
         assertThat(Queries.panels()).allSatisfy(panel -> {
@@ -147,7 +146,7 @@ class AlertsTest {
                 .doesNotHaveDuplicates();
     }
 
-    /** What Prometheus looks for is there: the monitor finds the Service, the Service the pod, and the port has its name. */
+    /** The ServiceMonitor selects the Service, the Service selects the pod, and the port names match. */
     @Test
     void prometheusFindsTheController() throws IOException {
         JsonNode monitor = read("prometheus/service-monitor.yaml");
@@ -183,7 +182,7 @@ class AlertsTest {
         return found;
     }
 
-    /** What the Prometheus operator hands to Prometheus of a PrometheusRule. */
+    /** Extracts the rule file from the PrometheusRule, as the Prometheus operator does. */
     private Path rules() throws IOException {
         Path file = directory.path().resolve("rules.yaml");
         yaml.writeValue(

@@ -10,6 +10,7 @@ import dev.rekindle.api.destination.EtcdBackupDestination;
 import dev.rekindle.api.policy.EtcdBackupPolicy;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
+import dev.rekindle.controller.admission.AdmissionPolicies;
 import dev.rekindle.controller.kube.Watched;
 import dev.rekindle.controller.kube.Watches;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -18,12 +19,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What resources come to in numbers, how many numbers these are, and what they cost. */
 class MeasurementsTest {
     private static final String NIGHTLY = "schedule=nightly";
     private static final String ATTEMPT =
@@ -38,7 +39,7 @@ class MeasurementsTest {
     }
 
     @Test
-    void aScheduleThatHasDoneNothingYetHasItsNumbers() {
+    void reportsNewSchedule() {
         put(Played.schedule("nightly", "", "{}"));
 
         Scrape scrape = scrape();
@@ -60,7 +61,7 @@ class MeasurementsTest {
     }
 
     @Test
-    void aScheduleSaysWhatItsStatusAndItsBackupsSay() {
+    void reportsScheduleStatusAndBackups() {
         put(Played.schedule("nightly", ", suspend: true", """
                 {missedRuns: 3, lastMissed: {scheduledTime: "2026-11-27T02:00:00Z", message: x}, nextScheduleTime: "2026-11-27T06:00:00Z",
                  lastSuccess: {backup: nightly-04, scheduledTime: "2026-11-27T04:00:00Z", completionTime: "2026-11-27T04:01:00Z"},
@@ -99,7 +100,7 @@ class MeasurementsTest {
     }
 
     @Test
-    void copiesAreCountedWhereTheyLie() {
+    void countsCopiesByDestination() {
         put(Played.schedule("nightly", "", "{}"));
         put(Played.copying("copied", "[tape, minio]"));
         put(Played.destination("offsite", "", "{}"));
@@ -128,9 +129,9 @@ class MeasurementsTest {
         assertThat(scrape.value(Metric.OBJECTS, "destination=offsite")).isEqualTo(2);
     }
 
-    /** Also with {@code failedHistoryLimit: 0}, where the run itself is removed at once; and until one completes. */
+    /** Holds until a backup completes, even if {@code failedHistoryLimit: 0} deletes the failed run. */
     @Test
-    void aFailureForTheHashesOfMembersIsOneThatDiffers() {
+    void countsHashMismatchAsDifferingMember() {
         String failure =
                 "lastFailure: {backup: a, scheduledTime: \"2026-11-27T05:00:00Z\", reason: SourceHashMismatch}";
         put(Played.schedule("nightly", "", "{" + failure + "}"));
@@ -144,7 +145,7 @@ class MeasurementsTest {
     }
 
     @Test
-    void aScheduleThatNobodyUnderstandsHasNoIntervalAndIsStalled() {
+    void invalidScheduleIsStalledAndHasNoInterval() {
         put(Played.schedule("nightly", ", timeZone: Nowhere/Here", """
                 {conditions: [{type: Stalled, status: "True", lastTransitionTime: "2026-11-27T00:00:00Z", reason: ScheduleInvalid, message: x}]}
                 """));
@@ -154,7 +155,7 @@ class MeasurementsTest {
     }
 
     @Test
-    void aDestinationSaysWhatItsTrialFoundAndWhatBackupsSayIsInIt() {
+    void reportsDestinationProbeAndStoredBackups() {
         put(Played.destination("offsite", "", """
                 {lastProbeTime: "2026-11-27T05:00:00Z", clockSkewMilliseconds: 120,
                  conditions: [{type: Ready, status: "True", lastTransitionTime: "2026-11-27T00:00:00Z", reason: Available, message: x}],
@@ -176,6 +177,7 @@ class MeasurementsTest {
         assertThat(scrape.of(Metric.DESTINATION_CHECK, "check=ObjectLock")).isEmpty();
         assertThat(scrape.value(Metric.OBJECTS, "destination=offsite")).isEqualTo(2);
         assertThat(scrape.value(Metric.STORED_BYTES, "destination=offsite")).isEqualTo(1200);
+        assertThat(scrape.value(Metric.NAMESPACE_BYTES, "destination=offsite")).isEqualTo(1200);
         assertThat(scrape.value(Metric.OLDEST)).isEqualTo(at("03:01:00"));
         assertThat(scrape.value(Metric.DESTINATION_AVAILABLE, "destination=untried"))
                 .isZero();
@@ -185,7 +187,7 @@ class MeasurementsTest {
     }
 
     @Test
-    void aPolicySaysHowItsEtcdsStand() {
+    void reportsPolicyCounts() {
         put(Played.policy("default", """
                 {found: 9, backedUp: 5, awaited: 1, optedOut: 1, troubled: 2,
                  conditions: [{type: Reconciling, status: "True", lastTransitionTime: "2026-11-27T00:00:00Z", reason: EtcdsInTrouble, message: x}]}
@@ -204,7 +206,7 @@ class MeasurementsTest {
     }
 
     @Test
-    void aDestinationSaysWhenItWasLookedThroughWhereThatIsAsked() {
+    void reportsDiscoveryTimesOnlyIfEnabled() {
         String asked = ", discovery: {}";
         put(Played.destination("plain", "", "{}"));
         put(Played.destination("new", asked, "{}"));
@@ -226,16 +228,25 @@ class MeasurementsTest {
         assertThat(scrape.value(Metric.DISCOVERY_FAILED, "destination=broken")).isEqualTo(at("06:00:00"));
     }
 
-    /** What the controller says of itself. */
     @Test
-    void theControllerSaysWhetherItIsReadyAndSinceWhenItRuns() {
+    void reportsReadinessAndStartTime() {
         assertThat(Scrape.of(measurements.scrape(false)).value(Metric.READY)).isZero();
         assertThat(Scrape.of(measurements.scrape(true)).value(Metric.READY)).isEqualTo(1);
         assertThat(scrape().value(Metric.STARTED)).isEqualTo(at("00:00:01"));
     }
 
     @Test
-    void aTargetSaysHowItsNewestRestoreEnded() {
+    void reportsWhetherAdmissionPoliciesAreEnforced() {
+        measurements.setPolicies(List.of(
+                new AdmissionPolicies.State("intact", "config/policy", Optional.empty()),
+                new AdmissionPolicies.State("deleted", "config/policy", Optional.of("is missing"))));
+
+        assertThat(scrape().value(Metric.ADMISSION_POLICY, "policy=intact")).isEqualTo(1);
+        assertThat(scrape().value(Metric.ADMISSION_POLICY, "policy=deleted")).isZero();
+    }
+
+    @Test
+    void reportsLatestRestoreOfTarget() {
         String over = "{phase: %s, terminal: true, target: StatefulSet/prod, completionTime: \"2026-11-27T%s:00Z\"}";
         put(Played.restore("older", "", over.formatted("Completed", "01:00")));
         put(Played.restore("newer", "", over.formatted("RolledBack", "02:00")));
@@ -255,7 +266,7 @@ class MeasurementsTest {
     }
 
     @Test
-    void whatEndsIsCountedOnce() {
+    void countsFinishedRunOnce() {
         put(Played.schedule("nightly", "", "{}"));
         EtcdBackup begun = Played.backup("nightly", 5, "{phase: Running}");
         EtcdBackup retried = Played.backup(
@@ -286,9 +297,9 @@ class MeasurementsTest {
                 .containsExactly(1.5);
     }
 
-    /** It did not run here; what it has stored lies there all the same. */
+    /** Its stored object still counts. */
     @Test
-    void whatWasFoundInAStoreIsNoRunThatEnded() {
+    void doesNotCountDiscoveredBackupAsRun() {
         put(Played.destination("offsite", "", "{}"));
         EtcdBackup made = Played.backup("", 5, "{}");
         EtcdBackup found = Played.backup("", 5, """
@@ -313,7 +324,7 @@ class MeasurementsTest {
     }
 
     @Test
-    void aRestoreThatFailsIsCountedByItsReason() {
+    void countsFailedRestoreByReason() {
         EtcdRestore failed = Played.restore("back", "", """
                 {phase: Failed, terminal: true, conditions: [
                  {type: Stalled, status: "True", lastTransitionTime: "2026-11-27T00:00:00Z", reason: BootFailed, message: x}]}
@@ -326,7 +337,7 @@ class MeasurementsTest {
     }
 
     @Test
-    void whatIsDeletedHasNoSeries() {
+    void dropsSeriesOfDeletedResources() {
         EtcdBackupSchedule schedule = Played.schedule("nightly", "", "{}");
         put(schedule);
         changes(watches.backups(), Played.backup("nightly", 5, "{phase: Running}"), complete("nightly", 5, "Passed"));
@@ -338,16 +349,18 @@ class MeasurementsTest {
     }
 
     @Test
-    void everyReasonThatIsAFailureIsThereFromTheBeginning() {
+    void initializesSeriesForAllFailureReasons() {
         assertThat(scrape().of(Metric.ATTEMPTS_FAILED))
                 .extracting(one -> one.labels().get("reason"))
                 .contains(Reason.STORE_FULL.toString(), Reason.SOURCE_HASH_MISMATCH.toString())
                 .doesNotContain(Reason.COMPLETED.toString(), Reason.RUNNING.toString());
     }
 
-    /** At most 40 series for a schedule and 60,000 for a thousand, as docs/decisions/0018 promises; what it costs is printed. */
+    /**
+     * docs/decisions/0018 promises at most 40 series per schedule, and 60,000 for a thousand. Prints the scrape cost.
+     */
     @Test
-    void aThousandSchedulesAreFewEnoughSeries() {
+    void limitsSeriesForThousandSchedules() {
         EtcdBackupSchedule schedule = Played.schedule("one", "", """
                 {lastSuccess: {backup: b, scheduledTime: "2026-11-27T04:00:00Z", completionTime: "2026-11-27T04:01:00Z"},
                  lastFailure: {backup: a, scheduledTime: "2026-11-27T03:00:00Z"}, nextScheduleTime: "2026-11-27T05:00:00Z"}""");
@@ -379,9 +392,8 @@ class MeasurementsTest {
         assertThat(time).isLessThan(Duration.ofSeconds(5));
     }
 
-    /** No label but those of the list, and no name of a run among the values, whatever runs. */
     @Test
-    void noRunHasANameInALabel() {
+    void usesOnlyDeclaredLabelsAndNoRunNames() {
         put(Played.schedule("nightly", "", "{}"));
         IntStream.rangeClosed(1, 9).forEach(hour -> put(complete("nightly", hour, "Passed")));
 

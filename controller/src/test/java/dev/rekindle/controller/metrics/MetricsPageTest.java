@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/reference/metrics.md} is what the list of metrics says. */
+/** Generates and checks {@code docs/reference/metrics.md}. */
 class MetricsPageTest {
     private static final Path PAGE =
             Path.of("..", "docs", "reference", "metrics.md").toAbsolutePath().normalize();
@@ -22,13 +22,13 @@ class MetricsPageTest {
         }
 
         assertThat(PAGE)
-                .as("stale; write it anew: hack/test -Drekindle.docs=write '*PageTest'")
+                .as("stale; regenerate it: hack/test -Drekindle.docs=write '*PageTest'")
                 .content()
                 .isEqualTo(page());
     }
 
     @Test
-    void namesAreAsPrometheusWantsThem() {
+    void namesFollowPrometheusConventions() {
         assertThat(Metric.values()).extracting(Metric::toString).doesNotHaveDuplicates();
         assertThat(Metric.values()).allSatisfy(metric -> {
             assertThat(metric.toString()).matches("etcd_(backup|restore)_[a-z_]+");
@@ -45,15 +45,15 @@ class MetricsPageTest {
                 Generated from `Metric`; do not edit. `GET /metrics` on the controller's port 8080, in the text format of Prometheus. What is measured and why:
                 [0018](../decisions/0018-what-is-measured.md). Alerts: [how-to/alerts.md](../how-to/alerts.md).
 
-                *API*: computed at each scrape from the resources that the controller watches, so it is the same after a restart and from every controller, and goes
-                when its resource goes. *Process*: of this controller alone. Counters begin at 0 with it; what ends while none runs is not counted.
+                *API* metrics are computed from the watched resources at each scrape. They are the same after a restart and on every controller, and disappear
+                with their resource. *Process* metrics belong to one controller. Their counters start at 0 and miss runs that finish while no controller runs.
 
-                | metric | type | labels | from | what it says |
+                | metric | type | labels | source | meaning |
                 |---|---|---|---|---|
                 """ + Arrays.stream(Metric.values()).map(MetricsPageTest::row).collect(Collectors.joining()) + """
 
-                Beside these: what the operator framework counts of its own work (`operator_sdk_*`, by group, version and kind, never by resource), and what the JVM says
-                of its memory, collections, threads and processor time (`jvm_*`, `process_*`, `system_*`).
+                The endpoint also has the metrics of the operator framework (`operator_sdk_*`, by group, version and kind, never by resource), and JVM metrics
+                for memory, garbage collection, threads and CPU time (`jvm_*`, `process_*`, `system_*`).
                 """;
     }
 

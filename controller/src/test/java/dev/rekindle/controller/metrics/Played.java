@@ -9,11 +9,11 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.utils.Serialization;
 
-/** Resources as controllers leave them, made of a few words. */
+/** Builds resources with statuses as controllers write them. */
 final class Played {
     private Played() {}
 
-    /** A schedule of every hour, created at midnight; {@code more} are further fields of its spec, in YAML's flow style. */
+    /** Builds an hourly schedule created at midnight. {@code more} adds spec fields in YAML flow style. */
     static EtcdBackupSchedule schedule(String name, String more, String status) {
         return Serialization.unmarshal("""
                 apiVersion: rekindle.dev/v1alpha1
@@ -24,7 +24,7 @@ final class Played {
                 """.formatted(name, more, status), EtcdBackupSchedule.class);
     }
 
-    /** One whose backups are to be copied to these destinations. */
+    /** Builds a schedule that copies to these destinations. */
     static EtcdBackupSchedule copying(String name, String copies) {
         return Serialization.unmarshal("""
                 apiVersion: rekindle.dev/v1alpha1
@@ -34,7 +34,7 @@ final class Played {
                 """.formatted(name, copies), EtcdBackupSchedule.class);
     }
 
-    /** A complete backup of the schedule {@code copied}, with a copy that stands so. */
+    /** Builds a completed backup of the schedule {@code copied} with this copy status. */
     static EtcdBackup copied(int hour, String copy) {
         return backup("copied", hour, """
                 {phase: Completed, terminal: true, completionTime: "2026-11-27T%1$02d:01:00Z",
@@ -42,7 +42,7 @@ final class Played {
                 """.formatted(hour, copy));
     }
 
-    /** A complete backup of a schedule, of an hour of that day, with rows proved or not. */
+    /** Builds a completed backup. {@code rows} is the result of its HashKV verification. */
     static EtcdBackup complete(String schedule, int hour, String rows) {
         return backup(schedule, hour, """
                 {phase: Completed, terminal: true, startTime: "2026-11-27T%1$02d:00:00Z", completionTime: "2026-11-27T%1$02d:01:00Z",
@@ -56,7 +56,7 @@ final class Played {
                 """.formatted(hour, rows));
     }
 
-    /** One with this status; of no schedule, where its name is empty. */
+    /** Builds a backup with this status. An empty schedule name means none. */
     static EtcdBackup backup(String schedule, int hour, String status) {
         String labels = schedule.isEmpty()
                 ? "{}"
@@ -76,7 +76,7 @@ final class Played {
                 """.formatted(schedule, hour, labels, status.strip()), EtcdBackup.class);
     }
 
-    /** A restore into {@code StatefulSet/prod}. */
+    /** Builds a restore into {@code StatefulSet/prod}. */
     static EtcdRestore restore(String name, String more, String status) {
         return Serialization.unmarshal("""
                 apiVersion: rekindle.dev/v1alpha1
@@ -87,7 +87,7 @@ final class Played {
                 """.formatted(name, more, status), EtcdRestore.class);
     }
 
-    /** A destination; {@code more} as for a schedule. */
+    /** Builds a destination. {@code more} adds spec fields. */
     static EtcdBackupDestination destination(String name, String more, String status) {
         return Serialization.unmarshal("""
                 apiVersion: rekindle.dev/v1alpha1
@@ -98,7 +98,7 @@ final class Played {
                 """.formatted(name, more, status), EtcdBackupDestination.class);
     }
 
-    /** A policy for all namespaces. */
+    /** Builds a policy for all namespaces. */
     static EtcdBackupPolicy policy(String name, String status) {
         return Serialization.unmarshal("""
                 apiVersion: rekindle.dev/v1alpha1
@@ -109,7 +109,7 @@ final class Played {
                 """.formatted(name, status), EtcdBackupPolicy.class);
     }
 
-    /** The same under the name of another schedule, into an empty object. */
+    /** Copies a resource into an empty one, for another schedule name. */
     static <S, T, R extends CustomResource<S, T>> R named(R one, R empty, String schedule) {
         ObjectMeta metadata = Serialization.unmarshal(
                 Serialization.asJson(one.getMetadata())

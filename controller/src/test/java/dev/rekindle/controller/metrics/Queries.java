@@ -17,11 +17,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-/** What the alerts and the dashboard that we ship ask Prometheus for. */
+/** The PromQL queries of the shipped alerts and dashboard. */
 public final class Queries {
     static final Path CONFIG = Path.of("..", "config");
 
-    /** A name with, or without, conditions on its labels; functions are followed by a bracket and words of PromQL have no underscore at these places. */
+    /** Matches a metric name with optional label matchers. No PromQL keyword has these prefixes. */
     private static final Pattern SELECTOR =
             Pattern.compile("\\b((?:etcd_|operator_sdk_|jvm_|process_|system_)[a-z0-9_]+)(?:\\{([^}]*)})?");
 
@@ -30,7 +30,7 @@ public final class Queries {
 
     private Queries() {}
 
-    /** The expression of each alert, by its name. */
+    /** Returns each alert's expression by name. */
     static Map<String, String> alerts() throws IOException {
         JsonNode rules = new YAMLMapper()
                 .readTree(CONFIG.resolve("prometheus/rules.yaml").toFile());
@@ -42,7 +42,7 @@ public final class Queries {
         return found;
     }
 
-    /** The panels of the dashboard, those of rows that are closed included. */
+    /** Returns all panels, including those in collapsed rows. */
     static List<JsonNode> panels() throws IOException {
         JsonNode dashboard = new ObjectMapper()
                 .readTree(CONFIG.resolve("grafana/rekindle.json").toFile());
@@ -54,7 +54,7 @@ public final class Queries {
                 .toList();
     }
 
-    /** Each query of the dashboard as Prometheus gets it, by panel and letter. */
+    /** Returns the dashboard queries with variables substituted, by panel and refId. */
     static Map<String, String> dashboard() throws IOException {
         var found = new TreeMap<String, String>();
         for (JsonNode panel : panels()) {
@@ -71,14 +71,14 @@ public final class Queries {
         return found;
     }
 
-    /** Every name that is asked for has been said, but these, with every label that is asked for. */
+    /** Asserts that the scrape has every queried metric and label, except the given metrics. */
     public static void assertAnsweredBy(Scrape scrape, Set<String> notNow) throws IOException {
         Map<String, TreeSet<String>> said = scrape.labels();
         Map<String, String> queries = new TreeMap<>(alerts());
         queries.putAll(dashboard());
-        // A node says this by the file of `rekindle keep`, whose own tests read it.
+        // These come from the metrics file of `rekindle keep`, which has its own tests.
         queries.values().removeIf(query -> query.contains("rekindle_keep_"));
-        // And this is of kube-state-metrics.
+        // These come from kube-state-metrics.
         queries.values().removeIf(query -> query.contains("kube_daemonset_"));
         assertThat(queries).hasSizeGreaterThan(30);
         var unanswered = new TreeSet<String>();
@@ -106,7 +106,7 @@ public final class Queries {
                 }
             }
             if (!any) {
-                unanswered.add(where + ": asks for nothing that is known: " + query);
+                unanswered.add(where + ": queries no known metric: " + query);
             }
             Matcher grouping = GROUPING.matcher(query);
             while (grouping.find()) {

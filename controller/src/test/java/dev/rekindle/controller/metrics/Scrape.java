@@ -9,15 +9,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** What {@code /metrics} said, read as Prometheus reads its text format. */
+/** A parsed {@code /metrics} response. */
 public record Scrape(List<Series> series) {
     private static final Pattern LINE = Pattern.compile("([a-z_:][a-zA-Z0-9_:]*)(?:\\{(.*)})? (\\S+)");
     private static final Pattern LABEL = Pattern.compile("([a-z_]+)=\"((?:[^\"\\\\]|\\\\.)*)\",?");
 
-    /** One line. */
     public record Series(String name, Map<String, String> labels, double value) {}
 
-    /** Reads; fails at a line that is none. */
+    /** Parses the Prometheus text format. Fails on an invalid line. */
     public static Scrape of(String text) {
         return new Scrape(text.lines()
                 .filter(line -> !line.startsWith("#"))
@@ -38,7 +37,7 @@ public record Scrape(List<Series> series) {
         return new Series(matcher.group(1), labels, Double.parseDouble(matcher.group(3)));
     }
 
-    /** The labels of each name. */
+    /** Returns the label names by metric. */
     public Map<String, TreeSet<String>> labels() {
         return series.stream()
                 .collect(Collectors.toMap(
@@ -51,7 +50,7 @@ public record Scrape(List<Series> series) {
                         TreeMap::new));
     }
 
-    /** The value of the one series of this name with these labels, each {@code name=value}; fails where there is none, or are several. */
+    /** Returns the value of the only series with these {@code name=value} labels. Fails if there is not exactly one. */
     public double value(Metric metric, String... labels) {
         List<Series> found = of(metric, labels);
         if (found.size() != 1) {
@@ -60,7 +59,7 @@ public record Scrape(List<Series> series) {
         return found.getFirst().value();
     }
 
-    /** The series of this name with these labels among theirs. */
+    /** Returns the series that have at least these labels. */
     public List<Series> of(Metric metric, String... labels) {
         return series.stream()
                 .filter(one -> one.name().equals(metric.toString()))

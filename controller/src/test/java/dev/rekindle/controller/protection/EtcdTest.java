@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class EtcdTest {
     @Test
-    void theSetOfAClusterIsFoundByItsClusterAlone() {
+    void ignoresStatefulSetOwnedByEtcdCluster() {
         assertThat(Etcd.of(set(
                         "ownerReferences: [{apiVersion: operator.etcd.io/v1alpha1, kind: EtcdCluster, name: etcd, uid: u}]",
                         "")))
@@ -27,9 +27,9 @@ class EtcdTest {
                 .isEmpty();
     }
 
-    /** As etcd's own documentation writes one for Kubernetes. */
+    /** The example in etcd's documentation is labelled this way. */
     @Test
-    void aSetWhosePodsAloneAreLabelledIsFound() {
+    void findsStatefulSetByPodLabels() {
         StatefulSet set = set("labels: {tier: gold}", "");
         set.getSpec()
                 .getTemplate()
@@ -49,7 +49,7 @@ class EtcdTest {
                 "{name: db, image: 'registry:5000/a@sha256:0'}, {name: b, image: c}     | db",
                 "                                                                       | etcd"
             })
-    void theContainerThatEtcdRunsInIsNamed(String containers, String expected) {
+    void detectsEtcdContainer(String containers, String expected) {
         assertThat(Etcd.of(set("", containers == null ? "" : containers))
                         .orElseThrow()
                         .container())

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class FromPolicyTest {
     @Test
-    void aThousandEtcdsAreSpreadOverTheHour() {
+    void spreadsEtcdsOverTheHour() {
         Map<String, Long> minutes = IntStream.range(0, 1000)
                 .mapToObj(i -> wanted("H * * * *", "etcd", "team-" + i).spec().schedule())
                 .collect(Collectors.groupingBy(schedule -> schedule, Collectors.counting()));
@@ -31,7 +31,7 @@ class FromPolicyTest {
     }
 
     @Test
-    void anEtcdKeepsItsMinute() {
+    void assignsStableMinute() {
         assertThat(wanted("H H * * *", "etcd", "team-a").spec())
                 .isEqualTo(wanted("H H * * *", "etcd", "team-a").spec());
     }
@@ -43,13 +43,13 @@ class FromPolicyTest {
         "30 H * * THU, 30 [0-2]?[0-9] \\* \\* THU",
         "*/15 * * * *, \\*/15 \\* \\* \\* \\*"
     })
-    void onlyAnHOfTheFirstTwoFieldsIsChosen(String schedule, String expected) {
+    void replacesHashSymbolOnlyInMinuteAndHour(String schedule, String expected) {
         assertThat(wanted(schedule, "etcd", "team-a").spec().schedule()).matches(expected);
     }
 
-    /** The time of a backup is added to them. */
+    /** Backup names append a timestamp. */
     @Test
-    void noNameIsLongerThanAScheduleMayHave() {
+    void limitsScheduleNameLength() {
         String longest = "a".repeat(39) + "-" + "b".repeat(40);
 
         assertThat(wanted("H * * * *", longest, "team-a").names())

@@ -7,7 +7,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class PolicyPauseTest {
-    /** The clock is the machine's, which may be set while a policy looks. */
+    /** The wall clock may jump during a pass. */
     @ParameterizedTest
     @CsvSource({
         "PT0.2S, false, PT15S",
@@ -18,7 +18,7 @@ class PolicyPauseTest {
         "PT9H,   false, PT5M",
         "PT9H,   true,  PT1M"
     })
-    void growsWithTheTimeThatALookTakesAndNotForEver(Duration look, boolean isAwaited, Duration pause) {
+    void growsWithPassDurationUpToLimit(Duration look, boolean isAwaited, Duration pause) {
         assertThat(PolicyReconciler.pause(look, isAwaited)).isEqualTo(pause);
     }
 }

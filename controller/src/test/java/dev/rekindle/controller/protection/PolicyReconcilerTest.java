@@ -26,7 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a policy does for the etcds that it finds, and what it leaves to people. */
+/** Tests how a policy manages schedules and respects user changes. */
 @ApiServer
 class PolicyReconcilerTest {
     private static final String OPTED_OUT =
@@ -46,7 +46,7 @@ class PolicyReconcilerTest {
     }
 
     @Test
-    void eachEtcdHasAnOrdinaryScheduleOfItsOwn() {
+    void createsScheduleForEachEtcd() {
         scene.statefulSet("etcd");
         scene.statefulSet("other", "app: etcd, tier: gold", List.of());
         scene.statefulSet("database", "app.kubernetes.io/name: postgresql", List.of());
@@ -79,7 +79,7 @@ class PolicyReconcilerTest {
     }
 
     @Test
-    void saysWhoIsBackedUpAndWhoIsInTroubleAndWhatToDo() {
+    void reportsBackedUpAndTroubledEtcds() {
         scene.statefulSet("etcd");
         scene.statefulSet("locked");
         String policy = scene.policy("all", scene.destination("store"));
@@ -94,14 +94,14 @@ class PolicyReconcilerTest {
         assertThat(status.troubles()).singleElement().satisfies(trouble -> {
             assertThat(trouble.etcd()).isEqualTo(scene.site.namespace() + "/StatefulSet/locked");
             assertThat(trouble.message())
-                    .contains("EtcdBackupSchedule locked", "refuses the login", "Use a user with etcd's role root");
+                    .contains("EtcdBackupSchedule locked", "refuses the login", "Use a user with etcd's root role");
         });
         scene.succeeds("locked");
         assertThat(PolicyScene.reason(scene.look(policy))).isEqualTo("Protected");
     }
 
     @Test
-    void whatAPersonHasEditedStaysAndTheOthersFollowThePolicy() {
+    void updatesOnlyUneditedSchedules() {
         scene.statefulSet("edited");
         scene.statefulSet("untouched");
         scene.statefulSet("suspended");
@@ -133,7 +133,7 @@ class PolicyReconcilerTest {
     }
 
     @Test
-    void anEtcdThatAPersonHasReachedByItsUrlsHasNoSecondSchedule() {
+    void createsNoSecondScheduleAfterSourceChangesToUrls() {
         scene.statefulSet("etcd");
         String policy = scene.policy("all", scene.destination("store"));
         scene.look(policy);
@@ -147,9 +147,9 @@ class PolicyReconcilerTest {
         assertThat(scene.schedule("etcd").getSpec().suspend()).isFalse();
     }
 
-    /** As an admission controller whose pods are down: the API server answers 500 for it. */
+    /** Simulates an admission webhook that is down, for which the API server returns 500. */
     @Test
-    void anEtcdThatIsRefusedAScheduleKeepsNoOtherFromIts() {
+    void rejectedScheduleDoesNotBlockOtherEtcds() {
         scene.statefulSet("blocked");
         scene.statefulSet("etcd");
         String policy = scene.policy("all", scene.destination("store"));
@@ -167,7 +167,7 @@ class PolicyReconcilerTest {
     }
 
     @Test
-    void whoOptsOutIsLeftAloneUntilTheyComeBack() {
+    void skipsEtcdWhileOptedOut() {
         scene.statefulSet("never", "rekindle.dev/backup: disabled");
         scene.statefulSet("etcd");
         String policy = scene.policy("all", scene.destination("store"));
@@ -191,7 +191,7 @@ class PolicyReconcilerTest {
     }
 
     @Test
-    void whatAPersonTakesUpAgainGoesOnAndWhatTheySuspendStaysSuspended() {
+    void respectsManualResumeAndSuspend() {
         scene.statefulSet("etcd");
         scene.statefulSet("other");
         String policy = scene.policy("all", scene.destination("store"));
@@ -213,7 +213,7 @@ class PolicyReconcilerTest {
     }
 
     @Test
-    void theScheduleOfAnEtcdThatIsGoneRestsUntilThereIsOneOfItsName() {
+    void suspendsScheduleUntilDeletedEtcdIsRecreated() {
         scene.statefulSet("etcd");
         String policy = scene.policy("all", scene.destination("store"));
         scene.look(policy);
@@ -240,7 +240,7 @@ class PolicyReconcilerTest {
     }
 
     @Test
-    void aBackupOfAnEtcdThatHadTheNameBeforeIsNoneOfThisOne() {
+    void ignoresBackupsOfPreviousEtcdWithSameName() {
         scene.statefulSet("etcd");
         String policy = scene.policy("all", scene.destination("store"));
         scene.look(policy);
@@ -257,7 +257,7 @@ class PolicyReconcilerTest {
     }
 
     @Test
-    void whoHasFoundNothingSaysThatNothingIsProtected() {
+    void reportsWhenNothingIsFound() {
         String policy = scene.policyFor(
                 "{from: Names, names: [" + scene.site.namespace() + ", kube-system]}",
                 "all",
@@ -266,16 +266,17 @@ class PolicyReconcilerTest {
         EtcdBackupPolicyStatus status = scene.look(policy);
         assertThat(PolicyScene.reason(status)).isEqualTo("NothingFound");
         assertThat(status.message())
-                .startsWith("no etcd is found yet, so nothing is backed up by this policy")
-                .contains("dqlite, which is no etcd");
+                .startsWith("no etcd found yet, so this policy backs up nothing")
+                .contains("dqlite, not etcd");
 
         scene.staticPod("etcd-m1");
         assertThat(scene.look(policy).message())
-                .contains("the cluster's own etcd runs in static pods (etcd-m1), which config/static-pods backs up");
+                .contains(
+                        "the cluster's own etcd runs in static pods (etcd-m1), which policies do not back up; use config/static-pods");
     }
 
     @Test
-    void namesEtcdsThatItSeesAndDoesNotProtect() throws Exception {
+    void reportsUnprotectedEtcds() throws Exception {
         String namespace = scene.site.namespace();
         scene.statefulSet("druid", "app.kubernetes.io/name: main", List.of());
         scene.statefulSet("scheduled", "app: other", List.of());
@@ -294,13 +295,13 @@ class PolicyReconcilerTest {
             assertThat(status.unprotected())
                     .extracting(EtcdBackupPolicyStatus.Trouble::etcd)
                     .containsExactly(namespace + "/EtcdCluster/tenant", namespace + "/StatefulSet/druid");
-            assertThat(status.message()).contains("2 seen and not protected");
+            assertThat(status.message()).contains("2 detected but not protected");
             assertThat(Site.holds(status.conditions(), "Stalled")).isTrue();
         }
     }
 
     @Test
-    void oneWithoutPodsRestsAndOneThatIsRestoredIsNotBegunWith() {
+    void skipsEtcdsScaledToZeroOrBeingRestored() {
         scene.statefulSet("etcd");
         scene.statefulSet("restored", "rekindle.dev/restore-lock: back/uid/token");
         String policy = scene.policy("all", scene.destination("store"));
@@ -325,7 +326,7 @@ class PolicyReconcilerTest {
     }
 
     @Test
-    void aPersonsOwnScheduleIsTheOnlyOne() {
+    void defersToUserSchedule() {
         scene.statefulSet("etcd");
         scene.statefulSet("other");
         scene.personsSchedule("nightly", "etcd");
@@ -346,7 +347,7 @@ class PolicyReconcilerTest {
     }
 
     @Test
-    void aScheduleThatWasDeletedComesBack() {
+    void recreatesDeletedSchedule() {
         scene.statefulSet("etcd");
         String policy = scene.policy("all", scene.destination("store"));
         scene.look(policy);
@@ -358,7 +359,7 @@ class PolicyReconcilerTest {
     }
 
     @Test
-    void theNarrowerOfTwoPoliciesHasAnEtcdAndTheOtherTakesItOver() {
+    void narrowerPolicyWinsAndWiderOneTakesOver() {
         scene.statefulSet("etcd");
         scene.statefulSet("gold", "app: etcd, tier: gold", List.of());
         String cheap = scene.destination("cheap");
@@ -387,7 +388,7 @@ class PolicyReconcilerTest {
     }
 
     @Test
-    void nothingBeginsBeforeTheDestinationIsReady() {
+    void waitsForReadyDestination() {
         scene.statefulSet("etcd");
         String policy = scene.policy("all", scene.absentDestination("store"));
 
@@ -402,7 +403,7 @@ class PolicyReconcilerTest {
     }
 
     @Test
-    void aScheduleStaysWhereItWorksUntilItsPolicysNextDestinationTakesIt() {
+    void keepsOldDestinationUntilNewOneIsUsable() {
         scene.statefulSet("etcd");
         String store = scene.destination("store");
         String policy = scene.policy("all", store);
@@ -426,7 +427,7 @@ class PolicyReconcilerTest {
     }
 
     @Test
-    void aNamespaceThatMayNotUseTheDestinationIsNamed() {
+    void reportsNamespaceWithoutDestinationAccess() {
         scene.statefulSet("etcd");
         String store = scene.destination("store", "{from: Names, names: [other]}");
 
@@ -440,7 +441,7 @@ class PolicyReconcilerTest {
     }
 
     @Test
-    void anEtcdWhoseNameIsTakenHasAnother() {
+    void usesAlternativeNameOnCollision() {
         scene.statefulSet("etcd");
         scene.statefulSet("etcd-of-another");
         scene.personsSchedule("etcd", "etcd-of-another");
@@ -458,7 +459,7 @@ class PolicyReconcilerTest {
     }
 
     @Test
-    void itEndsTheSameWhereverItIsKilled() {
+    void convergesAfterCrashAtAnyWrite() {
         scene.statefulSet("etcd");
         scene.statefulSet("other");
         String policy = scene.policy("all", scene.destination("store"));
@@ -476,7 +477,7 @@ class PolicyReconcilerTest {
     }
 
     @Test
-    void aKindThatComesLaterIsFoundLikeAnyOther() throws IOException {
+    void findsEtcdClustersAfterCrdIsInstalled() throws IOException {
         removeKind();
         scene.statefulSet("etcd");
         String policy = scene.policy("all", scene.destination("store"));
@@ -491,9 +492,9 @@ class PolicyReconcilerTest {
         assertThat(schedule.getSpec().template().source().etcdCluster()).isNotNull();
     }
 
-    /** As between the removal of one version of a definition and the installation of the next, or where etcd-operator serves another version alone. */
+    /** This happens while the CRD is reinstalled, or if etcd-operator serves only another version. */
     @Test
-    void schedulesOfAKindThatIsNotServedGoOnAndThePolicySaysSo() throws IOException {
+    void keepsSchedulesAndReportsUnservedCrd() throws IOException {
         installKind();
         String policy = scene.policy("all", scene.destination("store"));
         scene.look(policy);
@@ -510,7 +511,9 @@ class PolicyReconcilerTest {
         EtcdBackupPolicyStatus status = scene.look(policy);
         assertThat(PolicyScene.reason(status)).isEqualTo("EtcdClustersNotServed");
         assertThat(status.message())
-                .contains("operator.etcd.io/v1alpha1", "their schedules go on: " + scene.site.namespace() + "/prod");
+                .contains(
+                        "operator.etcd.io/v1alpha1",
+                        "their schedules keep running: " + scene.site.namespace() + "/prod");
         scene.edit("prod", "{\"spec\": {\"suspend\": true}}");
         assertThat(PolicyScene.reason(scene.look(policy))).isEqualTo("NothingFound");
     }
@@ -524,7 +527,7 @@ class PolicyReconcilerTest {
                 () -> definitions.withName("etcdclusters.operator.etcd.io").get() == null);
     }
 
-    /** With an EtcdCluster called prod. */
+    /** Installs the CRD and an EtcdCluster named prod. */
     private void installKind() throws IOException {
         scene.site.apply(
                 Files.readString(Path.of("..", "test", "e2e", "src", "test", "resources", "etcdclusters.yaml")));

@@ -36,7 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Policies on a real API server, for the etcds of one namespace; looks are made by the test, and what schedules say is played. */
+/** Policies for one namespace on a real API server. The test triggers each pass and simulates schedule statuses. */
 final class PolicyScene implements AutoCloseable {
     private static final int MOST_LOOKS = 8;
 
@@ -53,7 +53,7 @@ final class PolicyScene implements AutoCloseable {
         this.api = api;
         this.site = Site.of(api, namespace);
         this.installed = new InstalledApi(api, namespace.name());
-        // Tries again for a second in place of twenty.
+        // Retry for one second instead of twenty.
         this.client = new KubernetesClientBuilder()
                 .withConfig(new ConfigBuilder(api.server().config(installed.user()))
                         .withRequestRetryBackoffLimit(3)
@@ -67,23 +67,22 @@ final class PolicyScene implements AutoCloseable {
                 List.of());
     }
 
-    /** The controller's: its name is what policies of the API server look at. */
+    /** Returns a client with the controller's identity, which admission policies check. */
     KubernetesClient client() {
         return client;
     }
 
-    /** A name that nobody else has in the cluster. */
+    /** Makes a name unique in the cluster. */
     private String told(String name) {
         String whole = name + "-" + site.namespace();
         return whole.substring(0, Math.min(63, whole.length())).replaceAll("-+$", "");
     }
 
-    /** A destination that was tried and works, for every namespace. */
+    /** Creates a ready destination for all namespaces. */
     String destination(String name) {
         return destination(name, "{from: All}");
     }
 
-    /** The same for these namespaces. */
     String destination(String name, String namespaces) {
         String told = absentDestination(name);
         site.apply("""
@@ -96,13 +95,13 @@ final class PolicyScene implements AutoCloseable {
         return told;
     }
 
-    /** Its name alone. */
+    /** Returns the name of a destination that does not exist. */
     String absentDestination(String name) {
         destinations.add(told(name));
         return told(name);
     }
 
-    /** Has a destination say whether it is ready. */
+    /** Sets a destination's Ready condition. */
     void say(String destination, String ready) {
         EtcdBackupDestination found = client().resources(EtcdBackupDestination.class)
                 .withName(destination)
@@ -122,12 +121,11 @@ final class PolicyScene implements AutoCloseable {
         client().resource(said).updateStatus();
     }
 
-    /** A policy for the namespace of the test, with these lines in its spec. */
+    /** Creates a policy for the test's namespace, with additional spec lines. */
     String policy(String name, String destination, String... lines) {
         return policyFor("{from: Names, names: [" + site.namespace() + "]}", name, destination, lines);
     }
 
-    /** The same for these namespaces. */
     String policyFor(String namespaces, String name, String destination, String... lines) {
         String told = told(name);
         policies.add(told);
@@ -143,12 +141,12 @@ final class PolicyScene implements AutoCloseable {
         return told;
     }
 
-    /** A StatefulSet of one etcd, labelled as such. */
+    /** Creates a StatefulSet with an etcd label. */
     void statefulSet(String name, String... annotations) {
         statefulSet(name, "app.kubernetes.io/name: etcd", List.of(annotations));
     }
 
-    /** The same with these labels. By the controller, since nobody else may write the lock of a restore. */
+    /** Creates a StatefulSet as the controller, since only it may set the restore lock. */
     void statefulSet(String name, String labels, List<String> annotations) {
         StatefulSet set = Serialization.unmarshal(
                 """
@@ -176,7 +174,7 @@ final class PolicyScene implements AutoCloseable {
                 .require();
     }
 
-    /** The pod of the cluster's own etcd, as kubeadm has the kubelet run it. */
+    /** Creates the mirror pod of a kubeadm etcd. */
     void staticPod(String name) {
         site.apply("""
                 apiVersion: v1
@@ -190,7 +188,7 @@ final class PolicyScene implements AutoCloseable {
                 """.formatted(name));
     }
 
-    /** Merges a change, written as JSON, into a StatefulSet. */
+    /** Applies a JSON merge patch to a StatefulSet. */
     void changeSet(String name, String patch) {
         client().resources(StatefulSet.class)
                 .inNamespace(site.namespace())
@@ -198,7 +196,7 @@ final class PolicyScene implements AutoCloseable {
                 .patch(PatchContext.of(PatchType.JSON_MERGE), patch);
     }
 
-    /** Merges a change, written as JSON, into a schedule, as a person does. */
+    /** Applies a JSON merge patch to a schedule, as a user. */
     void edit(String schedule, String patch) {
         site.client()
                 .resources(EtcdBackupSchedule.class)
@@ -207,7 +205,7 @@ final class PolicyScene implements AutoCloseable {
                 .patch(PatchContext.of(PatchType.JSON_MERGE), patch);
     }
 
-    /** Looks until nothing changes any more, and returns what the policy says then. */
+    /** Reconciles until nothing changes, and returns the status. */
     EtcdBackupPolicyStatus look(String policy) {
         String before = "";
         for (int i = 0; i < MOST_LOOKS; i++) {
@@ -221,13 +219,13 @@ final class PolicyScene implements AutoCloseable {
         throw new AssertionError("it never comes to rest: " + before);
     }
 
-    /** What it says after one look. */
+    /** Reconciles once, and returns the status. */
     EtcdBackupPolicyStatus lookOnce(String policy) {
         new PolicyReconciler(client(), install, InstantSource.system()).look(policy);
         return requireNonNull(policy(policy).getStatus());
     }
 
-    /** Has a webhook asked about the schedule of this name, at a port where nobody listens; the API server says 500 then. */
+    /** Registers an unreachable webhook for this schedule, so that the API server returns 500. */
     void refuseSchedule(String name) {
         site.apply("""
                 apiVersion: admissionregistration.k8s.io/v1
@@ -262,7 +260,7 @@ final class PolicyScene implements AutoCloseable {
         }
     }
 
-    /** One look of a controller that is killed before the write after so many. Whether it was. */
+    /** Reconciles with a simulated crash after this many writes. Returns whether the crash happened. */
     boolean lookAndDie(String policy, int writes) {
         try (MortalClient mortal = MortalClient.of(api.server().config(installed.user()), writes)) {
             new PolicyReconciler(mortal.client(), install, InstantSource.system()).look(policy);
@@ -300,7 +298,7 @@ final class PolicyScene implements AutoCloseable {
                 .require();
     }
 
-    /** A schedule that a person has made of a StatefulSet. */
+    /** Creates a user's schedule for a StatefulSet. */
     void personsSchedule(String name, String statefulSet) {
         site.apply("""
                 apiVersion: rekindle.dev/v1alpha1
@@ -319,12 +317,12 @@ final class PolicyScene implements AutoCloseable {
                 .delete();
     }
 
-    /** Has a schedule say that its newest backup completed, just now. */
+    /** Records a backup that has just completed in the schedule's status. */
     void succeeds(String schedule) {
         succeeds(schedule, Instant.now());
     }
 
-    /** The same of one that was due then. */
+    /** Records a completed backup with this scheduled time. */
     void succeeds(String schedule, Instant due) {
         play(
                 schedule,
@@ -334,7 +332,7 @@ final class PolicyScene implements AutoCloseable {
                 "lastSuccess: {backup: b-1, scheduledTime: \"" + due.truncatedTo(ChronoUnit.SECONDS) + "\"}");
     }
 
-    /** Has a schedule say that its newest backup failed. */
+    /** Records a failed backup in the schedule's status. */
     void fails(String schedule) {
         play(
                 schedule,
@@ -361,7 +359,7 @@ final class PolicyScene implements AutoCloseable {
         client().resource(played).updateStatus();
     }
 
-    /** The reason of the condition that is true. */
+    /** Returns the reason of the condition that is true. */
     static String reason(EtcdBackupPolicyStatus status) {
         return status.conditions().stream()
                 .filter(condition -> Site.holds(List.of(condition), condition.type()))
@@ -370,7 +368,7 @@ final class PolicyScene implements AutoCloseable {
                 .orElse("");
     }
 
-    /** Other tests need the kind EtcdCluster, and no webhook that nobody answers for. */
+    /** Restores the EtcdCluster CRD and removes the webhook, because tests share the API server. */
     @Override
     public void close() {
         Definitions.install(api.client());

@@ -22,14 +22,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is due, what is missed, and what comes next. */
 class AgendaTest {
     private static final Instant CREATED = Instant.parse("2026-11-27T10:20:00Z");
 
     private final Timetable hourly = Timetable.of("0 * * * *", ZoneOffset.UTC);
 
     @Test
-    void restsUntilTheFirstIsDue() {
+    void idlesUntilFirstRunIsDue() {
         Agenda agenda = at("10:59:59", fresh());
 
         assertThat(agenda.step()).isEqualTo(new Step.Rest());
@@ -38,7 +37,7 @@ class AgendaTest {
     }
 
     @Test
-    void takesWhatIsDue() {
+    void takesDueBackup() {
         Agenda agenda = at("11:00:00", fresh());
 
         assertThat(agenda.step()).isEqualTo(new Step.Take(time("11:00:00")));
@@ -55,7 +54,7 @@ class AgendaTest {
     }
 
     @Test
-    void makesUpForTheNewestOnlyAndCountsTheOthers() {
+    void runsLatestMissedAndCountsOthers() {
         Agenda agenda = at("15:10:00", handled("11:00:00"));
 
         assertThat(agenda.step()).isEqualTo(new Step.Take(time("15:00:00")));
@@ -64,7 +63,7 @@ class AgendaTest {
     }
 
     @Test
-    void countsNoneAsMissedOfWhichThereIsOne() {
+    void doesNotCountExistingBackupAsMissed() {
         Agenda agenda = at("15:10:00", with(handled("11:00:00"), Set.of(time("12:00:00"), time("14:00:00"))));
 
         assertThat(agenda.step()).isEqualTo(new Step.Take(time("15:00:00")));
@@ -73,7 +72,7 @@ class AgendaTest {
     }
 
     @Test
-    void isTooLateAfterTheDeadline() {
+    void skipsRunAfterDeadline() {
         var within = new Situation(
                 CREATED,
                 Optional.of(time("11:00:00")),
@@ -91,7 +90,7 @@ class AgendaTest {
     }
 
     @Test
-    void waitsForAnEarlierOneAndThenTakesTheNewest() {
+    void waitsForActiveBackupThenRunsLatest() {
         var busy = new Situation(
                 CREATED,
                 Optional.of(time("11:00:00")),
@@ -112,7 +111,7 @@ class AgendaTest {
     }
 
     @Test
-    void takesOneAtOnceWhereThatIsWanted() {
+    void takesImmediateBackupIfRequested() {
         var atOnce = new Situation(CREATED, Optional.empty(), Optional.of(CREATED), Optional.empty(), Set.of(), false);
 
         assertThat(at("10:20:01", atOnce).step()).isEqualTo(new Step.Take(CREATED));
@@ -122,9 +121,9 @@ class AgendaTest {
         assertThat(at("10:20:01", with(atOnce, Set.of(CREATED))).step()).isEqualTo(new Step.Rest());
     }
 
-    /** What was taken before is of another etcd, which had the same name. */
+    /** The earlier backups belong to a previous etcd with the same name. */
     @Test
-    void takesOneAtOnceWhereTheEtcdIsNewerThanWhatWasTaken() {
+    void takesImmediateBackupOfRecreatedEtcd() {
         Instant etcd = time("12:20:00");
         var made = new Situation(
                 CREATED,
@@ -144,22 +143,22 @@ class AgendaTest {
     }
 
     @Test
-    void aClockThatIsPutBackTakesNothingTwice() {
+    void takesNoDuplicateAfterClockIsSetBack() {
         assertThat(at("11:59:00", handled("12:00:00")).step()).isEqualTo(new Step.Rest());
         assertThat(at("11:59:00", handled("12:00:00")).next()).contains(time("13:00:00"));
     }
 
-    /** A controller that sleeps, dies before it writes its status, and whose clock jumps: whatever comes, the same moment is never taken twice. */
+    /** Simulates pauses, crashes before status writes, and clock jumps. */
     @ParameterizedTest
     @ValueSource(strings = {"Europe/Berlin", "America/New_York", "UTC"})
-    void holdsWhateverHappens(String zone) {
+    void takesNoDuplicateUnderRandomFaults(String zone) {
         hold(zone, Sample.oneIn(5));
     }
 
     @Tag("soak")
     @ParameterizedTest
     @ValueSource(strings = {"Europe/Berlin", "America/New_York", "UTC"})
-    void holdsWhateverHappensForManySeeds(String zone) {
+    void takesNoDuplicateUnderRandomFaultsForManySeeds(String zone) {
         hold(zone, Sample.ALL);
     }
 
@@ -194,7 +193,7 @@ class AgendaTest {
                 assertThat(agenda.next()).as("seed %d", seed).isPresent();
                 highest = highest.isAfter(now) ? highest : now;
                 now = now.plusSeconds(random.nextInt(10) == 0 ? -random.nextInt(3000) : random.nextInt(5000));
-                Instant lowest = highest.minusSeconds(3000); // what is further back was a wrong clock
+                Instant lowest = highest.minusSeconds(3000); // a larger step counts as a wrong clock
                 now = now.isBefore(lowest) ? lowest : now;
             }
             Instant last = handled.orElse(start);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A schedule whose clock was hours ahead, and is put right. */
+/** Tests a schedule after a clock that was hours ahead is corrected. */
 @ApiServer
 class ClockAheadTest {
     private ScheduleScene scene;
@@ -32,9 +32,9 @@ class ClockAheadTest {
         scene.close();
     }
 
-    /** Names tell moments, and those of some that are yet to come are given. */
+    /** The names for some future runs are already in use. */
     @Test
-    void takesABackupAtEachMomentThatIsYetToComeAndOneOnly() {
+    void takesExactlyOneBackupForEachFutureRun() {
         for (int hour = 6; hour <= 8; hour++) {
             scene.to(hour, 0);
             scene.look();
@@ -68,7 +68,7 @@ class ClockAheadTest {
     }
 
     @Test
-    void hidesNoFailureBehindASuccessThatLiesAhead() {
+    void futureSuccessDoesNotHideFailure() {
         scene.to(25, 0);
         scene.look();
         scene.completes(scene.name(25));
@@ -94,9 +94,9 @@ class ClockAheadTest {
         assertThat(facts.lastProved(Set.of())).isEqualTo(success.completionTime());
     }
 
-    /** The age of the last backup, and of the last proof, is what alerts go by. */
+    /** Alerts depend on the age of the last backup and of the last verification. */
     @Test
-    void believesNoBackupThatWasOverAheadOfTime() {
+    void distrustsFutureCompletionTime() {
         scene.to(1, 0);
         scene.look();
         scene.to(25, 0);
@@ -114,9 +114,9 @@ class ClockAheadTest {
         assertThat(scene.names()).containsExactlyInAnyOrder(scene.name(1), scene.name(2));
     }
 
-    /** No backup would be newer than that, however many are taken. */
+    /** No backup would ever be newer than the etcd. */
     @Test
-    void takesNoBackupAfterTheOtherOfAnEtcdThatWasCreatedAheadOfTime() {
+    void doesNotLoopOnFutureEtcdCreationTime() {
         scene.change("{\"spec\": {\"suspend\": true}}");
         scene.look();
         scene.change(

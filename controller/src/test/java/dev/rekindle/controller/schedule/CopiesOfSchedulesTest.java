@@ -11,11 +11,11 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a schedule has copied is as much its backup as what it has stored first. */
+/** Tests that a schedule treats copies as part of its backups. */
 class CopiesOfSchedulesTest {
 
     @Test
-    void eachBackupIsCopiedToWhereTheTemplateSays() {
+    void passesTemplateCopiesToBackup() {
         EtcdBackupSchedule schedule = Serialization.unmarshal("""
                 apiVersion: rekindle.dev/v1alpha1
                 kind: EtcdBackupSchedule
@@ -30,7 +30,7 @@ class CopiesOfSchedulesTest {
     }
 
     @Test
-    void theScheduleSaysHowFarItsCopiesHaveCome() {
+    void reportsCopyState() {
         EtcdBackupSchedule schedule = Serialization.unmarshal("""
                 apiVersion: rekindle.dev/v1alpha1
                 kind: EtcdBackupSchedule
@@ -56,9 +56,7 @@ class CopiesOfSchedulesTest {
                                 "StoreUnavailable: s3://b/: connection refused"),
                         new CopyStanding("c", null, "the newest backup is being copied"),
                         new CopyStanding(
-                                "d",
-                                null,
-                                "the newest backup has not been copied there; those that are taken from now on are"));
+                                "d", null, "the newest backup has no copy there; future backups will be copied"));
     }
 
     private static OwnBackup completed(String hour, String copies) {
@@ -77,7 +75,7 @@ class CopiesOfSchedulesTest {
     }
 
     @Test
-    void aRestoreThatReadsACopyHoldsItsBackup() {
+    void keepsBackupWhileRestoreReadsItsCopy() {
         EtcdBackup backup = Serialization.unmarshal("""
                 apiVersion: rekindle.dev/v1alpha1
                 kind: EtcdBackup

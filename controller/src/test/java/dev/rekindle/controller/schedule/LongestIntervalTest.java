@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** How long a timetable may rest: what alerts wait for, so a weekend must not look like a failure. */
+/** Alerts wait for this interval, so that a weekend does not look like a failure. */
 class LongestIntervalTest {
 
     @ParameterizedTest
@@ -24,12 +24,12 @@ class LongestIntervalTest {
         "0 3 1 * *, UTC, PT744H",
         "0 0 1 1 *, UTC, PT8760H"
     })
-    void isTheLongestOfAYear(String schedule, String zone, Duration expected) {
+    void findsLongestIntervalOfYear(String schedule, String zone, Duration expected) {
         assertThat(new LongestInterval().of(spec(schedule, zone))).contains(expected);
     }
 
     @Test
-    void isNoneWhereNobodyUnderstandsIt() {
+    void returnsEmptyForInvalidSchedule() {
         assertThat(new LongestInterval().of(spec("0 3 30 2 *", "UTC"))).isEmpty();
         assertThat(new LongestInterval().of(spec("0 3 * * *", "Nowhere/Here"))).isEmpty();
     }

@@ -7,21 +7,20 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
-/** What a schedule remembers of its timetable. */
 class MemoryTest {
     private static final Instant NOW = Instant.parse("2026-11-27T03:30:00Z");
 
     @Test
-    void countsFromWhereItStands() {
+    void countsFromStoredTime() {
         Memory memory = memory("2026-11-27T01:10:00Z", "2026-11-27T03:00:00Z");
 
         assertThat(memory.countsFrom()).isEqualTo(Instant.parse("2026-11-27T01:10:00Z"));
         assertThat(memory.handled()).contains(Instant.parse("2026-11-27T03:00:00Z"));
     }
 
-    /** It was changed while the clock was five hours ahead, and would take no backup for as long. */
+    /** The schedule was edited while the clock was five hours ahead, which would block backups for that long. */
     @Test
-    void countsFromNowWhereThatLiesAhead() {
+    void countsFromNowIfStoredTimeIsInFuture() {
         assertThat(memory("2026-11-27T08:30:00Z", "2026-11-27T03:00:00Z").countsFrom())
                 .isEqualTo(NOW);
         assertThat(memory("2026-11-27T01:10:00Z", "2031-01-01T00:00:00Z").handled())

@@ -9,20 +9,20 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** When retention makes a pass. */
+/** Tests when a retention pass is due. */
 class RetentionDueTest {
     private static final String PASS =
             "retention: {plannedTime: \"2026-11-27T03:00:10Z\", observedGeneration: 1, after: hourly-3}";
 
     @Test
-    void onceForEachNewCompleteBackup() {
+    void isDueOncePerCompletedBackup() {
         assertThat(isDue(PASS, "hourly-3")).isFalse();
         assertThat(isDue(PASS, "hourly-4")).isTrue();
     }
 
-    /** Else a full store would stay full for ever: no backup completes there. */
+    /** Otherwise a full store would stay full, because no backup can complete. */
     @Test
-    void onceForEachBackupThatFoundTheStoreFull() {
+    void isDueOncePerStoreFullFailure() {
         assertThat(isDue(PASS + ", " + failed("StoreFull", "04"), "hourly-3")).isTrue();
         assertThat(isDue(PASS + ", " + failed("StoreFull", "02"), "hourly-3")).isFalse();
         assertThat(isDue(PASS + ", " + failed("SourceUnreachable", "04"), "hourly-3"))
@@ -31,7 +31,7 @@ class RetentionDueTest {
 
     /** Planned while the clock was a day ahead: the store would stay full for a day. */
     @Test
-    void alsoWhereTheLastPassLiesAhead() {
+    void isDueAfterStoreFullEvenIfLastPassIsInFuture() {
         String ahead = PASS.replace("11-27", "11-28");
 
         assertThat(isDue(ahead + ", " + failed("StoreFull", "04"), "hourly-3")).isTrue();

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Retention where the backups of a schedule lie in more than one store, and one of these is out of reach. */
+/** Tests retention across several stores, one of which is unreachable. */
 @ApiServer
 class RetentionOfStoresTest {
     private static final Duration SOON = Duration.ofMinutes(2);
@@ -45,7 +45,7 @@ class RetentionOfStoresTest {
     }
 
     @Test
-    void aDestinationThatIsGoneHoldsOnlyWhatLiesThere(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
+    void deletedDestinationHoldsOnlyItsOwnBackups(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         String former = scene.site.destination(bucket);
         String present = scene.site.destination(bucket);
         scene.create(former, etcd.clientUrl(), "retention: {keepLast: 1, minAge: 0s}");
@@ -65,13 +65,12 @@ class RetentionOfStoresTest {
         assertThat(scene.names()).containsExactly(scene.name(1), scene.name(3), scene.name(4));
         assertThat(report().notes())
                 .anySatisfy(note -> assertThat(note)
-                        .startsWith(
-                                "nothing goes that lies in destination " + former + ", which cannot be looked into: "));
+                        .startsWith("nothing is deleted from destination " + former + ", which cannot be listed: "));
     }
 
-    /** A removal takes the copies along, and nothing that is newer has any. */
+    /** Deleting a backup deletes its copies, and no newer backup has one. */
     @Test
-    void theNewestCopyStaysWhileNoOtherGetsThere(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
+    void keepsNewestCopyWhileNewCopiesFail(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         String first = scene.site.destination(bucket);
         var elsewhere = new S3Bucket(bucket.server(), bucket.name() + "-elsewhere");
         elsewhere.server().requests().createBucket(elsewhere.name());
@@ -98,7 +97,7 @@ class RetentionOfStoresTest {
         assertThat(report().decisions()).anySatisfy(one -> {
             assertThat(one.backup()).isEqualTo(scene.name(1));
             assertThat(one.action()).isEqualTo(RetentionAction.KEEP);
-            assertThat(one.reason()).contains("the newest that destination " + second + " has a copy of");
+            assertThat(one.reason()).contains("the newest backup with a copy in destination " + second);
         });
         assertThat(scene.site.get(scene.name(1)).getMetadata().getDeletionTimestamp())
                 .isNull();

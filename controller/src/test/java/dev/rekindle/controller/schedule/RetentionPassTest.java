@@ -28,7 +28,7 @@ class RetentionPassTest {
     private static final Duration SOON = Duration.ofMinutes(3);
 
     @Test
-    void removesWhatIsNotKeptWithItsObjectAndNothingElse(
+    void deletesOnlyExpiredBackupsWithTheirObjects(
             KubernetesApi api, TestNamespace namespace, @ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start();
                 ScheduleScene scene = new ScheduleScene(api, namespace)) {
@@ -53,8 +53,7 @@ class RetentionPassTest {
                 assertThat(first.reason()).contains("no rule keeps it");
             });
 
-            // Killed before each of its writes in turn: the status of the run, the plan, the mark, the deletion, what
-            // was done.
+            // Crash before each write in turn: run status, plan, annotation, deletion, result.
             int killed = 0;
             for (int hour = 5; hour <= 10; hour++) {
                 scene.to(hour, 0);
@@ -69,13 +68,13 @@ class RetentionPassTest {
             assertThat(scene.names()).hasSize(4).contains("by-hand");
             assertThat(keys(bucket)).isEqualTo(objectsOf(scene));
 
-            // Without minAge everything of the last 24 hours stays, and the message says so.
+            // The default minAge keeps the last 24 hours, and the message reports that.
             scene.change("{\"spec\": {\"retention\": {\"minAge\": null}}}");
             scene.look();
             assertThat(report(scene).message()).isEqualTo("3 backups: 2 kept, 1 held until it is 24h old (minAge)");
             scene.change("{\"spec\": {\"retention\": {\"minAge\": \"0s\"}}}");
 
-            // A failure removes nothing, and a changed rule nothing at once.
+            // A failed backup deletes nothing, and a changed rule deletes nothing immediately.
             scene.change("{\"spec\": {\"retention\": {\"keepLast\": 1, \"dryRun\": true}}}");
             scene.look();
             assertThat(actions(scene))
@@ -84,7 +83,7 @@ class RetentionPassTest {
             assertThat(report(scene).message()).contains("dryRun: nothing is deleted");
             assertThat(scene.names()).hasSize(5);
 
-            // What a restore may still read stays.
+            // A backup that a restore may read is kept.
             scene.site.apply("""
                     apiVersion: rekindle.dev/v1alpha1
                     kind: EtcdRestore
@@ -101,7 +100,7 @@ class RetentionPassTest {
             assertThat(report(scene).decisions())
                     .anySatisfy(one -> assertThat(one.reason()).contains("EtcdRestore/back may still read it"));
 
-            // So does what a clone into another namespace may read.
+            // So is one that a clone into another namespace may read.
             scene.site.apply("""
                     apiVersion: rekindle.dev/v1alpha1
                     kind: EtcdRestore
@@ -122,7 +121,7 @@ class RetentionPassTest {
                     .withName("clone")
                     .delete();
 
-            // What somebody has written over is no reason for another to go.
+            // An overwritten backup does not justify deleting another.
             String newest = Objects.requireNonNull(
                             scene.site.get(scene.name(12)).getStatus().object())
                     .key();
@@ -134,14 +133,14 @@ class RetentionPassTest {
                     .key();
             bucket.server().requests().put(bucket.name(), "production/" + lost, new byte[] {1});
             scene.look();
-            assertThat(report(scene).notes().getFirst()).contains("nothing is removed", scene.name(13));
+            assertThat(report(scene).notes().getFirst()).contains("nothing is deleted", scene.name(13));
             assertThat(keys(bucket)).contains("production/" + newest);
         }
     }
 
-    /** It has stood in the status for one interval when it goes, and not for a second. */
+    /** A candidate must be visible in the status for a whole interval before it is deleted. */
     @Test
-    void aPassThatIsRepeatedTakesNothingThatItHasNamedForTheFirstTime(
+    void resumedPassKeepsItsNewCandidates(
             KubernetesApi api, TestNamespace namespace, @ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start();
                 ScheduleScene scene = new ScheduleScene(api, namespace)) {

@@ -30,7 +30,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Each rule and limit over real objects of two months; and objects that the store does not let go. */
+/** Tests each rule and limit on two months of real objects, including locked ones. */
 @ApiServer
 class RetentionRulesTest {
     private static final Duration SOON = Duration.ofMinutes(2);
@@ -47,7 +47,8 @@ class RetentionRulesTest {
             "2031-03-12T06");
 
     @Test
-    void keepWhatTheySay(KubernetesApi api, TestNamespace namespace, @ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
+    void appliesEachRuleAndLimit(
+            KubernetesApi api, TestNamespace namespace, @ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start();
                 ScheduleScene scene = new ScheduleScene(api, namespace)) {
             scene.takeBackups();
@@ -93,9 +94,9 @@ class RetentionRulesTest {
         }
     }
 
-    /** The schedule goes on, and says which wait; they go by themselves once the lock has ended. */
+    /** The schedule continues and reports the pending deletions, which finish when the lock ends. */
     @Test
-    void waitForObjectsThatAreLocked(
+    void waitsForLockedObjects(
             KubernetesApi api, TestNamespace namespace, @ObjectStore(StoreServer.MINIO) S3Bucket any) {
         String name = any.name() + "-locked";
         any.server().requests().createBucket(name, BucketOption.OBJECT_LOCK);
@@ -118,11 +119,11 @@ class RetentionRulesTest {
                             .filter(message -> message.contains("is locked against deletion until 20"))
                             .isPresent());
             takes(scene, "2031-03-12T07");
-            assertThat(report(scene).message()).contains("still leave", "locked");
+            assertThat(report(scene).message()).contains("still being deleted", "locked");
             assertThat(keys(bucket)).as("objects and manifests").hasSize(8);
 
             unlock(bucket);
-            scene.takeBackups(); // or the next look would be minutes away
+            scene.takeBackups(); // otherwise the next reconciliation is minutes away
             for (String moment : List.of("2031-03-12T04", "2031-03-12T05")) {
                 scene.site.awaitGone(name(scene, moment), SOON);
             }
@@ -130,9 +131,9 @@ class RetentionRulesTest {
         }
     }
 
-    /** The last good ones stay for as long as whatever is newer has failed, or was damaged. */
+    /** The last good backups are kept while all newer ones are failed or damaged. */
     @Test
-    void countAsVerifiedOnlyWhatIs(
+    void countsOnlyIntactBackupsAsVerified(
             KubernetesApi api, TestNamespace namespace, @ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start();
                 ScheduleScene scene = new ScheduleScene(api, namespace)) {
@@ -169,9 +170,11 @@ class RetentionRulesTest {
         }
     }
 
-    /** While the restored etcd was up a backup of it was taken: neither a second etcd, nor the last state before something was lost. */
+    /**
+     * A backup of the briefly restored etcd counts neither as a second etcd nor as the last state before a data loss.
+     */
     @Test
-    void knowARestoreThatWasRolledBack(
+    void recognizesRolledBackRestore(
             KubernetesApi api, TestNamespace namespace, @ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start();
                 EtcdProcess restored = EtcdProcess.of(EtcdVersion.V3_6).start();
@@ -211,7 +214,7 @@ class RetentionRulesTest {
     }
 
     private static void backsUp(ScheduleScene scene, String url) {
-        // One attempt: the clock stands still, and a second would wait.
+        // Use one attempt: the clock is frozen, so a retry would never start.
         scene.change("{\"spec\": {\"template\": {\"maxAttempts\": 1, \"source\": {\"endpoints\": {\"urls\": [\"" + url
                 + "\"]}}}}}");
     }
@@ -253,7 +256,7 @@ class RetentionRulesTest {
         scene.change("{\"spec\": {\"retention\": {" + json + "}}}");
     }
 
-    /** With half of the next one, so that it does not fit. */
+    /** Adds half of the next backup, so that it does not fit. */
     private static long sizeOfTheNewest(ScheduleScene scene, int count) {
         List<Long> sizes = scene.backups().reversed().stream()
                 .map((EtcdBackup backup) -> ScheduleScene.object(backup).size())
@@ -261,7 +264,7 @@ class RetentionRulesTest {
         return sizes.subList(0, count).stream().mapToLong(size -> size).sum() + sizes.get(count) / 2;
     }
 
-    /** As somebody with the permission to lift a lock of the mode Governance does. */
+    /** Removes Governance locks, as a privileged user can. */
     private static void unlock(S3Bucket bucket) {
         bucket.server()
                 .requests()

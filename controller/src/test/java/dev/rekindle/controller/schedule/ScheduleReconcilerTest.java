@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A schedule from its creation on, under a clock that is moved. */
+/** Tests a schedule's lifecycle with a manual clock. */
 @ApiServer
 class ScheduleReconcilerTest {
     private ScheduleScene scene;
@@ -38,7 +38,7 @@ class ScheduleReconcilerTest {
     }
 
     @Test
-    void takesABackupAtItsTimeAsTheTemplateSays() {
+    void createsBackupFromTemplateWhenDue() {
         scene.createNowhere("retention: {keepLast: 3}");
         scene.change("""
                 {"spec": {"template": {"labels": {"team": "a"}, "annotations": {"a/b": "c"}, "maxAttempts": 5, "timeout": "2h", "deletionPolicy": "Delete"}}}
@@ -70,7 +70,7 @@ class ScheduleReconcilerTest {
     }
 
     @Test
-    void makesUpForTheNewestWithinItsDeadlineAndCountsTheOthers() {
+    void runsLatestMissedWithinDeadlineAndCountsOthers() {
         scene.createNowhere("startingDeadline: 30m");
         scene.look();
         scene.to(4, 20);
@@ -88,7 +88,7 @@ class ScheduleReconcilerTest {
     }
 
     @Test
-    void waitsForAnEarlierOneUnlessBothMayRun() {
+    void waitsForActiveBackupUnlessConcurrencyIsAllowed() {
         scene.createNowhere();
         scene.to(1, 0);
         scene.look();
@@ -96,7 +96,7 @@ class ScheduleReconcilerTest {
         scene.look();
 
         assertThat(scene.names()).containsExactly(scene.name(1));
-        assertThat(scene.status().message()).contains("the one of " + scene.hour(3) + " waits for " + scene.name(1));
+        assertThat(scene.status().message()).contains("the run due " + scene.hour(3) + " waits for " + scene.name(1));
         scene.completes(scene.name(1));
         scene.look();
         assertThat(scene.names()).containsExactly(scene.name(1), scene.name(3));
@@ -109,9 +109,9 @@ class ScheduleReconcilerTest {
         assertThat(scene.status().active()).containsExactly(scene.name(4), scene.name(3));
     }
 
-    /** Its store is lost, so what it may have left there cannot be removed, and it stays. */
+    /** Its store is lost, so its cleanup never finishes. */
     @Test
-    void waitsForNoneThatIsBeingDeletedAndThatNobodyWorksOn() {
+    void doesNotWaitForBackupStuckInDeletion() {
         scene.createNowhere();
         scene.to(1, 0);
         scene.look();
@@ -134,7 +134,7 @@ class ScheduleReconcilerTest {
     }
 
     @Test
-    void takesOneAtOnceAndOnlyOnce() {
+    void takesImmediateBackupOnce() {
         scene.createNowhere("immediate: true");
         Instant created = scene.clock.instant();
         scene.look();
@@ -150,9 +150,9 @@ class ScheduleReconcilerTest {
         assertThat(scene.names()).as("a changed schedule is not a new one").hasSize(1);
     }
 
-    /** As a policy says it: the schedule is the old one, and so are its backups. */
+    /** A policy annotates the existing schedule, which keeps its old backups. */
     @Test
-    void takesOneAtOnceOfAnEtcdThatWasMadeAnew() {
+    void takesImmediateBackupOfRecreatedEtcd() {
         scene.createNowhere("immediate: true");
         scene.look();
         scene.completes(scene.names().getFirst());
@@ -173,7 +173,7 @@ class ScheduleReconcilerTest {
     }
 
     @Test
-    void keepsNothingQueuedWhileItIsSuspendedOrChanged() {
+    void skipsRunsFromBeforeResumeOrChange() {
         scene.createNowhere();
         scene.look();
         scene.change("{\"spec\": {\"suspend\": true}}");
@@ -196,7 +196,7 @@ class ScheduleReconcilerTest {
     }
 
     @Test
-    void takesNothingTwiceWhenTheClockIsPutBack() {
+    void takesNoDuplicateAfterClockIsSetBack() {
         scene.createNowhere();
         scene.to(1, 0);
         scene.look();
@@ -214,7 +214,7 @@ class ScheduleReconcilerTest {
     }
 
     @Test
-    void saysWhatFailedAndKeepsSoManyOfThem() {
+    void reportsFailuresAndLimitsTheirHistory() {
         scene.createNowhere("failedHistoryLimit: 2");
         for (int i = 1; i <= 4; i++) {
             scene.to(i, 0);
@@ -241,9 +241,9 @@ class ScheduleReconcilerTest {
         assertThat(scene.status().completed()).isEqualTo(2);
     }
 
-    /** Whoever leads the backup writes to it when it is over, and that no event tells of need follow. */
+    /** The backup reconciler may update a finished backup without triggering the schedule. */
     @Test
-    void looksAgainSoonForOneThatSomebodyChangedMeanwhile() {
+    void requeuesAfterDeletionConflict() {
         scene.createNowhere("failedHistoryLimit: 0");
         scene.to(1, 0);
         scene.look();
@@ -257,7 +257,7 @@ class ScheduleReconcilerTest {
     }
 
     @Test
-    void saysWhatIsWrongWithItAndGoesOnWhenThatIsPutRight() {
+    void reportsInvalidSpecAndRecovers() {
         scene.createNowhere();
         scene.change("{\"spec\": {\"schedule\": \"0 0 31 2 *\"}}");
 
@@ -270,21 +270,21 @@ class ScheduleReconcilerTest {
     }
 
     @Test
-    void neverTakesWhatIsNotItsOwnForItsOwn() {
+    void neverAdoptsUnrelatedBackup() {
         scene.createNowhere();
         scene.site.backup(scene.name(1), "nowhere", scene.silent());
         scene.to(1, 0);
         scene.look();
 
         assertThat(requireNonNull(scene.status().lastMissed()).message())
-                .contains("of somebody else stands in its place");
+                .contains("already exists and does not belong to this schedule");
         assertThat(scene.status().lastRun()).isNull();
         assertThat(scene.status().missedRuns()).isEqualTo(1);
     }
 
     /** Creation and status are two writes. */
     @Test
-    void takesOneOfEachMomentWhereverItIsKilled() {
+    void takesEachBackupOnceAfterCrashAtAnyWrite() {
         scene.createNowhere();
         scene.look();
         int killed = 0;
@@ -303,7 +303,7 @@ class ScheduleReconcilerTest {
     }
 
     @Test
-    void twoAtOnceTakeOneOfEachMoment() throws InterruptedException, ExecutionException {
+    void twoControllersTakeEachBackupOnce() throws InterruptedException, ExecutionException {
         scene.createNowhere("concurrency: Allow");
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int i = 1; i <= 5; i++) {

@@ -36,7 +36,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A schedule on a real API server under a clock that the test moves. Looks are made by the test; backups are played, or taken by the real controller of backups. */
+/**
+ * A schedule on a real API server with a manual clock. The test triggers each pass. Backups are simulated, or taken by
+ * the real backup reconciler.
+ */
 final class ScheduleScene implements AutoCloseable {
     private static final int MOST_LOOKS = 12;
     private static final BackupSettings.Pace QUICK = new BackupSettings.Pace(
@@ -63,12 +66,12 @@ final class ScheduleScene implements AutoCloseable {
                 List.of());
     }
 
-    /** The controller's, which alone may write what a schedule does. */
+    /** Returns the controller's account, the only one that may create scheduled backups. */
     private ApiUser account() {
         return new InstalledApi(api, site.namespace()).user();
     }
 
-    /** From now on backups are taken; by another controller if one did before, which looks at all of them. */
+    /** Starts or restarts the backup reconciler, which then reconciles all backups. */
     void takeBackups() {
         stopBackups();
         KubernetesClient client = api.server().client(account());
@@ -91,7 +94,7 @@ final class ScheduleScene implements AutoCloseable {
         backups = Optional.of(reconciler);
     }
 
-    /** A schedule called hourly of this etcd, with these lines in its spec beside the template; the clock stands at its creation. */
+    /** Creates a schedule named hourly with additional spec lines, and sets the clock to its creation time. */
     EtcdBackupSchedule create(String destination, String url, String... lines) {
         site.apply("""
                 apiVersion: rekindle.dev/v1alpha1
@@ -109,12 +112,12 @@ final class ScheduleScene implements AutoCloseable {
         return created;
     }
 
-    /** The same of nothing that there is. */
+    /** Creates a schedule whose etcd and destination do not exist. */
     EtcdBackupSchedule createNowhere(String... lines) {
         return create("nowhere", silent(), lines);
     }
 
-    /** The URL of an etcd that nobody runs. */
+    /** Returns a URL at which no etcd runs. */
     String silent() {
         return "http://" + silent;
     }
@@ -135,7 +138,7 @@ final class ScheduleScene implements AutoCloseable {
         return requireNonNull(schedule().getStatus());
     }
 
-    /** Merges a change, written as JSON, into the schedule. */
+    /** Applies a JSON merge patch to the schedule. */
     void change(String patch) {
         site.client()
                 .resources(EtcdBackupSchedule.class)
@@ -148,7 +151,7 @@ final class ScheduleScene implements AutoCloseable {
         return new ScheduleReconciler(client, new Destinations(client, install), clock);
     }
 
-    /** Looks until nothing changes any more; when to look again. */
+    /** Reconciles until nothing changes, and returns the requeue delay. */
     Optional<Duration> look() {
         return look(controller(site.client()));
     }
@@ -166,7 +169,7 @@ final class ScheduleScene implements AutoCloseable {
         throw new AssertionError("it never comes to rest: " + before);
     }
 
-    /** The same by a controller that is killed before the write after so many. Whether it was. */
+    /** Reconciles with a simulated crash after this many writes. Returns whether the crash happened. */
     boolean lookAndDie(int writes) {
         try (MortalClient mortal = MortalClient.of(api.server().config(account()), writes)) {
             look(controller(mortal.client()));
@@ -179,7 +182,7 @@ final class ScheduleScene implements AutoCloseable {
         }
     }
 
-    /** One look, in which somebody else changes the backup right before each deletion of it. When to look again. */
+    /** Reconciles once, changing the backup just before each attempt to delete it. Returns the requeue delay. */
     Optional<Duration> lookWhileSomebodyChanges(String backup) {
         var meddling = new Interceptor() {
             @Override
@@ -200,13 +203,13 @@ final class ScheduleScene implements AutoCloseable {
         }
     }
 
-    /** To a minute of the hour after the next full one, and so on. */
+    /** Moves the clock to a minute within the given {@link #hour}. */
     void to(int hours, int minute) {
         Instant created = Instant.parse(schedule().getMetadata().getCreationTimestamp());
         clock.set(hour(created, hours).plus(Duration.ofMinutes(minute)));
     }
 
-    /** The so-manieth full hour after the schedule was created. */
+    /** Returns the nth full hour after the schedule's creation. */
     Instant hour(int hours) {
         return hour(Instant.parse(schedule().getMetadata().getCreationTimestamp()), hours);
     }
@@ -215,14 +218,13 @@ final class ScheduleScene implements AutoCloseable {
         return created.truncatedTo(ChronoUnit.HOURS).plus(Duration.ofHours(hours));
     }
 
-    /** The EtcdBackups that there are, oldest first. */
+    /** Lists the EtcdBackups, oldest first. */
     List<EtcdBackup> backups() {
         return site.client().resources(EtcdBackup.class).inNamespace(site.namespace()).list().getItems().stream()
                 .sorted((one, other) -> OwnBackup.moment(one).compareTo(OwnBackup.moment(other)))
                 .toList();
     }
 
-    /** What a complete backup has in its store. */
     static StoredObjectReport object(EtcdBackup backup) {
         return requireNonNull(backup.getStatus().object());
     }
@@ -235,7 +237,7 @@ final class ScheduleScene implements AutoCloseable {
         return Marks.name(ScheduleId.of(schedule()), hour(hours));
     }
 
-    /** Writes a status as the controller of backups does. */
+    /** Writes a status as the backup reconciler does. */
     void play(String backup, String status) {
         EtcdBackup found = requireNonNull(site.get(backup));
         EtcdBackup played = Serialization.unmarshal(

@@ -8,14 +8,14 @@ import dev.rekindle.controller.status.ProblemException;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a person reads of a spec that names no moment: which field, and its value. */
+/** The error for an invalid schedule must name the field and its value. */
 class SpecTimetableTest {
 
     @ParameterizedTest
     @CsvSource({
         "60 * * * *, UTC, spec.schedule '60 * * * *' is not understood: ",
         "0 0 31 2 *, UTC, spec.schedule '0 0 31 2 *' never comes: ",
-        "@daily, Europe/Atlantis, spec.timeZone 'Europe/Atlantis' is not a time zone"
+        "@daily, Europe/Atlantis, spec.timeZone 'Europe/Atlantis' is not a known time zone"
     })
     void namesTheField(String schedule, String timeZone, String sentence) {
         assertThatExceptionOfType(ProblemException.class)

@@ -18,7 +18,7 @@ class ConditionsTest {
 
     @ParameterizedTest
     @EnumSource(Reason.class)
-    void exactlyOneOfTheThreeHoldsWhateverTheReason(Reason reason) {
+    void exactlyOneConditionIsTrue(Reason reason) {
         List<Condition> said = new Conditions(List.of(), 1, EARLY).by(reason, "said");
 
         assertThat(said).extracting(Condition::type).containsExactly("Ready", "Reconciling", "Stalled");
@@ -33,7 +33,7 @@ class ConditionsTest {
     }
 
     @Test
-    void aStatusThatStaysKeepsItsTime() {
+    void keepsTransitionTimeIfStatusIsUnchanged() {
         List<Condition> before = new Conditions(List.of(), 1, EARLY).by(Reason.QUEUED, "2 come first");
 
         List<Condition> after = new Conditions(before, 2, LATE).by(Reason.RUNNING, "streaming");
@@ -44,7 +44,7 @@ class ConditionsTest {
     }
 
     @Test
-    void aStatusThatTurnsTakesTheTimeInSecondsAsKubernetesKeepsIt() {
+    void recordsTransitionTimeInSeconds() {
         List<Condition> before = new Conditions(List.of(), 1, EARLY).by(Reason.RUNNING, "streaming");
 
         List<Condition> after = new Conditions(before, 1, LATE).by(Reason.COMPLETED, "stored");
@@ -55,21 +55,21 @@ class ConditionsTest {
     }
 
     @Test
-    void whatMayHealEndsWhereNoOneTriesAgain() {
+    void canStallWithRetriableReason() {
         List<Condition> said = new Conditions(List.of(), 1, EARLY).stalled(Reason.STREAM_STALLED, "for the third time");
 
         assertThat(holding(said)).isEqualTo("Stalled");
     }
 
     @Test
-    void aLongMessageIsCutOnOneLine() {
+    void truncatesLongMessageToOneLine() {
         String fitted = Sentences.fitted("first\nsecond " + "x".repeat(5000));
 
         assertThat(fitted).startsWith("first second x").endsWith("… (cut)").hasSize(Sentences.LONGEST);
     }
 
     @Test
-    void neverCutsAPairOfSurrogates() {
+    void neverSplitsSurrogatePair() {
         String fitted = Sentences.fitted("x".repeat(Sentences.LONGEST - 9) + "\uD83D\uDD25".repeat(100));
 
         assertThat(fitted.chars().filter(c -> Character.isSurrogate((char) c)).count())

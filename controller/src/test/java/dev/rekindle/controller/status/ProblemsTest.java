@@ -40,7 +40,7 @@ class ProblemsTest {
         "INTERRUPTED,     INTERRUPTED",
         "OUTCOME_UNKNOWN, STORE_UNAVAILABLE",
     })
-    void aStoresFailureHasAReason(Kind kind, Reason expected) {
+    void mapsStoreFailureToReason(Kind kind, Reason expected) {
         ProblemException problem =
                 Problems.of(new ObjectStoreException(kind, "s3://bucket/key: said"), Reason.BUCKET_NOT_FOUND);
 
@@ -50,14 +50,14 @@ class ProblemsTest {
 
     @ParameterizedTest
     @EnumSource(Kind.class)
-    void everyKindOfTheStoreHasAReason(Kind kind) {
+    void mapsEveryStoreFailureKind(Kind kind) {
         ProblemException problem = Problems.of(new ObjectStoreException(kind, "said"), Reason.OBJECT_NOT_FOUND);
 
         assertThat(problem.reason()).isNotEqualTo(Reason.INTERNAL);
     }
 
     @Test
-    void anAddressThatIsRefusedIsNoQuestionOfCredentials() throws Exception {
+    void distinguishesRefusedAddressFromDeniedCredentials() throws Exception {
         S3Connection here = S3Connection.endpoint(URI.create("https://127.0.0.1:9"), "us-east-1")
                 .withRules(new S3Connection.EndpointRules(
                         AddressPolicy.PUBLIC_ONLY,
@@ -72,7 +72,7 @@ class ProblemsTest {
     }
 
     @Test
-    void aForeignClusterIsNoLostConnection() {
+    void distinguishesForeignClusterFromLostConnection() {
         EtcdException foreign =
                 EtcdException.foreignCluster(Endpoint.parse("http://127.0.0.1:2379", Endpoint.Scheme.HTTP), 1, 2);
 
@@ -81,7 +81,7 @@ class ProblemsTest {
     }
 
     @Test
-    void aDefectShowsItsClassAndNothingThatItSays() {
+    void internalErrorShowsClassButNotMessage() {
         ProblemException problem = Problems.of(new IllegalStateException("password=hunter2"), Reason.BUCKET_NOT_FOUND);
 
         assertThat(problem.reason()).isEqualTo(Reason.INTERNAL);
@@ -89,15 +89,15 @@ class ProblemsTest {
     }
 
     @Test
-    void anApiServerThatSaysNothingIsToldFromOneThatRefuses() {
+    void distinguishesUnreachableApiServerFromRejection() {
         KubernetesClientException silent =
                 new KubernetesClientException("An error has occurred.", new IOException("Connection refused"));
 
         assertThat(Problems.of(silent, Reason.BUCKET_NOT_FOUND).sentence())
-                .startsWith("the Kubernetes API does not answer");
+                .startsWith("the Kubernetes API is unreachable");
     }
 
-    /** In the words of Kubernetes 1.36. */
+    /** The messages are those of Kubernetes 1.36. */
     @ParameterizedTest
     @CsvSource({
         "get,    statefulsets, apps,         trial,           NAMESPACE_NOT_ENABLED",
@@ -105,7 +105,7 @@ class ProblemsTest {
         "get,    secrets,      '',           rekindle-system, INTERNAL",
         "create, etcdbackups,  rekindle.dev, trial,           INTERNAL",
     })
-    void aNamespaceThatDidNotLetRekindleInIsToldFromAnInstallationWithoutRights(
+    void distinguishesDisabledNamespaceFromMissingInstallPermissions(
             String verb, String resource, String group, String namespace, Reason expected) {
         String user = "system:serviceaccount:rekindle-system:rekindle-controller";
         Status answer = new StatusBuilder()
@@ -127,7 +127,7 @@ class ProblemsTest {
     }
 
     @Test
-    void aDiskThatFailsIsNeitherStoreNorEtcd() {
+    void reportsIoErrorAsDiskFailure() {
         assertThat(Problems.of(new IOException("Input/output error"), Reason.BUCKET_NOT_FOUND)
                         .reason())
                 .isEqualTo(Reason.DISK_FAILED);

@@ -11,7 +11,7 @@ class RecordedTest {
     private static final Duration PAUSE = Duration.ofSeconds(10);
 
     @Test
-    void isBelievedWhereClocksMayDiffer() {
+    void trustsTimeWithinSkewTolerance() {
         var little = new Recorded(NOW.plus(Recorded.TOLERANCE));
 
         assertThat(little.believed(NOW)).isEqualTo(little.time());
@@ -19,7 +19,7 @@ class RecordedTest {
     }
 
     @Test
-    void wasNowAtTheLatestWhereItLiesFurtherAhead() {
+    void clampsFutureTimeToNow() {
         var far = new Recorded(NOW.plus(Recorded.TOLERANCE).plusMillis(1));
 
         assertThat(far.believed(NOW)).isEqualTo(NOW);
@@ -27,7 +27,7 @@ class RecordedTest {
     }
 
     @Test
-    void leavesNothingOfAPauseThatIsOver() {
+    void expiredDelayHasNoRemainder() {
         assertThat(new Recorded(NOW.minusSeconds(4)).left(PAUSE, NOW)).isEqualTo(Duration.ofSeconds(6));
         assertThat(new Recorded(NOW.minusSeconds(11)).left(PAUSE, NOW)).isZero();
     }
