@@ -200,7 +200,7 @@ class SamplesTest {
         assertThat(explained)
                 .contains("foreignCluster", "roles", "template", "sha256")
                 .doesNotContain("<empty>");
-        assertThat(one).contains("Archive moves the data aside", "ENUM:");
+        assertThat(one).contains("Refuse stops before changing anything", "ENUM:");
     }
 
     private String columns(String... arguments) {

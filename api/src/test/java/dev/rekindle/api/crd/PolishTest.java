@@ -92,7 +92,7 @@ class PolishTest {
 
         assertThatExceptionOfType(IllegalStateException.class)
                 .isThrownBy(() -> polished(unexplained))
-                .withMessageContaining("none of Formats");
+                .withMessageContaining("not in Formats");
     }
 
     private static JsonNode polished(String yaml) {

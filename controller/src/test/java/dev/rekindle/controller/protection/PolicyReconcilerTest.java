@@ -307,7 +307,7 @@ class PolicyReconcilerTest {
         String policy = scene.policy("all", scene.destination("store"));
         scene.look(policy);
 
-        scene.changeSet("etcd", "{\"spec\": {\"replicas\": 0}}");
+        scene.scale("etcd", 0);
 
         EtcdBackupPolicyStatus status = scene.look(policy);
         assertThat(status.optedOut()).isEqualTo(1);
@@ -315,7 +315,7 @@ class PolicyReconcilerTest {
         assertThat(scene.schedules())
                 .extracting(schedule -> schedule.getSpec().suspend())
                 .containsExactly(true);
-        scene.changeSet("etcd", "{\"spec\": {\"replicas\": 3}}");
+        scene.scale("etcd", 3);
         scene.changeSet("restored", "{\"metadata\": {\"annotations\": {\"rekindle.dev/restore-lock\": null}}}");
         scene.look(policy);
         assertThat(scene.schedules())

@@ -60,7 +60,7 @@ final class PolicyScene implements AutoCloseable {
                         .build())
                 .build();
         this.install = new Install(
-                site.namespace(),
+                "rekindle-system",
                 new Install.Directories(Path.of("/no/work"), Path.of("/no/token")),
                 Install.Pods.ofCluster(Optional.empty(), Map.of()),
                 AddressPolicy.Loopback.REFUSED,
@@ -194,6 +194,15 @@ final class PolicyScene implements AutoCloseable {
                 .inNamespace(site.namespace())
                 .withName(name)
                 .patch(PatchContext.of(PatchType.JSON_MERGE), patch);
+    }
+
+    /** Scales a StatefulSet as a user, since the controller may not. */
+    void scale(String name, int replicas) {
+        site.client()
+                .resources(StatefulSet.class)
+                .inNamespace(site.namespace())
+                .withName(name)
+                .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"replicas\": " + replicas + "}}");
     }
 
     /** Applies a JSON merge patch to a schedule, as a user. */
