@@ -2,8 +2,12 @@ package dev.rekindle.controller.events;
 
 import dev.rekindle.api.Condition;
 import dev.rekindle.api.Reason;
-import dev.rekindle.api.backup.EtcdBackup;
+import dev.rekindle.api.backup.EtcdBackupStatus;
+import dev.rekindle.api.destination.EtcdBackupDestinationStatus;
+import dev.rekindle.api.policy.EtcdBackupPolicyStatus;
+import dev.rekindle.api.restore.EtcdRestoreStatus;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
+import dev.rekindle.api.schedule.EtcdBackupScheduleStatus;
 import dev.rekindle.api.schedule.ScheduledRun;
 import dev.rekindle.controller.kube.Watches;
 import dev.rekindle.controller.status.Conditions;
@@ -12,6 +16,7 @@ import io.fabric8.kubernetes.api.model.MicroTime;
 import io.fabric8.kubernetes.api.model.ObjectReferenceBuilder;
 import io.fabric8.kubernetes.api.model.events.v1.Event;
 import io.fabric8.kubernetes.api.model.events.v1.EventBuilder;
+import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
@@ -35,14 +40,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes an Event for each thing that happens to a resource. Its name follows from the resource and its version, so of two controllers that tell of the
- * same the second meets what the first has written. It is news and no record: where it cannot be written it is left out, nothing waits for it, and what
- * happened while no controller ran has none.
+ * Writes an Event for each condition change of a resource. The name derives from the resource and its version, so two
+ * controllers write a single Event. Delivery is asynchronous and best effort: failed writes are dropped, and changes
+ * while no controller runs get no Event.
  */
 public final class Events implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Events.class);
 
-    /** More than a restart of the API server lets pile up; what comes then is left out. */
+    /** Enough to outlast an API server restart. Further Events are dropped. */
     private static final int MOST_WAITING = 1_000;
 
     private static final List<Condition> NONE = List.of();
@@ -58,7 +63,7 @@ public final class Events implements AutoCloseable {
     private final Budget budget = new Budget();
     private final ThreadPoolExecutor writer;
 
-    /** Writes with this client, which stays the caller's. */
+    /** Creates the writer. The caller keeps ownership of the client. */
     public Events(KubernetesClient client, InstantSource clock) {
         this.client = client;
         this.clock = clock;
@@ -71,33 +76,18 @@ public final class Events implements AutoCloseable {
                 Thread.ofVirtual().name("events").factory());
     }
 
-    /** Tells of all that happens to these from now on. */
+    /** Starts to report changes of the cached resources. */
     public void tellOf(Watches watches) {
-        watches.schedules()
-                .listen(of(
-                        "Schedule",
-                        now -> now.getStatus() == null ? NONE : now.getStatus().conditions()));
+        watches.schedules().listen(of("Schedule", EtcdBackupScheduleStatus::conditions));
         watches.schedules().listen(this::tellOfFurtherFailure);
-        watches.backups()
-                .listen(of(
-                        "Backup",
-                        now -> now.getStatus() == null ? NONE : now.getStatus().conditions()));
+        watches.backups().listen(of("Backup", EtcdBackupStatus::conditions));
         watches.backups().listen(of("Copy", Events::copies));
-        watches.restores()
-                .listen(of(
-                        "Restore",
-                        now -> now.getStatus() == null ? NONE : now.getStatus().conditions()));
-        watches.destinations()
-                .listen(of(
-                        "Try",
-                        now -> now.getStatus() == null ? NONE : now.getStatus().conditions()));
-        watches.policies()
-                .listen(of(
-                        "Protect",
-                        now -> now.getStatus() == null ? NONE : now.getStatus().conditions()));
+        watches.restores().listen(of("Restore", EtcdRestoreStatus::conditions));
+        watches.destinations().listen(of("Try", EtcdBackupDestinationStatus::conditions));
+        watches.policies().listen(of("Protect", EtcdBackupPolicyStatus::conditions));
     }
 
-    /** When one run fails after the other, the condition keeps its reason, which is no change. */
+    /** Reports consecutive failed runs, which do not change the condition's reason. */
     private void tellOfFurtherFailure(EtcdBackupSchedule before, EtcdBackupSchedule now) {
         Optional<String> known = failed(before);
         failed(now)
@@ -111,7 +101,7 @@ public final class Events implements AutoCloseable {
                         String.valueOf(now.getStatus().message())));
     }
 
-    /** The backup of the last run, if it failed. */
+    /** Returns the name of the last run's backup, if it failed. */
     private static Optional<String> failed(EtcdBackupSchedule schedule) {
         return Optional.ofNullable(schedule.getStatus())
                 .filter(status -> Conditions.holding(status.conditions())
@@ -121,10 +111,9 @@ public final class Events implements AutoCloseable {
                 .map(ScheduledRun::backup);
     }
 
-    /** How its copies stand, in the words of what happens to resources; nothing as long as there is no news of them. */
-    private static List<Condition> copies(EtcdBackup backup) {
-        return Optional.ofNullable(backup.getStatus()).stream()
-                .flatMap(status -> status.conditions().stream())
+    /** Maps the Copied condition to kstatus conditions. Returns none while copies are in progress. */
+    private static List<Condition> copies(EtcdBackupStatus status) {
+        return status.conditions().stream()
                 .filter(condition -> condition.type().equals(Condition.COPIED))
                 .flatMap(copied -> Reason.of(copied.reason())
                         .filter(reason -> reason.meaning() != Reason.Meaning.PROGRESS)
@@ -135,13 +124,18 @@ public final class Events implements AutoCloseable {
                 .toList();
     }
 
-    private <R extends HasMetadata> BiConsumer<R, R> of(String action, Function<R, List<Condition>> conditions) {
+    private <S, R extends CustomResource<?, S>> BiConsumer<R, R> of(
+            String action, Function<S, List<Condition>> ofStatus) {
+        Function<R, List<Condition>> conditions =
+                resource -> resource.getStatus() == null ? NONE : ofStatus.apply(resource.getStatus());
         return (before, now) -> Happening.of(conditions.apply(before), conditions.apply(now))
                 .filter(_ -> budget.allows(now.getMetadata().getUid(), conditions.apply(now), clock.instant()))
                 .ifPresent(happening -> enqueue(event(action, now, happening, Happening.identity(now))));
     }
 
-    /** Tells of something that no condition says. The same of one resource is written once, until Kubernetes forgets it. */
+    /**
+     * Writes an Event that has no condition. The same message is written once per resource, until the Event expires.
+     */
     public void tell(HasMetadata about, String action, Reason reason, String sentence) {
         Happening.of(NONE, new Conditions(NONE, 0, clock.instant()).by(reason, sentence))
                 .ifPresent(happening -> enqueue(
@@ -185,7 +179,7 @@ public final class Events implements AutoCloseable {
             byte[] digest = MessageDigest.getInstance("SHA-256").digest(identity.getBytes(StandardCharsets.UTF_8));
             return HexFormat.of().formatHex(digest).substring(0, HASH_CHARACTERS);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 
@@ -193,7 +187,7 @@ public final class Events implements AutoCloseable {
         try {
             writer.execute(() -> write(event));
         } catch (RejectedExecutionException e) {
-            LOG.debug("an Event is left out: {} wait", MOST_WAITING);
+            LOG.debug("dropped an Event: {} are already queued", MOST_WAITING);
         }
     }
 
@@ -204,14 +198,14 @@ public final class Events implements AutoCloseable {
             if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
                 LOG.atWarn()
                         .addKeyValue("event", event.getMetadata().getName())
-                        .log("an Event could not be written: {}", e.getMessage());
+                        .log("failed to write an Event: {}", e.getMessage());
             }
         } catch (RuntimeException e) {
-            LOG.atWarn().setCause(e).log("an Event could not be written");
+            LOG.atWarn().setCause(e).log("failed to write an Event");
         }
     }
 
-    /** Leaves out what waits. */
+    /** Drops the queued Events. */
     @Override
     public void close() {
         writer.shutdownNow();

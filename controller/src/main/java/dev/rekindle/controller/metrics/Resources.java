@@ -8,21 +8,13 @@ import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.controller.kube.Watches;
 import java.util.List;
 
-/** All that is measured from, as it was at one moment. */
+/** The cached resources at the time of a scrape. */
 record Resources(
         List<EtcdBackupSchedule> schedules,
         List<EtcdBackup> backups,
         List<EtcdRestore> restores,
         List<EtcdBackupDestination> destinations,
         List<EtcdBackupPolicy> policies) {
-
-    Resources {
-        schedules = List.copyOf(schedules);
-        backups = List.copyOf(backups);
-        restores = List.copyOf(restores);
-        destinations = List.copyOf(destinations);
-        policies = List.copyOf(policies);
-    }
 
     static Resources of(Watches watches) {
         return new Resources(

@@ -16,7 +16,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What is measured of backups and restores as such: how many stand where, and how the newest restore into each target ended. */
+/** Counts of backups and restores by phase, and the result of the latest restore of each target. */
 final class RunSamples {
 
     private RunSamples() {}
@@ -45,7 +45,7 @@ final class RunSamples {
             Metric metric, P[] phases, List<R> resources, Function<R, P> phase) {
         Map<P, Long> counts = resources.stream().collect(Collectors.groupingBy(phase, Collectors.counting()));
         return Arrays.stream(phases)
-                .map(one -> new Sample(metric, List.of(Words.camel(one)), counts.getOrDefault(one, 0L)));
+                .map(one -> new Sample(metric, List.of(Sample.labelValue(one)), counts.getOrDefault(one, 0L)));
     }
 
     private static Stream<Sample> targets(List<EtcdRestore> restores) {

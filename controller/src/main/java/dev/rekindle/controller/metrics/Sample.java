@@ -1,15 +1,13 @@
 package dev.rekindle.controller.metrics;
 
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
-/**
- * One number.
- *
- * @param labels the values of the metric's labels, in its order
- * @param value in the unit that the metric's name ends in
- */
+/** One value of a metric, with label values in the order of the metric's label names. */
 record Sample(Metric metric, List<String> labels, double value) {
 
     Sample {
@@ -23,12 +21,19 @@ record Sample(Metric metric, List<String> labels, double value) {
         return new Sample(metric, labels, so ? 1 : 0);
     }
 
-    /** A time, or 0 where there is none: a series that begins with its first event has no value before it to be compared with. */
+    /** Reports a missing time as 0, so that queries can compare the first event with an earlier value. */
     static Sample of(Metric metric, List<String> labels, Optional<Instant> time) {
         return of(metric, labels, time.orElse(Instant.EPOCH));
     }
 
     static Sample of(Metric metric, List<String> labels, Instant time) {
         return new Sample(metric, labels, time.toEpochMilli() / 1000.0);
+    }
+
+    /** Converts {@code ROLLED_BACK} to {@code RolledBack}. */
+    static String labelValue(Enum<?> constant) {
+        return Arrays.stream(constant.name().split("_"))
+                .map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))
+                .collect(Collectors.joining());
     }
 }

@@ -5,30 +5,38 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
 
-/** Since when there is the etcd of a schedule: one that was made anew under its old name has none of the backups of the one before. */
+/** The annotations that a policy sets on a schedule for the schedule reconciler. */
 public final class Beginning {
-    /** Annotation: the creation of the etcd, as the policy of the schedule has seen it. */
+    /** The creation time of the etcd. A recreated etcd needs a first backup of its own. */
     public static final String ANNOTATION = "rekindle.dev/etcd-created";
+
+    /** Why the policy suspended the schedule. If a user removes it, the policy does not resume the schedule. */
+    public static final String PAUSED = "rekindle.dev/paused";
 
     private Beginning() {}
 
-    /** Empty where no policy has said so; a person may have written there whatever they like. */
+    /** Returns why a policy suspended the schedule, if one did. */
+    public static Optional<String> pauseReason(EtcdBackupSchedule schedule) {
+        return text(schedule, PAUSED);
+    }
+
+    /** Returns empty if the annotation is missing or invalid. */
     static Optional<Instant> of(EtcdBackupSchedule schedule) {
         try {
-            return text(schedule).map(Instant::parse);
+            return text(schedule, ANNOTATION).map(Instant::parse);
         } catch (DateTimeParseException e) {
             return Optional.empty();
         }
     }
 
-    /** Whether a schedule has changed so that it is to be looked at: its spec, or its etcd. */
+    /** Returns whether the schedule's spec has changed or its etcd was recreated. */
     public static boolean isNews(EtcdBackupSchedule now, EtcdBackupSchedule before) {
         return !now.getMetadata().getGeneration().equals(before.getMetadata().getGeneration())
-                || !text(now).equals(text(before));
+                || !text(now, ANNOTATION).equals(text(before, ANNOTATION));
     }
 
-    private static Optional<String> text(EtcdBackupSchedule schedule) {
+    private static Optional<String> text(EtcdBackupSchedule schedule, String name) {
         return Optional.ofNullable(schedule.getMetadata().getAnnotations())
-                .flatMap(annotations -> Optional.ofNullable(annotations.get(ANNOTATION)));
+                .flatMap(annotations -> Optional.ofNullable(annotations.get(name)));
     }
 }

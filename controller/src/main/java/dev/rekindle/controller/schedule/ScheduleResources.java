@@ -1,8 +1,12 @@
 package dev.rekindle.controller.schedule;
 
+import dev.rekindle.api.backup.DeletionPolicy;
 import dev.rekindle.api.backup.EtcdBackup;
+import dev.rekindle.api.backup.EtcdBackupSpec;
+import dev.rekindle.api.schedule.BackupTemplate;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.api.schedule.EtcdBackupScheduleStatus;
+import dev.rekindle.controller.backup.BackupReconciler;
 import dev.rekindle.controller.kube.Pages;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -12,28 +16,35 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.net.HttpURLConnection;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/** Reads schedules and their backups live, and writes them only as they were read: of two controllers one loses, and looks again. */
+/** Reads schedules and their backups from the API server, and writes them with optimistic locking. */
 final class ScheduleResources {
+    private static final String RETAIN = "Retain";
+    private static final String DELETE = "Delete";
+
     private final KubernetesClient client;
 
     ScheduleResources(KubernetesClient client) {
         this.client = client;
     }
 
-    /** How the creation of a backup ended. */
+    /** The result of creating a backup. */
     enum Creation {
-        /** It is there now. */
+        /** It was created. */
         DONE,
-        /** It was there before, and is of this schedule. */
+        /** This schedule had already created it. */
         THERE,
-        /** Another stands in its place. */
+        /** An unrelated backup has its name. */
         TAKEN
     }
 
-    /** The schedule as it is now; empty where it is gone. */
+    /** Reads a schedule, if it exists. */
     Optional<EtcdBackupSchedule> live(String namespace, String name) {
         return Optional.ofNullable(client.resources(EtcdBackupSchedule.class)
                 .inNamespace(namespace)
@@ -41,7 +52,7 @@ final class ScheduleResources {
                 .get());
     }
 
-    /** All backups that this very schedule has made. There may be thousands: they are read page by page, and no EtcdBackup is kept. */
+    /** Lists the schedule's backups. There may be thousands, so it pages and keeps only summaries. */
     OwnBackups backups(ScheduleId schedule) {
         return new OwnBackups(Pages.of(client.resources(EtcdBackup.class)
                         .inNamespace(schedule.namespace())
@@ -50,7 +61,7 @@ final class ScheduleResources {
                 .toList());
     }
 
-    /** A backup of this very schedule as it is now; empty where it is gone, or of somebody else. */
+    /** Reads a backup, if it exists and belongs to the schedule. */
     Optional<EtcdBackup> backup(ScheduleId schedule, String name) {
         return Optional.ofNullable(client.resources(EtcdBackup.class)
                         .inNamespace(schedule.namespace())
@@ -59,7 +70,7 @@ final class ScheduleResources {
                 .filter(found -> Marks.isOf(found, schedule));
     }
 
-    /** Says at a backup whose times lie ahead that it was taken before this moment. */
+    /** Records that a backup with future timestamps was taken before now. */
     void doubt(ScheduleId schedule, OwnBackup backup, Instant now) {
         String patch = Serialization.asJson(Map.of(
                 "metadata", Map.of("uid", backup.uid(), "annotations", Map.of(Marks.TAKEN_BEFORE, now.toString()))));
@@ -69,7 +80,7 @@ final class ScheduleResources {
                 .patch(PatchContext.of(PatchType.JSON_MERGE), patch);
     }
 
-    /** Creates a backup, unless it is there. Fails with what the API server says to it. */
+    /** Creates a backup unless it exists. Throws if the API server rejects it. */
     Creation create(ScheduleId schedule, EtcdBackup backup) {
         try {
             client.resource(backup).create();
@@ -82,7 +93,7 @@ final class ScheduleResources {
         }
     }
 
-    /** Deletes exactly what was read. Whether it is deleted now; not, where somebody has changed it meanwhile. */
+    /** Deletes a backup at this resource version. Returns false on a conflict. */
     boolean delete(ScheduleId schedule, String name, String version) {
         try {
             client.resources(EtcdBackup.class)
@@ -102,7 +113,7 @@ final class ScheduleResources {
         }
     }
 
-    /** Writes a status where it says something new; the schedule as it is then. Fails with 409 where it was changed meanwhile. */
+    /** Writes the status if it has changed, and returns the updated schedule. Throws on a conflict (409). */
     EtcdBackupSchedule write(EtcdBackupSchedule read, EtcdBackupScheduleStatus status) {
         if (status.equals(read.getStatus())) {
             return read;
@@ -112,5 +123,95 @@ final class ScheduleResources {
         next.setSpec(read.getSpec());
         next.setStatus(status);
         return client.resource(next).updateStatus();
+    }
+
+    /** Builds the EtcdBackup for a scheduled time from the schedule's template. */
+    static EtcdBackup newBackup(EtcdBackupSchedule schedule, OwnBackups own, Instant time) {
+        ScheduleId id = ScheduleId.of(schedule);
+        BackupTemplate template = schedule.getSpec().template();
+        var backup = new EtcdBackup();
+        backup.setMetadata(new ObjectMetaBuilder()
+                .withNamespace(id.namespace())
+                .withName(own.name(id, time))
+                .withLabels(Optional.ofNullable(template.labels()).orElse(Map.of()))
+                .addToLabels(Marks.labels(id))
+                .withAnnotations(Optional.ofNullable(template.annotations()).orElse(Map.of()))
+                .addToAnnotations(Marks.TIME, time.toString())
+                .build());
+        backup.setSpec(new EtcdBackupSpec(
+                template.source(),
+                template.destination(),
+                template.copies(),
+                template.deletionPolicy(),
+                template.memberComparison(),
+                template.execution(),
+                template.maxAttempts(),
+                template.timeout()));
+        return backup;
+    }
+
+    /**
+     * Deletes an EtcdBackup with its stored object. Returns false on a conflict.
+     *
+     * <p>It first sets {@code deletionPolicy: Delete} and the finalizer, so that the backup reconciler deletes the
+     * exact object version and waits for object locks. An annotation lets the next pass finish or revert a deletion
+     * that a crash interrupted between the two writes.
+     */
+    boolean remove(ScheduleId schedule, OwnBackup backup) {
+        return read(schedule, backup)
+                .flatMap(found -> Marks.annotation(found, Marks.REMOVING).isPresent()
+                        ? Optional.of(found)
+                        : patch(
+                                found,
+                                found.getSpec().deletionPolicy() == DeletionPolicy.DELETE ? DELETE : RETAIN,
+                                DELETE))
+                .filter(marked ->
+                        delete(schedule, backup.name(), marked.getMetadata().getResourceVersion()))
+                .isPresent();
+    }
+
+    /** Reverts a deletion that is no longer needed. Returns true if the annotation is gone. */
+    boolean putBack(ScheduleId schedule, OwnBackup backup) {
+        return !backup.read().removing()
+                || read(schedule, backup)
+                        .flatMap(found -> patch(
+                                found,
+                                null,
+                                Marks.annotation(found, Marks.REMOVING)
+                                        .filter(DELETE::equals)
+                                        .orElse(RETAIN)))
+                        .isPresent();
+    }
+
+    /** Reads the full resource. Returns empty if it has changed since it was listed. */
+    private Optional<EtcdBackup> read(ScheduleId schedule, OwnBackup backup) {
+        return backup(schedule, backup.name())
+                .filter(found ->
+                        backup.read().version().equals(found.getMetadata().getResourceVersion()));
+    }
+
+    /** Patches with optimistic locking. Returns empty on a conflict. */
+    private Optional<EtcdBackup> patch(EtcdBackup read, @Nullable String mark, String policy) {
+        var finalizers = new LinkedHashSet<>(read.getMetadata().getFinalizers());
+        finalizers.add(BackupReconciler.FINALIZER);
+        var metadata = new HashMap<String, Object>();
+        metadata.put("uid", read.getMetadata().getUid());
+        metadata.put("resourceVersion", read.getMetadata().getResourceVersion());
+        metadata.put("annotations", Collections.singletonMap(Marks.REMOVING, mark));
+        if (mark != null) {
+            metadata.put("finalizers", finalizers);
+        }
+        String patch = Serialization.asJson(Map.of("metadata", metadata, "spec", Map.of("deletionPolicy", policy)));
+        try {
+            return Optional.of(client.resources(EtcdBackup.class)
+                    .inNamespace(read.getMetadata().getNamespace())
+                    .withName(read.getMetadata().getName())
+                    .patch(PatchContext.of(PatchType.JSON_MERGE), patch));
+        } catch (KubernetesClientException e) {
+            if (e.getCode() == HttpURLConnection.HTTP_CONFLICT || e.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {
+                return Optional.empty();
+            }
+            throw e;
+        }
     }
 }
