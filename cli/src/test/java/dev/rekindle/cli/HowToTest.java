@@ -32,7 +32,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the commands of the pages in {@code docs/how-to} that lead through something, in their order; what stands for their hosts, files and store is real. */
+/**
+ * Runs the {@code rekindle} commands of {@code docs/how-to} in order, with real hosts, files and stores in place of the
+ * examples.
+ */
 class HowToTest {
     private static final Path PAGES = Path.of("..", "docs", "how-to");
     private static final Pattern COMMAND = Pattern.compile("(?:ExecStart=/usr/local/bin/)?(rekindle .*)");
@@ -42,7 +45,7 @@ class HowToTest {
     @TempDir
     private Path directory;
 
-    /** What is written on a page, and what is meant by it here; longer texts first. */
+    /** Maps example values to real ones. Longer patterns come first. */
     private final Map<String, String> meanings = new LinkedHashMap<>();
 
     private Instant lastBackup = Instant.EPOCH;
@@ -76,9 +79,9 @@ class HowToTest {
         assertServes(plan, restored);
     }
 
-    /** What the page of static pods says of three of them; one of them is brought back by the test of test/e2e. */
+    /** Covers the three-node restore. StaticPodTest covers the single node. */
     @Test
-    void bringsBackThreeControlPlaneNodesFromTheDiskOfOne() throws IOException {
+    void restoresThreeControlPlaneNodesFromOneDisk() throws IOException {
         Path disk = Files.createDirectory(directory.resolve("disk"));
         meanings.put("file:///var/lib/rekindle/", disk.toUri().toString());
         loseACluster("file:///var/lib/rekindle/backup-20261126T021700Z.db");
@@ -106,7 +109,7 @@ class HowToTest {
     }
 
     @Test
-    void keepsCopiesOfANodesEtcdInABucket() throws IOException {
+    void backsUpNodeEtcdToBucket() throws IOException {
         TestCertificates certificates = TestCertificates.create(Files.createDirectory(directory.resolve("tls")));
         try (EtcdProcess etcd =
                 EtcdProcess.of(EtcdVersion.V3_6).tls(certificates).start()) {
@@ -159,7 +162,7 @@ class HowToTest {
     }
 
     @Test
-    void looksIntoOldDataAndDeletesIt() throws IOException {
+    void inspectsAndDeletesArchive() throws IOException {
         Path dataDir = directory.resolve("etcd");
         Path archive =
                 OldData.moveAside(SnapshotShape.MANY_KEYS.of(EtcdVersion.V3_6).file(), dataDir, "7f3k2m9q-etcd");
@@ -172,7 +175,7 @@ class HowToTest {
     }
 
     @Test
-    void restoresWhatAnotherToolHasSaved() throws IOException {
+    void restoresSnapshotOfAnotherTool() throws IOException {
         try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start()) {
             etcd.api().put("greeting", "hello");
             etcd.etcdctl().snapshotSave(directory.resolve("saved.db"));
@@ -261,7 +264,9 @@ class HowToTest {
             meanings.put("http://127\\.0\\.0\\.1:2379", etcd.clientUrl());
             meanings.put("file:///mnt/backups/prod/", directory.toUri().toString());
 
-            runAll("file.md");
+            commands("stores.md").stream()
+                    .filter(command -> command.contains("file:///"))
+                    .forEach(this::run);
 
             assertThat(directory).isDirectoryContaining("glob:**.manifest.json");
         }
@@ -275,7 +280,7 @@ class HowToTest {
 
     private void run(String command) {
         if (command.startsWith("rekindle backup")) {
-            // The second is in the name, and no name is used twice.
+            // Backup names contain the time in seconds and must be unique.
             Await.until(
                     "the next second",
                     Duration.ofMinutes(1),
@@ -285,7 +290,7 @@ class HowToTest {
         lastBackup = Instant.now();
     }
 
-    /** The arguments that it has here. */
+    /** Returns the command's arguments with the example values replaced. */
     private Object[] meant(String command) {
         String meant = command;
         for (var meaning : meanings.entrySet()) {
@@ -294,7 +299,7 @@ class HowToTest {
         return Arrays.stream(meant.split(" +", -1)).skip(1).toArray();
     }
 
-    /** Of the fenced blocks that name no language, each once; lines that end with a backslash are joined with the next. */
+    /** Returns the distinct commands of the code blocks that have no language, with continuation lines joined. */
     private static Set<String> commands(String page) throws IOException {
         var commands = new LinkedHashSet<String>();
         BLOCK.matcher(Files.readString(PAGES.resolve(page)))

@@ -27,16 +27,16 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Commands of {@code docs/how-to/kubernetes.md} and of messages, run as people paste them. */
+/** Runs commands from the backup and restore guides, and from status messages, as users paste them. */
 @ApiServer
 class ManualTest {
-    private static final Path PAGE = Path.of("..", "docs", "how-to", "kubernetes.md");
+    private static final Path PAGES = Path.of("..", "docs", "how-to");
     private static final Pattern WAIT = Pattern.compile("(?s)kubectl [^\\n]* wait .*?--timeout=0");
     private static final Pattern LET_IN = Pattern.compile("kubectl apply -n \\S+ -k config/namespace");
     private static final String SOURCE = "{statefulSet: {name: etcd}}";
 
     @Test
-    void theMessageOfANamespaceThatDidNotLetRekindleInHasTheCommandThatDoes(
+    void messageContainsCommandThatEnablesNamespace(
             KubernetesApi api, TestNamespace namespace, @ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         try (var installation = Installation.of(api, namespace);
                 var _ = RunningController.start(installation.controller(), Installation.SYSTEM)) {
@@ -87,7 +87,7 @@ class ManualTest {
     }
 
     @Test
-    void aScriptThatWaitsGoesOnOnlyAfterASuccess(
+    void waitCommandSucceedsOnlyAfterSuccess(
             KubernetesApi api, TestNamespace namespace, @ObjectStore(StoreServer.MINIO) S3Bucket bucket)
             throws IOException {
         try (var installation = Installation.of(api, namespace);
@@ -100,13 +100,13 @@ class ManualTest {
             String store = installation.store(bucket);
             installation.backup("good", "source: " + SOURCE + "\ndestination: {name: " + store + "}\n");
             installation.backup("bad", "source: " + SOURCE + "\ndestination: {name: nowhere}\n");
-            String waitForBackup = wait("## Back up", "before-the-accident");
+            String waitForBackup = wait("back-up.md", "## Take a backup", "before-the-accident");
             assertThat(exit(installation, waitForBackup, "good")).isZero();
             assertThat(exit(installation, waitForBackup, "bad")).isNotZero();
 
             installation.restore("good", MainJob.inPlace("{backup: {name: good}}", set, "") + "dryRun: true\n");
             installation.restore("bad", MainJob.inPlace("{backup: {name: bad}}", set, "") + "dryRun: true\n");
-            String waitForRestore = wait("## Restore", "after-the-accident");
+            String waitForRestore = wait("restore.md", "## Restore a backup", "after-the-accident");
             assertThat(exit(installation, waitForRestore, "good")).isZero();
             assertThat(exit(installation, waitForRestore, "bad")).isNotZero();
 
@@ -115,7 +115,7 @@ class ManualTest {
     }
 
     @Test
-    void whoMayBackUpSeesTheDestinationsOfTheNamespaceAndNoOthers(
+    void backupManagerSeesOnlyDestinationsOfOwnNamespace(
             KubernetesApi api, TestNamespace namespace, @ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         try (var installation = Installation.of(api, namespace)) {
             String working = installation.store(bucket);
@@ -161,7 +161,8 @@ class ManualTest {
         assertThat(bucket.server().requests().keys(bucket.name())).hasSizeGreaterThan(others.size());
 
         installation
-                .shell(commands("### Remove a schedule and its backups").replace("team-a", installation.namespace()))
+                .shell(commands("back-up.md", "### Remove a schedule and its backups")
+                        .replace("team-a", installation.namespace()))
                 .orFail();
 
         assertThat(installation.found(EtcdBackupSchedule.class, "hourly")).isEmpty();
@@ -205,9 +206,9 @@ class ManualTest {
                 .exit();
     }
 
-    /** The command below a headline that waits, for anything called NAME. */
-    private static String wait(String headline, String name) throws IOException {
-        return WAIT.matcher(commands(headline))
+    /** Returns the wait command under a heading, with the resource's name replaced by NAME. */
+    private static String wait(String page, String heading, String name) throws IOException {
+        return WAIT.matcher(commands(page, heading))
                 .results()
                 .map(MatchResult::group)
                 .findFirst()
@@ -215,8 +216,10 @@ class ManualTest {
                 .replace(name, "NAME");
     }
 
-    /** The first block below a headline. */
-    private static String commands(String headline) throws IOException {
-        return Files.readString(PAGE).split("\n" + headline + "\n", 2)[1].split("```\n", 3)[1];
+    /** Returns the first code block under a heading. */
+    private static String commands(String page, String heading) throws IOException {
+        return Files.readString(PAGES.resolve(page))
+                .split("\n" + heading + "\n", 2)[1]
+                .split("```\n", 3)[1];
     }
 }

@@ -28,14 +28,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** All resources of Rekindle are deleted while its controller runs, by the command of the manual: nothing stays, and nobody removes a finalizer by hand. */
+/**
+ * Deletes all resources with the documented command while the controller runs. No finalizer has to be removed manually.
+ */
 @ApiServer
 class UninstallTest {
-    private static final Path PAGE = Path.of("..", "docs", "how-to", "kubernetes.md");
+    private static final Path PAGE = Path.of("..", "docs", "how-to", "install.md");
     private static final String SOURCE = "{statefulSet: {name: etcd}}";
 
     @Test
-    void nothingStaysWhereTheControllerStillRuns(
+    void leavesNoResourcesBehind(
             KubernetesApi api, TestNamespace namespace, @ObjectStore(StoreServer.MINIO) S3Bucket bucket)
             throws IOException {
         try (var installation = Installation.of(api, namespace);
@@ -83,7 +85,7 @@ class UninstallTest {
         }
     }
 
-    /** Backups of both deletion policies, a schedule, a policy, a restore that is over, and one that waits for its pod. */
+    /** Creates backups with both deletion policies, a schedule, a policy, a finished restore and a running one. */
     private static void leaveSomethingOfEverything(Installation installation, PlayedSet set, String store) {
         var job = new MainJob(installation);
         job.backsUp("nightly", SOURCE, store);
@@ -103,10 +105,10 @@ class UninstallTest {
                 .isNotEmpty();
     }
 
-    /** The first command below the headline, which is to be run while the controller is there. */
+    /** Returns the arguments of the first uninstall command. */
     private static String[] removal() throws IOException {
         String command = Files.readString(PAGE)
-                .split("## Remove Rekindle", 2)[1]
+                .split("## Uninstall", 2)[1]
                 .lines()
                 .filter(line -> line.startsWith("kubectl delete "))
                 .findFirst()
@@ -115,7 +117,7 @@ class UninstallTest {
                 .toArray(String[]::new);
     }
 
-    /** Of all kinds that Rekindle defines, in all namespaces. */
+    /** Lists the resources of all Rekindle kinds in all namespaces. */
     private static List<String> resources(Installation installation) {
         return Definitions.installed(installation.admin()).stream()
                 .filter(kind -> kind.getSpec().getGroup().endsWith("rekindle.dev"))

@@ -24,12 +24,13 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/reference/object-stores.md} is what a probe finds on every server that the tests run against. */
+/** Checks the probe results in {@code docs/how-to/stores.md} against real servers. */
 class ObjectStoresPageTest {
-    private static final Path PAGE = Path.of("..", "docs", "reference", "object-stores.md");
+    private static final Path PAGE = Path.of("..", "docs", "how-to", "stores.md");
+    private static final String MARKER = "<!-- generated from here on -->\n\n";
 
     @Test
-    void saysWhatMinioCanDo() throws IOException {
+    void matchesMinioProbe() throws IOException {
         Map<Check, Finding> findings = findings(Minio.shared());
 
         List<String> page = Files.readAllLines(PAGE);
@@ -50,11 +51,11 @@ class ObjectStoresPageTest {
         }
 
         assertThat(comparable(Files.readString(PAGE)))
-                .as("stale; write it anew: TESTS_JAVA=-Drekindle.docs=write hack/soak ObjectStoresPageTest")
+                .as("stale; regenerate it: TESTS_JAVA=-Drekindle.docs=write hack/soak ObjectStoresPageTest")
                 .isEqualTo(comparable(page));
     }
 
-    /** Another version of SeaweedFS says nothing about the last column and its remarks. */
+    /** Drops the SeaweedFS column and details if the installed version is not the documented one. */
     private static String comparable(String page) {
         return SeaweedFs.isDocumentedVersion() ? page : page.replaceAll("(?m)^- SeaweedFS.*\\n| \\w+ \\|$", "");
     }
@@ -66,15 +67,9 @@ class ObjectStoresPageTest {
             names.add(server.getKey());
             columns.add(findings(server.getValue()));
         }
-        var text = new StringBuilder("""
-                # Object stores: what they can do
-
-                Generated from probes of real servers, in a bucket with object lock where they have it, with the default
-                options; do not edit. Every server here passes the same contract tests in a bucket without versions, MinIO and SeaweedFS in
-                one with versions, too. `good`: as a backup wants it; `warning`: backups
-                work, and a person should know; `bad`: in the way of a backup with these options; `unknown`: the store does not tell.
-
-                """);
+        String current = Files.readString(PAGE);
+        assertThat(current).containsOnlyOnce(MARKER);
+        var text = new StringBuilder(current.substring(0, current.indexOf(MARKER)) + MARKER);
         text.append("| | " + String.join(" | ", names) + " |\n|---|" + "---|".repeat(names.size()) + "\n");
         for (Check check : Check.values()) {
             text.append("| " + name(check) + " | ");
@@ -84,7 +79,7 @@ class ObjectStoresPageTest {
                                     .map(column -> verdict(column, check))
                                     .toList()) + " |\n");
         }
-        text.append("\nWhat is not good:\n\n");
+        text.append("\nDetails:\n\n");
         for (int i = 0; i < names.size(); i++) {
             notGood(names.get(i), columns.get(i)).forEach(line -> text.append(line + "\n"));
         }
@@ -103,7 +98,7 @@ class ObjectStoresPageTest {
         return check.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
-    /** Without what differs from run to run. */
+    /** Removes the parts that differ between runs. */
     private static String stable(String detail) {
         return detail.replaceAll("rekindle-[a-z-]*[0-9a-f]{8}-[0-9a-f-]{27}", "…")
                 .replaceAll("127\\.0\\.0\\.1:[0-9]+", "…")

@@ -36,8 +36,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A control-plane node as kubeadm lays it out: its etcd is backed up by the DaemonSet of {@code config/static-pods}, its disk is lost, and the commands of
- * {@code docs/how-to/static-pods.md} bring every key back.
+ * Backs up a kubeadm-style etcd with {@code config/static-pods}, wipes its disk, and restores it with the commands of
+ * {@code docs/how-to/static-pods.md}.
  */
 @Cluster
 class StaticPodTest {
@@ -108,13 +108,13 @@ class StaticPodTest {
                 OWN_NAMESPACE + " to be gone",
                 PATIENCE,
                 () -> client.namespaces().withName(OWN_NAMESPACE).get() == null);
-        // ctr leaves the parent of its containers' cgroups; others may be below it.
+        // ctr leaves its parent cgroup behind, and other cgroups may be below it.
         node.run("rm -rf " + Elsewhere.ROOT
                 + "\nrmdir /sys/fs/cgroup/*/k8s.io /sys/fs/cgroup/k8s.io 2>/dev/null || true");
     }
 
     @Test
-    void everyKeyIsBackAfterTheLossOfTheDisk() throws IOException {
+    void restoresEveryKeyAfterDiskLoss() throws IOException {
         Map<String, String> before = fill();
         install("static-pods", HowTo.page("static-pods").commands("## Install")).orFail();
         awaitBackup();
@@ -129,10 +129,10 @@ class StaticPodTest {
                 "what stands for the API server", PATIENCE, () -> staticPods().size() == 2);
     }
 
-    /** A node that runs only etcd, with the label and the certificates of that distribution. */
+    /** Simulates an etcd-only node with the distribution's label and certificates. */
     @ParameterizedTest
     @ValueSource(strings = {"rke2", "k3s"})
-    void theOverlayOfADistributionBacksUpWhatItsServerRestores(String distribution) {
+    void distributionOverlayTakesRestorableBackup(String distribution) {
         Map<String, String> before = fill();
         node.run(Elsewhere.told("""
                 tls=/var/lib/rancher/%s/server/tls/etcd
@@ -189,7 +189,7 @@ class StaticPodTest {
                 keys -> keys.size() == KEYS);
     }
 
-    /** By the commands of a page; paths and ports differ. */
+    /** Installs with the commands of a page, adapted to the test's paths and ports. */
     private static CommandResult install(String directory, String commands) {
         String yaml =
                 HowTo.tryOut("kubectl kustomize config/" + directory).orFail().out();
@@ -212,7 +212,7 @@ class StaticPodTest {
                 .collect(Collectors.joining());
     }
 
-    /** The node gets an empty disk; its etcd founds an empty cluster there, and something writes to it before anybody looks. */
+    /** Wipes the disk. etcd then bootstraps an empty cluster, and a client writes to it. */
     private void loseTheDisk() {
         node.run(Elsewhere.told("""
                 mkdir -p /etc/kubernetes/stopped
@@ -225,7 +225,7 @@ class StaticPodTest {
         etcd.await("to take a key", api -> api.put("/registry/namespaces/default", "another"), written -> true);
     }
 
-    /** All that the page has to be typed on a node, in its order. */
+    /** Returns the page's restore commands in order. */
     private static String waysBack() throws IOException {
         String commands = COMMANDS.matcher(Files.readString(PROJECT.resolve("docs/how-to/static-pods.md")))
                 .results()

@@ -154,7 +154,7 @@ class GuardedClusterTest {
     }
 
     private void askForAFinalBackup() {
-        run(PAGE.commands("# How to keep an EtcdCluster from going without a backup"));
+        run(PAGE.commands("# Take a final backup before an EtcdCluster is deleted"));
         Await.patiently(
                 "the cluster to be held",
                 DEADLINE,

@@ -13,17 +13,13 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/**
- * A page of {@code docs/how-to}, and commands as people type them.
- *
- * @param text all of it
- */
+/** Reads a page of {@code docs/how-to} and runs its commands. */
 public record HowTo(String text) {
     private static final Path ROOT = Path.of("..", "..").toAbsolutePath().normalize();
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```\\w*\n(.*?)^```$");
     private static final Duration PATIENCE = Duration.ofMinutes(8);
 
-    /** The page of this name, such as {@code kubernetes}. */
+    /** Reads the page with this name, such as {@code install}. */
     public static HowTo page(String name) {
         try {
             return new HowTo(
@@ -33,7 +29,7 @@ public record HowTo(String text) {
         }
     }
 
-    /** The blocks of commands between a heading and the next. */
+    /** Returns the kubectl blocks between a heading and the next. */
     public String commands(String heading) {
         String section =
                 ("\n" + text).split(Pattern.quote("\n" + heading + "\n"), 2)[1].split("\n#", 2)[0];
@@ -43,7 +39,7 @@ public record HowTo(String text) {
                 .collect(Collectors.joining("\n"));
     }
 
-    /** The fenced blocks between a heading and the next, whatever their language. */
+    /** Returns all code blocks between a heading and the next. */
     List<String> blocks(String heading) {
         String section =
                 ("\n" + text).split(Pattern.quote("\n" + heading + "\n"), 2)[1].split("\n##", 2)[0];

@@ -107,7 +107,7 @@ class LostVolumeTest {
         long begin = System.nanoTime();
 
         HowTo.run("cd '" + scratch + "'\n"
-                + (PAGE.commands("## See that the others have a quorum") + "\n" + PAGE.commands(heading))
+                + (PAGE.commands("## Check the quorum") + "\n" + PAGE.commands(heading))
                         .replace("team-a", namespace)
                         .replace("etcd-operator-system", namespace)
                         .replace("remove ID", "remove " + Long.toHexString(lost.id()))

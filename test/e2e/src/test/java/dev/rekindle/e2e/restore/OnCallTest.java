@@ -27,12 +27,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Nine jobs of a person on call, with the commands and resources of the manual. {@code shop} is an etcd with TLS and a login, {@code billing} a plain one. Prints
- * the commands and seconds that each job takes.
+ * Performs nine on-call tasks with the commands and resources of the guides, and prints the command count and time of
+ * each. {@code shop} is an etcd with TLS and a login, {@code billing} a plain one.
  */
 @Cluster
 class OnCallTest {
-    private static final HowTo PAGE = HowTo.page("kubernetes");
+    private static final HowTo INSTALL = HowTo.page("install");
+    private static final HowTo BACK_UP = HowTo.page("back-up");
+    private static final HowTo RESTORE = HowTo.page("restore");
+    private static final HowTo RECOVERY = HowTo.page("disaster-recovery");
     private static final String SHOP = "shop";
     private static final String BILLING = "billing";
     private static final String STAGING = "staging";
@@ -63,7 +66,7 @@ class OnCallTest {
     }
 
     @Test
-    void nineJobs() {
+    void completesOnCallTasks() {
         start(SHOP, PlainEtcd.TLS).write(RestoreScene.KEYS);
         start(BILLING, PlainEtcd.FLAGS).write(RestoreScene.KEYS);
         etcdctl(SHOP, "user add root:" + password);
@@ -75,7 +78,7 @@ class OnCallTest {
         job("schedule", this::schedule);
         job(
                 "backup before a change",
-                () -> backUp(SHOP, PAGE.blocks("## Back up").get(1)).orFail());
+                () -> backUp(SHOP, BACK_UP.blocks("## Take a backup").get(1)).orFail());
         job("roll back in place, and read the old data", () -> rollBack(original));
         job("deleted namespace", () -> bringBackBilling(original));
         job("clone", () -> cloneShop(original));
@@ -85,8 +88,8 @@ class OnCallTest {
     }
 
     private void install() {
-        type(SHOP, PAGE.commands("## Install, once")).orFail();
-        List<String> blocks = PAGE.blocks("## Say where backups live, once");
+        type(SHOP, INSTALL.commands("## Install the operator")).orFail();
+        List<String> blocks = INSTALL.blocks("## Create a destination");
         write(
                 SHOP,
                 "destination.yaml",
@@ -107,7 +110,7 @@ class OnCallTest {
         write(
                 BILLING,
                 "schedule.yaml",
-                PAGE.blocks("## Back up on a schedule")
+                BACK_UP.blocks("## Back up on a schedule")
                         .getFirst()
                         .replaceFirst("retention: .*", "retention: {keepLast: 3}"));
         assertThat(type(BILLING, "kubectl -n team-a apply -f schedule.yaml")
@@ -146,7 +149,7 @@ class OnCallTest {
         restore(
                         BILLING,
                         "back",
-                        PAGE.blocks("## After the loss of everything").get(1).split("---\n", 2)[1])
+                        RECOVERY.blocks("## Restore from the store").get(1).split("---\n", 2)[1])
                 .orFail();
         assertThat(keys(BILLING)).isEqualTo(original);
     }
@@ -157,13 +160,13 @@ class OnCallTest {
         restore(
                         STAGING,
                         "clone",
-                        PAGE.blocks("## Copy an etcd into another namespace").getFirst())
+                        RESTORE.blocks("## Copy an etcd into another namespace").getFirst())
                 .orFail();
         assertThat(keys(STAGING)).isEqualTo(original);
     }
 
     private void makeMistakes() {
-        String backup = PAGE.blocks("## Back up").get(1);
+        String backup = BACK_UP.blocks("## Take a backup").get(1);
         assertThat(backUp(BILLING, backup.replace("offsite", "offsit")).exit()).isNotZero();
         assertThat(type(BILLING, "kubectl -n team-a get eb").out()).contains("DestinationNotFound");
         assertThat(refusal(SHOP, "over-data", inPlace().replace("Archive", "Refuse")))
@@ -191,7 +194,7 @@ class OnCallTest {
 
     private void remove() {
         List<String> stored = store.keys();
-        type(SHOP, PAGE.blocks("## Remove Rekindle").getFirst()).orFail();
+        type(SHOP, INSTALL.blocks("## Uninstall").getFirst()).orFail();
         assertThat(client.namespaces().withName("rekindle-system").get()).isNull();
         assertThat(store.keys()).isNotEmpty().isEqualTo(stored);
     }
@@ -216,21 +219,21 @@ class OnCallTest {
     }
 
     private void letIn(String namespace) {
-        type(namespace, PAGE.commands("## Let Rekindle into a namespace")).orFail();
+        type(namespace, INSTALL.commands("## Enable a namespace")).orFail();
     }
 
     private CommandResult backUp(String namespace, String resource) {
         write(namespace, "backup.yaml", resource);
-        return type(namespace, PAGE.blocks("## Back up").getFirst());
+        return type(namespace, BACK_UP.blocks("## Take a backup").getFirst());
     }
 
     private static String inPlace() {
-        return PAGE.blocks("## Restore").get(1);
+        return RESTORE.blocks("## Restore a backup").get(1);
     }
 
     private CommandResult restore(String namespace, String name, String resource) {
         write(namespace, "restore.yaml", resource.replaceFirst("metadata: .*", "metadata: {name: " + name + "}"));
-        return type(namespace, PAGE.blocks("## Restore").getFirst().replace("after-the-accident", name));
+        return type(namespace, RESTORE.blocks("## Restore a backup").getFirst().replace("after-the-accident", name));
     }
 
     private EtcdRestoreStatus status(String namespace, String restore) {
@@ -251,7 +254,7 @@ class OnCallTest {
         }
     }
 
-    /** What the person types. Only this counts for the table. */
+    /** Runs commands that the user would type. Only these count in the printed table. */
     private CommandResult type(String namespace, String lines) {
         Instant begin = Instant.now();
         CommandResult result =

@@ -23,12 +23,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Cluster
 class OpenShiftTest {
     private static final String RULES = "test/e2e/src/test/resources/openshift.yaml";
-    private static final HowTo PAGE = HowTo.page("kubernetes");
+    private static final HowTo INSTALL = HowTo.page("install");
     private static final long ASSIGNED = 1000680000;
 
     @AfterEach
     void uninstall() {
-        HowTo.tryOut(PAGE.blocks("## Remove Rekindle").getFirst());
+        HowTo.tryOut(INSTALL.blocks("## Uninstall").getFirst());
         HowTo.run("kubectl delete -f " + RULES);
     }
 
@@ -45,16 +45,16 @@ class OpenShiftTest {
         etcd.write(RestoreScene.KEYS);
 
         Instant begin = Instant.now();
-        HowTo.run(PAGE.commands("## Install, once"));
-        HowTo.run(PAGE.commands("## Let Rekindle into a namespace").replace("team-a", team));
+        HowTo.run(INSTALL.commands("## Install the operator"));
+        HowTo.run(INSTALL.commands("## Enable a namespace").replace("team-a", team));
         List<String> volume = HowTo.page("volumes").blocks("# Back up to a volume");
         HowTo.run("kubectl apply -f - <<END\n" + volume.getFirst() + "END\n" + volume.get(1));
-        follow("## Back up", team, "  execution: Job\n");
+        follow("back-up", "## Take a backup", team, "  execution: Job\n");
         System.out.println("first verified backup: "
                 + Duration.between(begin, Instant.now()).toSeconds() + " s");
 
         etcd.member(0).await("to lose its keys", api -> api.deletePrefix("key-"), _ -> true);
-        follow("## Restore", team, "");
+        follow("restore", "## Restore a backup", team, "");
 
         EtcdRestoreStatus status = client.resources(EtcdRestore.class)
                 .inNamespace(team)
@@ -89,8 +89,8 @@ class OpenShiftTest {
     }
 
     /** Runs the commands below a heading, with its resource on stdin. */
-    private static void follow(String heading, String team, String more) {
-        List<String> blocks = PAGE.blocks(heading);
+    private static void follow(String page, String heading, String team, String more) {
+        List<String> blocks = HowTo.page(page).blocks(heading);
         HowTo.run("{\n" + blocks.getFirst().replace("team-a", team).replaceFirst("-f \\S+", "-f -") + "} <<END\n"
                 + blocks.get(1).replace("offsite", "volume") + more + "END");
     }

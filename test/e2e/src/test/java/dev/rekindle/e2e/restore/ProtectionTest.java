@@ -23,7 +23,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An etcd that runs is backed up by an install that names none: the commands are those of docs/how-to/kubernetes.md, and nothing else is applied. */
+/**
+ * Installs {@code config/protection} as docs/how-to/install.md describes, and expects backups without further
+ * configuration.
+ */
 @Cluster
 class ProtectionTest {
     private static final String SYSTEM = "rekindle-system";
@@ -50,12 +53,12 @@ class ProtectionTest {
     }
 
     @Test
-    void anEtcdThatNobodyHasNamedIsBackedUpAndItsOwnerHasTheLastWord(@TempDir Path scratch) {
+    void backsUpUnconfiguredEtcdAndRespectsEditsAndOptOut(@TempDir Path scratch) {
         EtcdPods etcd = PlainEtcd.FLAGS.start(client, namespace, scratch);
         etcd.write(RestoreScene.KEYS);
         Instant begin = Instant.now();
 
-        HowTo.run(HowTo.page("kubernetes").commands("## Protect every etcd"));
+        HowTo.run(HowTo.page("install").commands("## Protect every etcd"));
 
         System.out.println("every etcd has a verified backup "
                 + Duration.between(begin, Instant.now()).toMillis() + " ms after the first command of the install");

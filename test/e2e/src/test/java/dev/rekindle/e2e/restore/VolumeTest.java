@@ -39,8 +39,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Volumes as destinations, as docs/how-to/volumes.md has them: its YAML, and the sample that it names, are what is applied here. Backup by a Job, loss of the etcd with its volumes, restore by
- * pods in another namespace than the claim's, which do not mount it.
+ * Applies the YAML and the sample of docs/how-to/volumes.md. Backs up in a Job, deletes etcd with its volumes, and
+ * restores in a namespace that does not mount the claim.
  */
 @Cluster
 class VolumeTest {
@@ -63,7 +63,7 @@ class VolumeTest {
     @BeforeEach
     void install(@TempDir Path work) {
         scene = RestoreScene.start(client, namespace, work);
-        // Addresses of Services are for pods: the controller has to be one.
+        // Only pods can reach Service addresses, so the controller must run as a pod.
         scene.controller().close();
         installed = InstalledController.start(client, namespace);
     }
@@ -75,13 +75,16 @@ class VolumeTest {
     }
 
     @Test
-    void aClaimTakesBackupsAndGivesThemBack(@TempDir Path scratch) throws Exception {
+    void backsUpToClaimAndRestores(@TempDir Path scratch) throws Exception {
         roundTrip("volume", yamlOfThePage(), PlainEtcd.FLAGS, scratch);
     }
 
-    /** The directory is made as its administrator would make it. This etcd speaks TLS alone, with certificates that the controller finds at its pods. */
+    /**
+     * Creates the directory as an administrator would. This etcd requires TLS, and the controller finds the
+     * certificates through its pods.
+     */
     @Test
-    void aDirectoryOfANodeTakesBackupsAndGivesThemBack(@TempDir Path scratch) throws Exception {
+    void backsUpToNodeDirectoryAndRestores(@TempDir Path scratch) throws Exception {
         String node = client.nodes().list().getItems().getFirst().getMetadata().getName();
         String directory = "/var/lib/etcd-backups";
         makeDirectory(directory);
