@@ -38,8 +38,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Backs up and restores through each S3 service with default options. Each test checks one row of the table in {@code
- * docs/how-to/stores.md}, or writes it with {@code -Drekindle.docs=write}.
+ * Backups and restores over each S3 service, with no option but the endpoint. Each test makes one row of the table in {@code docs/how-to/stores.md}, and
+ * writes it there with {@code -Drekindle.docs=write}.
  */
 class S3ServicesTest {
     private static final Path PAGE = Path.of("..", "docs", "how-to", "stores.md");
@@ -76,7 +76,7 @@ class S3ServicesTest {
 
     @ParameterizedTest
     @MethodSource("someProfiles")
-    void worksWithSampledProfile(S3Profile profile) throws IOException {
+    void ofAProfile(S3Profile profile) throws IOException {
         try (FaultServer service = profile.start()) {
             check(profile.link() + ", scripted", Minio.shared(), service);
         }
@@ -85,14 +85,14 @@ class S3ServicesTest {
     @Tag("soak")
     @ParameterizedTest
     @EnumSource
-    void worksWithEveryProfile(S3Profile profile) throws IOException {
+    void ofEveryProfile(S3Profile profile) throws IOException {
         ofAProfile(profile);
     }
 
     @Tag("soak")
     @ParameterizedTest
     @ValueSource(strings = {"MinIO", "versitygw", "SeaweedFS"})
-    void worksWithRealServer(String name) throws IOException {
+    void ofARealServer(String name) throws IOException {
         S3Server server = switch (name) {
             case "MinIO" -> Minio.shared();
             case "versitygw" -> VersityGw.shared();
@@ -143,7 +143,7 @@ class S3ServicesTest {
         service.clearScript();
     }
 
-    /** Only MinIO issues session credentials here. ShortLivedKeysTest waits for a real expiry. */
+    /** Only MinIO issues sessions here. ShortLivedKeysTest waits for the real end of one. */
     private void expiring(S3Server server, FaultServer service) throws IOException {
         if (server.equals(Minio.shared())) {
             SessionKeys session = Minio.shortLivedKeys(server);
