@@ -34,8 +34,8 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * One try to back up from one member: stream, prove, compare, publish, read back, write the manifest. Whatever fails before the
- * manifest stands leaves nothing in the store.
+ * One attempt to back up from one member: stream, verify, compare, publish, read back, write the manifest. A failure
+ * before the manifest is written leaves nothing in the store.
  */
 final class BackupAttempt {
     private final BackupRequest request;
@@ -45,10 +45,10 @@ final class BackupAttempt {
     private final InstantSource clock;
     private final Publication publication;
 
-    /** The member, and the cluster around it. */
+    /** The source member and its cluster. */
     record Origin(ClusterView cluster, Candidate member, EtcdConnection connection, ClusterSurvey survey) {}
 
-    /** What is known once the bytes are there. */
+    /** The results of the scan and the member comparison. */
     private record Proof(SnapshotReport report, Optional<HashKv> hashKv, CrossMemberResult comparison) {}
 
     /** The object in the store. */
@@ -99,7 +99,7 @@ final class BackupAttempt {
         }
     }
 
-    /** The store's own upload, or one that spools in front of it. */
+    /** Wraps the upload in a spool, if one is configured. */
     private Upload spooling(Upload upload) {
         Optional<Spool> spool = request.options().spool();
         return spool.isEmpty()
@@ -122,14 +122,17 @@ final class BackupAttempt {
         }
     }
 
-    /** A snapshot is of the member alone; only the revision agreed on before tells that it is not an old one. */
+    /**
+     * Rejects a snapshot that is older than the cluster's linearizable revision. etcd serves snapshots from local data.
+     */
     private void requireRecent(SnapshotReport report) throws BackupException {
         long agreed = origin.cluster().linearizableRevision();
         if (report.bootRevision() < agreed) {
             throw new BackupException(
                     Reason.STALE,
                     "the snapshot of member " + origin.member().member().label() + " ends at revision "
-                            + report.bootRevision() + ", the cluster had reached " + agreed + " before it was taken");
+                            + report.bootRevision() + ", but the cluster had reached " + agreed
+                            + " before it was taken");
         }
     }
 
@@ -165,10 +168,10 @@ final class BackupAttempt {
             case SOURCE_DIFFERS ->
                 "the data of member " + source
                         + " differs from the other members' at the same revision (HashKV: " + result.differing()
-                        + "); replace that member, back up from another";
+                        + "); replace that member and back up from another";
             case UNDECIDED ->
-                "the snapshot of member " + source + " and as many other members differ (" + result.differing()
-                        + "), and no majority says who is right; find the damaged member first";
+                "the snapshot of member " + source + " differs from as many members as it matches ("
+                        + result.differing() + "), so there is no majority; find the damaged member first";
             case AGREED, OTHERS_DIFFER, NOT_COMPARED -> "the members agree";
         };
     }

@@ -7,31 +7,31 @@ import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.snapshot.SnapshotReport;
 import java.util.List;
 
-/** A step of a backup, in the order they happen. */
+/** A progress event of a backup. The events are declared in the order in which they occur. */
 public sealed interface BackupEvent {
 
-    /** A member was chosen; why not the others. */
+    /** The source member is selected. */
     record Chosen(Candidate source, List<Rejection> rejected) implements BackupEvent {
         public Chosen {
             rejected = List.copyOf(rejected);
         }
     }
 
-    /** Bytes have come, of as many as the member announced, and so many of them were put on disk for a slow store; about once a mebibyte. */
+    /** Download progress, including the bytes spooled to disk. Sent for each chunk. */
     record Received(long bytes, long total, long spooled) implements BackupEvent {}
 
-    /** The snapshot is sound in itself. */
+    /** The snapshot passed its integrity checks. */
     record Proved(SnapshotReport report) implements BackupEvent {}
 
-    /** The members were asked. */
+    /** The snapshot was compared with the members. */
     record Compared(CrossMemberResult result) implements BackupEvent {}
 
     /** An attempt failed and another member is tried. */
     record Retrying(Candidate source, String reason) implements BackupEvent {}
 
-    /** The store was handed so many bytes of the object, of so many, while everything waits for it alone; a few times a second. */
+    /** Upload progress while the backup waits for a slow store. Sent a few times per second. */
     record Sent(long bytes, long total) implements BackupEvent {}
 
-    /** The object is in place and was read back. */
+    /** The object is published and verified in the store. */
     record Published(StoredObject object) implements BackupEvent {}
 }

@@ -2,21 +2,21 @@ package dev.rekindle.backup;
 
 import java.io.IOException;
 
-/** A backup that could not be made or must not be trusted; nothing of it is visible. The message is for people. */
+/** A backup failed or cannot be trusted; nothing was published. The message is for users. */
 public final class BackupException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    /** Why, as a caller must tell it apart. The names are stable. */
+    /** The category of a failure. The names are stable. */
     public enum Reason {
-        /** Every member is unfit; the message says why for each. */
+        /** No member is eligible; the message gives the reason for each. */
         NO_MEMBER,
-        /** The snapshot is older than what the cluster had agreed on before it was taken. */
+        /** The snapshot is older than the cluster's linearizable revision at the start. */
         STALE,
         /** The member streams something other than its own database. */
         SOURCE_INCONSISTENT,
         /** The members do not agree with the snapshot, or with each other. */
         MEMBERS_DIFFER,
-        /** etcd has the alarm CORRUPT and does not know which member is damaged, and too few members agree with the snapshot. */
+        /** etcd has a CORRUPT alarm that names no member, and too few members match the snapshot. */
         CORRUPT_ALARM,
         /** The object in the store is not what was written. */
         STORE_DIFFERS,
@@ -36,7 +36,7 @@ public final class BackupException extends IOException {
         this.reason = reason;
     }
 
-    /** Why. */
+    /** Returns the category of the failure. */
     public Reason reason() {
         return reason;
     }

@@ -14,15 +14,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * The keys of a backup: the snapshot, the manifest beside it under the same name, and the manifest's signature, which not every
- * backup has. The names are given and read here only.
- */
+/** The keys of a backup's snapshot, manifest and optional signature. This type alone defines the naming scheme. */
 public record BackupKeys(ObjectKey object, ObjectKey manifest) {
 
     private static final String SNAPSHOT = ".db";
 
-    /** What follows the name of a snapshot, longest first: compressed, encrypted, both or neither. */
+    /** The encoding suffixes, longest first. */
     private static final List<String> ENCODINGS = List.of(".gz.enc", ".enc", ".gz", "");
 
     private static final String MANIFEST = ".manifest.json";
@@ -30,17 +27,17 @@ public record BackupKeys(ObjectKey object, ObjectKey manifest) {
     private static final DateTimeFormatter STAMP =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
 
-    /** Begins the name of a directory that a drill makes for the backups of its throw-away etcd, and removes again. */
+    /** The name prefix of a drill's temporary backup directory. */
     private static final String DRILL = "rekindle-drill-";
 
-    /** RFC 1123 subdomains, as Kubernetes names things. */
+    /** RFC 1123 subdomains, like Kubernetes names. */
     private static final Pattern NAME = Pattern.compile("[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?");
 
     private static final Pattern STAMPED = Pattern.compile("-([0-9]{8}T[0-9]{6}Z)(?:\\.|$)");
 
     /**
-     * {@code <prefix>/<namespace>/<cluster>/<backup>-<yyyyMMddTHHmmssZ>.db} and {@code .manifest.json}. Names that Kubernetes
-     * would not accept are refused with {@link IllegalArgumentException}.
+     * Returns {@code <prefix>/<namespace>/<cluster>/<backup>-<yyyyMMddTHHmmssZ>.db} and {@code .manifest.json}. Throws
+     * {@link IllegalArgumentException} for a name that is invalid in Kubernetes.
      */
     public static BackupKeys of(ObjectPrefix prefix, String namespace, String cluster, String backup, Instant time) {
         requireName("namespace", namespace);
@@ -50,7 +47,7 @@ public record BackupKeys(ObjectKey object, ObjectKey manifest) {
         return new BackupKeys(prefix.key(base + SNAPSHOT), prefix.key(base + MANIFEST));
     }
 
-    /** {@code <prefix><backup>-<yyyyMMddTHHmmssZ>.db} and {@code .manifest.json}, for stores that one cluster has to itself. */
+    /** Returns {@code <prefix><backup>-<yyyyMMddTHHmmssZ>.db} and {@code .manifest.json}, for single-cluster stores. */
     public static BackupKeys named(ObjectPrefix prefix, String backup, Instant time) {
         requireName("backup", backup);
         String base = backup + "-" + STAMP.format(time);
@@ -58,46 +55,46 @@ public record BackupKeys(ObjectKey object, ObjectKey manifest) {
     }
 
     /**
-     * The directory that a drill puts its backups into: {@code rekindle-drill-<yyyyMMddTHHmmssZ>-<id>/}.
+     * Returns a drill's backup directory: {@code rekindle-drill-<yyyyMMddTHHmmssZ>-<id>/}.
      *
-     * @param id tells it from another drill's of the same second
+     * @param id distinguishes drills that start in the same second
      */
     public static ObjectPrefix drill(Instant time, String id) {
         return new ObjectPrefix(DRILL + STAMP.format(time) + "-" + id + "/");
     }
 
-    /** Whether a key lies in the directory of a drill, so that nobody's data is there. */
+    /** Returns whether a key is in a drill's directory, which contains no user data. */
     public static boolean isOfADrill(ObjectKey key) {
         String directory = key.value().substring(0, key.value().lastIndexOf('/') + 1);
         return directory.startsWith(DRILL) || directory.contains("/" + DRILL);
     }
 
-    /** An object under any name, and its manifest where a backup of that name has it. */
+    /** Returns an object's key with its default manifest key. */
     public static BackupKeys ofObject(ObjectKey object) {
         return new BackupKeys(object, manifestsOf(object).getFirst());
     }
 
-    /** The same for an encoded object, whose name says so: {@code .db.gz}, {@code .db.enc}, {@code .db.gz.enc}. */
+    /** Adds the encoding suffix: {@code .db.gz}, {@code .db.enc} or {@code .db.gz.enc}. */
     public BackupKeys encoded(ObjectEncoding encoding) {
         return new BackupKeys(object.withSuffix(encoding.suffix()), manifest);
     }
 
-    /** A snapshot under any name, and {@code <name>.manifest.json} beside it. */
+    /** Returns an object's key with {@code <name>.manifest.json} as its manifest. */
     public static BackupKeys beside(ObjectKey object) {
         return new BackupKeys(object, object.withSuffix(MANIFEST));
     }
 
-    /** Where the signature of the manifest stands, if it has one. */
+    /** Returns the key of the optional signature. */
     public ObjectKey signature() {
         return signatureOf(manifest);
     }
 
-    /** Where the signature of this manifest stands, if it has one. */
+    /** Returns the signature key for a manifest key. */
     public static ObjectKey signatureOf(ObjectKey manifest) {
         return manifest.withSuffix(SIGNATURE.substring(MANIFEST.length()));
     }
 
-    /** Whether a key is named as manifests are. */
+    /** Returns whether a key has a manifest name. */
     public static boolean isManifest(ObjectKey key) {
         String name = key.name();
         if (!name.endsWith(MANIFEST)) {
@@ -107,20 +104,20 @@ public record BackupKeys(ObjectKey object, ObjectKey manifest) {
         return !base.isEmpty() && !base.equals(".") && !base.equals("..");
     }
 
-    /** Whether a key is named as signatures are. */
+    /** Returns whether a key has a signature name. */
     public static boolean isSignature(ObjectKey key) {
         return key.name().endsWith(SIGNATURE) && key.name().length() > SIGNATURE.length();
     }
 
-    /** The manifest that the signature at this key is of. */
+    /** Returns the manifest key for a signature key. */
     public static ObjectKey manifestOf(ObjectKey signature) {
         String value = signature.value();
         return new ObjectKey(value.substring(0, value.length() - SIGNATURE.length() + MANIFEST.length()));
     }
 
     /**
-     * Every key whose object the manifest at this key may be of: the name before {@code .manifest.json}, with or without
-     * {@code .db}, and with whatever says that it is encoded.
+     * Returns the possible object keys for a manifest key: its base name with or without {@code .db}, with each
+     * encoding suffix.
      */
     public static List<ObjectKey> objectsOf(ObjectKey manifest) {
         String value = manifest.value();
@@ -133,7 +130,7 @@ public record BackupKeys(ObjectKey object, ObjectKey manifest) {
         return List.copyOf(objects);
     }
 
-    /** Where the manifest of the object at this key may stand, the likeliest first. */
+    /** Returns the possible manifest keys for an object key, most likely first. */
     public static List<ObjectKey> manifestsOf(ObjectKey object) {
         String whole = object.value();
         String encoded = whole.substring(0, whole.length() - encoding(object).length());
@@ -144,18 +141,18 @@ public record BackupKeys(ObjectKey object, ObjectKey manifest) {
                 .toList();
     }
 
-    /** Whether a key is named as stored snapshots are: {@code .db}, encoded or not. */
+    /** Returns whether a key ends in {@code .db} with an optional encoding suffix. */
     public static boolean isSnapshot(ObjectKey key) {
         String suffix = SNAPSHOT + encoding(key);
         return key.name().endsWith(suffix) && key.name().length() > suffix.length();
     }
 
-    /** What a key says of how its object is encoded: {@code .gz}, {@code .enc}, {@code .gz.enc}, or nothing when it is plain. */
+    /** Returns the encoding suffix: {@code .gz}, {@code .enc}, {@code .gz.enc} or an empty string. */
     public static String encoding(ObjectKey key) {
         return ENCODINGS.stream().filter(key.name()::endsWith).findFirst().orElse("");
     }
 
-    /** The time in a key's name, such as {@code daily-20261121T101500Z.db}; empty when there is none. */
+    /** Returns the timestamp in a name such as {@code daily-20261121T101500Z.db}, if any. */
     public static Optional<Instant> stamp(ObjectKey key) {
         Matcher stamped = STAMPED.matcher(key.name());
         Optional<Instant> last = Optional.empty();

@@ -1,12 +1,12 @@
 package dev.rekindle.backup;
 
-/** Hears of each step of a backup, on the backup's own thread; must return soon and not throw. */
+/** Receives progress events on the backup's thread. It must return quickly and must not throw. */
 @FunctionalInterface
 public interface BackupListener {
 
-    /** Hears nothing. */
+    /** Ignores all events. */
     BackupListener SILENT = event -> {};
 
-    /** One step. */
+    /** Handles an event. */
     void on(BackupEvent event);
 }

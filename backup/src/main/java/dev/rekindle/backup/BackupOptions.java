@@ -8,17 +8,12 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * How a backup is made.
+ * Options of a backup.
  *
- * @param stream limits of the stream
- * @param comparison whether the members are asked to agree
- * @param hashTimeout for each member's answer; it reads its whole database
- * @param discovery which members are asked
- * @param rowBudgetBytes memory for the rows that HashKV needs; past it a local file is read a second time, and a store over a
- *     network goes without, and so does an encoded object
- * @param encoding what is done to the bytes before they are stored
- * @param quorum who has to confirm that the data is the newest
- * @param spool where bytes wait for a store that is too slow; without it, etcd waits
+ * @param hashTimeout the limit for each member's HashKV, which reads the whole database
+ * @param rowBudgetBytes memory for the rows that HashKV needs. If exceeded, a plain local file is read again; for a
+ *     network store or an encoded object, the hash is skipped.
+ * @param spool a disk buffer for a slow store; without it, etcd waits
  */
 public record BackupOptions(
         StreamLimits stream,
@@ -30,23 +25,25 @@ public record BackupOptions(
         Quorum quorum,
         Optional<Spool> spool) {
 
-    /** Who has to confirm that a member has the newest data. */
+    /** Whether a quorum must confirm that the source has the latest data. */
     public enum Quorum {
-        /** More than half of the members. */
+        /** A quorum is required. */
         REQUIRED,
-        /** Nobody: the cluster has lost its quorum, and the one member that is named is what is left of it. */
+        /** The cluster has lost quorum; the backup uses the one specified member. */
         SURVIVOR
     }
 
     /** Whether HashKV of every member is compared with the snapshot. */
     public enum Comparison {
-        /** Yes, and a difference at the source fails the backup. */
+        /** Compares. A mismatch at the source fails the backup. */
         COMPARE,
-        /** No: for clusters where reading every database is too much. The manifest says {@code not-compared}. */
+        /** Skips the comparison if reading every database costs too much. The manifest records {@code not-compared}. */
         SKIP
     }
 
-    /** Everything compared, every advertised member asked, ten minutes for a hash, 32 MiB for rows, stored as it is. */
+    /**
+     * Compares all advertised members, allows ten minutes per hash and 32 MiB for rows, and stores a plain snapshot.
+     */
     public static final BackupOptions DEFAULTS = new BackupOptions(
             StreamLimits.DEFAULTS,
             Comparison.COMPARE,
@@ -59,7 +56,8 @@ public record BackupOptions(
 
     public BackupOptions {
         if (!hashTimeout.isPositive() || rowBudgetBytes < 0) {
-            throw new IllegalArgumentException("timeouts are positive and budgets not negative");
+            throw new IllegalArgumentException(
+                    "the hash timeout must be positive and the row budget must not be negative");
         }
     }
 
@@ -83,7 +81,7 @@ public record BackupOptions(
         return new BackupOptions(stream, comparison, hashTimeout, discovery, rowBudgetBytes, choice, quorum, spool);
     }
 
-    /** The same for the last member of a cluster without a quorum, which nobody can be compared with. */
+    /** Returns a copy for a surviving member of a cluster without quorum, which skips the comparison. */
     public BackupOptions ofSurvivor() {
         return new BackupOptions(
                 stream,

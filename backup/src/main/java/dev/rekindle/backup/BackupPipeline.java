@@ -19,11 +19,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Takes one backup: chooses a member, lets {@link BackupAttempt} do the work, and tries another member when the fault is the
- * first one's own. Nothing is visible in the store before everything is proved; the manifest comes last.
+ * Takes a backup: selects a member, runs a {@link BackupAttempt}, and retries on another member if the first one caused
+ * the failure. The object is published only after verification, and the manifest last.
  *
- * <p>Runs on the caller's thread, which may be interrupted: the upload is aborted and the call to etcd cancelled. One pipeline
- * may run several backups, one after the other.
+ * <p>Runs on the caller's thread. An interrupt aborts the upload and cancels the etcd call. A pipeline can run several
+ * backups in sequence.
  */
 public final class BackupPipeline {
     private final ObjectStore store;
@@ -31,12 +31,12 @@ public final class BackupPipeline {
     private final BackupListener listener;
     private final InstantSource clock;
 
-    /** A pipeline into this store, which stays the caller's to close; its manifests are not signed. */
+    /** Creates a pipeline that does not sign manifests. The caller closes the store. */
     public BackupPipeline(ObjectStore store, BackupListener listener, InstantSource clock) {
         this(store, Optional.empty(), listener, clock);
     }
 
-    /** A pipeline that signs its manifests if there is a signer. */
+    /** Creates a pipeline that signs manifests if a signer is given. */
     public BackupPipeline(
             ObjectStore store, Optional<ManifestSigner> signer, BackupListener listener, InstantSource clock) {
         this.store = store;
@@ -46,8 +46,8 @@ public final class BackupPipeline {
     }
 
     /**
-     * Makes the backup. Fails with {@link EtcdException} (etcd), {@link SnapshotCorruptException} (what it streams is broken),
-     * {@link BackupException} (no member is fit, or members differ) or {@link ObjectStoreException} (the store).
+     * Takes the backup. Fails with {@link EtcdException}, {@link SnapshotCorruptException}, {@link
+     * ObjectStoreException}, or {@link BackupException} if no member is eligible or members differ.
      */
     public BackupResult run(BackupRequest request) throws IOException {
         publication.requireFree(request.keys());
@@ -91,7 +91,7 @@ public final class BackupPipeline {
         }
     }
 
-    /** Whether another member may do better. */
+    /** Returns whether the backup may succeed on another member. */
     private static boolean isTheMembersOwn(IOException failure) {
         return switch (failure) {
             case SnapshotCorruptException ignored -> true;
@@ -112,8 +112,7 @@ public final class BackupPipeline {
     }
 
     private static BackupException noMember(MemberChoice choice) {
-        return new BackupException(
-                Reason.NO_MEMBER, "no member is fit to take a snapshot from: " + choice.explanation());
+        return new BackupException(Reason.NO_MEMBER, "no member is eligible for a snapshot: " + choice.explanation());
     }
 
     private static BackupException cancelled(IOException cause) {

@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What to back up, and under which keys.
+ * The source and the keys of a backup.
  *
- * @param endpoints of the members that a snapshot may be taken from
- * @param subject who asked, for the manifest
- * @param tool what does it, for the manifest
+ * @param endpoints the members that may serve the snapshot
+ * @param subject the requesting resource, recorded in the manifest
+ * @param tool the program, recorded in the manifest
  */
 public record BackupRequest(
         List<Endpoint> endpoints,
@@ -24,35 +24,34 @@ public record BackupRequest(
         Manifest.Subject subject,
         Manifest.Tool tool) {
 
-    /** Where the object's metadata tells whose it is: the uid of {@link Manifest.Subject}, so that one whose manifest was never written is found again. */
+    /** The metadata key for the UID of the {@link Manifest.Subject}. It identifies an object that has no manifest. */
     public static final String OWNER = "rekindle-backup-uid";
 
     public BackupRequest {
         endpoints = List.copyOf(endpoints);
         if (endpoints.isEmpty()) {
-            throw new IllegalArgumentException("no endpoint was named");
+            throw new IllegalArgumentException("no endpoint was specified");
         }
         if (options.quorum() == BackupOptions.Quorum.SURVIVOR && endpoints.size() != 1) {
-            throw new IllegalArgumentException("without a quorum exactly one member is to be named");
+            throw new IllegalArgumentException("a backup without quorum needs exactly one endpoint");
         }
         String suffix = options.encoding().suffix();
         if (!keys.object().value().endsWith(suffix)) {
-            throw new IllegalArgumentException("the name of this object has to end with " + suffix
-                    + ", so that it tells what it takes to read it: " + keys.object());
+            throw new IllegalArgumentException(
+                    "the object name must end with " + suffix + " to indicate its encoding: " + keys.object());
         }
     }
 
-    /** The same with a spool. */
+    /** Returns a copy with this spool. */
     public BackupRequest spooling(Optional<Spool> spool) {
         return with(options.withSpool(spool));
     }
 
-    /** The same with these options. */
+    /** Returns a copy with these options. */
     public BackupRequest with(BackupOptions choice) {
         return new BackupRequest(endpoints, connection, keys, choice, subject, tool);
     }
 
-    /** What the store keeps beside the object. */
     Metadata metadata() {
         return subject.uid()
                 .map(uid -> new Metadata(Metadata.NONE.contentType(), Map.of(OWNER, uid)))

@@ -5,6 +5,6 @@ import dev.rekindle.backup.member.CrossMemberResult;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.snapshot.SnapshotReport;
 
-/** A backup that is complete: object and manifest are in place. */
+/** A completed backup: object and manifest are stored. */
 public record BackupResult(
         StoredObject object, Manifest manifest, SnapshotReport report, CrossMemberResult comparison) {}

@@ -12,8 +12,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongConsumer;
 
 /**
- * Hands every chunk to every branch, in order, each branch on a thread of its own. The number of chunks is fixed, so memory is,
- * and a slow branch holds up the sender. Belongs to the sender's thread.
+ * Sends every chunk to every branch in order, with one thread per branch. A fixed pool of chunks bounds memory, so a
+ * slow branch blocks the sender. Only the sender's thread may call it.
  *
  * <p>The first failure of any branch is thrown from the sender's next call; the other branches then stop consuming.
  */
@@ -21,23 +21,23 @@ public final class ChunkFan implements AutoCloseable {
     static final int CHUNK_BYTES = 256 << 10;
     private static final int CHUNKS = 16;
 
-    /** What a branch does with a chunk; it may move the position of the buffer it is given, which is its own view. */
+    /** Processes the chunks of one branch, which has its own view of each buffer. */
     public interface Consumer {
-        /** Takes all remaining bytes; what it throws ends the fan. */
+        /** Consumes all remaining bytes. An exception stops all branches. */
         void accept(ByteBuffer chunk) throws IOException;
     }
 
-    /** Where chunks come from. */
+    /** Supplies the bytes. */
     @FunctionalInterface
     public interface Source {
-        /** Reads some bytes into the buffer and returns how many; -1 at the end. Blocks until there is something to say. */
+        /** Blocks until bytes are available and returns how many were read, or -1 at the end. */
         int read(ByteBuffer target) throws IOException;
     }
 
-    /** A branch; its name is its thread's. */
+    /** A consumer and the name of its thread. */
     public record Branch(String name, Consumer consumer) {}
 
-    /** A buffer on its way; it is free again when the last branch is done with it. */
+    /** A reference-counted buffer. The last branch returns it to the pool. */
     private record Shared(ByteBuffer buffer, AtomicInteger users) {}
 
     private final ArrayBlockingQueue<ByteBuffer> free = new ArrayBlockingQueue<>(CHUNKS);
@@ -56,9 +56,9 @@ public final class ChunkFan implements AutoCloseable {
     }
 
     /**
-     * Sends everything that a source has, and waits until every branch has consumed it.
+     * Sends the whole source and waits until every branch has consumed it.
      *
-     * @param progress hears how many bytes were sent so far, on this thread
+     * @param progress receives the total bytes sent, on the calling thread
      */
     public void sendAll(Source source, LongConsumer progress) throws IOException {
         long sent = 0;
@@ -79,7 +79,7 @@ public final class ChunkFan implements AutoCloseable {
         }
     }
 
-    /** An empty chunk to fill; waits until one is free. */
+    /** Waits for a free chunk. */
     private ByteBuffer next() throws IOException {
         rethrow();
         try {
@@ -89,7 +89,7 @@ public final class ChunkFan implements AutoCloseable {
         }
     }
 
-    /** Hands a filled chunk, flipped, to every branch; it is no longer the sender's. */
+    /** Passes ownership of a flipped chunk to the branches. */
     private void send(ByteBuffer chunk) throws IOException {
         rethrow();
         var shared = new Shared(chunk, new AtomicInteger(workers.size()));
@@ -109,7 +109,7 @@ public final class ChunkFan implements AutoCloseable {
         rethrow();
     }
 
-    /** Stops the branches and waits for them, so that nobody uses scanner or upload afterwards. */
+    /** Stops the branches and waits for them, so that no consumer runs afterwards. */
     @Override
     public void close() {
         failure.compareAndSet(Optional.empty(), Optional.of(new IllegalStateException("closed before the end")));

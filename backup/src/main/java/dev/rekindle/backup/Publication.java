@@ -22,9 +22,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What every object goes through once its bytes are in the store: the store is asked whether it holds them, and only then the
- * signature and, last of all, the manifest are written. A crash in between leaves an object, or an object and a signature, that
- * no manifest speaks for: the catalogue names both and nothing trusts them.
+ * Completes a backup after the upload: verifies the stored object, writes the signature, then the manifest. A crash in
+ * between leaves an object without a manifest, which the catalogue reports and nothing trusts.
  */
 public final class Publication {
     private static final Metadata JSON = new Metadata("application/json", Map.of());
@@ -34,13 +33,13 @@ public final class Publication {
     private final ObjectStore store;
     private final Optional<ManifestSigner> signer;
 
-    /** Publications into this store, signed if there is a signer. */
+    /** Creates a publisher that signs manifests if a signer is given. */
     public Publication(ObjectStore store, Optional<ManifestSigner> signer) {
         this.store = store;
         this.signer = signer;
     }
 
-    /** Fails with {@code ALREADY_EXISTS} if one of the keys that a backup will take is taken. */
+    /** Fails with {@code ALREADY_EXISTS} if one of the backup's keys exists. */
     public void requireFree(BackupKeys keys) throws ObjectStoreException {
         requireFree(keys.object());
         requireFree(keys.manifest());
@@ -50,16 +49,16 @@ public final class Publication {
     }
 
     /**
-     * Asks the store whether it holds what was written, by size and checksum or by reading it back.
+     * Verifies the stored object by size and checksum, or by reading it back.
      *
-     * @param sha256 of the bytes as stored, in lower-case hex
-     * @throws BackupException {@code STORE_DIFFERS}; {@link #withdraw} the object then
+     * @param sha256 the digest of the stored bytes, in lower-case hex
+     * @throws BackupException {@code STORE_DIFFERS}; the caller must then {@link #withdraw} the object
      */
     public void prove(StoredObject written, long size, String sha256) throws IOException {
         new StoredProof(store).require(written, size, sha256);
     }
 
-    /** Writes the signature, if there is a signer, and then the manifest. Failing, it leaves neither. */
+    /** Writes the optional signature and then the manifest. A failure leaves neither. */
     public void write(BackupKeys keys, Manifest manifest) throws IOException {
         byte[] json = ManifestJson.write(manifest);
         if (signer.isEmpty()) {
@@ -81,8 +80,8 @@ public final class Publication {
     }
 
     /**
-     * An object that failed its last proof, or has no manifest, must not be found later and be taken for a backup. It stays where the manifest of another attempt
-     * names it: where a bucket keeps no versions equal bytes have one name, and the object is that one's.
+     * Deletes an unverified object, or one without a manifest, so that it is not mistaken for a backup. Keeps it if
+     * another attempt's manifest references it: in an unversioned bucket, equal content has the same version.
      */
     public void withdraw(BackupKeys keys, StoredObject stored, Exception cause) {
         uninterrupted(() -> {
@@ -92,7 +91,7 @@ public final class Publication {
         });
     }
 
-    /** Half a removal is none. */
+    /** Runs cleanup with the interrupt flag cleared, so that it completes. */
     private static void uninterrupted(Runnable work) {
         boolean interrupted = Thread.interrupted();
         try {
@@ -104,7 +103,7 @@ public final class Publication {
         }
     }
 
-    /** Also where that cannot be seen. */
+    /** Returns whether the manifest references the object; true if the store cannot be read. */
     private boolean isNamed(ObjectKey manifest, StoredObject stored, Exception cause) {
         try {
             Optional<StoredObject> there = store.head(manifest);
@@ -126,7 +125,7 @@ public final class Publication {
         }
     }
 
-    /** Whether another attempt has written the same there, whose signature it then is; also where that cannot be seen. */
+    /** Returns whether another attempt wrote the same manifest and so needs the signature; true if unknown. */
     private boolean holds(ObjectKey key, byte[] bytes, Exception cause) {
         try {
             return same(key, bytes).isPresent();
@@ -144,7 +143,7 @@ public final class Publication {
         }
     }
 
-    /** What is there already with the same content will do: an answer was lost, or an attempt that was cut off has written it. */
+    /** Writes an object. Accepts an identical existing one, left by a lost response or an interrupted attempt. */
     private StoredObject put(ObjectKey key, byte[] bytes) throws IOException {
         try (Upload upload = store.create(key, JSON, bytes.length)) {
             upload.write(ByteBuffer.wrap(bytes));
@@ -171,7 +170,8 @@ public final class Publication {
     private void requireFree(ObjectKey key) throws ObjectStoreException {
         if (store.head(key).isPresent()) {
             throw new ObjectStoreException(
-                    Kind.ALREADY_EXISTS, store.location() + key + " exists and is never replaced; choose another name");
+                    Kind.ALREADY_EXISTS,
+                    store.location() + key + " already exists and is never replaced; choose another name");
         }
     }
 }

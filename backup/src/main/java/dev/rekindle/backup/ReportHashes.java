@@ -12,10 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/**
- * HashKV of a snapshot that has just been scanned: from the report where the scan could afford it, else by a second pass over
- * the staged file, else not at all.
- */
+/** Provides the HashKV of a scanned snapshot from the scan report, or else from the staged file if there is one. */
 final class ReportHashes implements SnapshotHashes {
     private static final long NEVER = -1;
 
@@ -29,7 +26,7 @@ final class ReportHashes implements SnapshotHashes {
         report.hashKv().ifPresent(hash -> known.put(hash.compactRevision(), Optional.of(hash)));
     }
 
-    /** At the snapshot's own compact revision. */
+    /** Returns the hash at the snapshot's own compact revision. */
     Optional<HashKv> own() throws IOException {
         return compactedAt(ownCompaction());
     }
@@ -49,7 +46,7 @@ final class ReportHashes implements SnapshotHashes {
         return report.liveKeys().orElse(0) > 0;
     }
 
-    /** Rows that the snapshot's own compaction has removed cannot be hashed for an earlier one. */
+    /** Returns empty for a compact revision before the snapshot's, because those rows no longer exist. */
     private Optional<HashKv> compute(long compactRevision) throws IOException {
         boolean possible = compactRevision >= ownCompaction() && compactRevision <= report.bootRevision();
         if (staged.isEmpty() || !possible) {

@@ -2,5 +2,5 @@ package dev.rekindle.backup;
 
 import java.nio.file.Path;
 
-/** A snapshot in a file and its manifest beside it. */
+/** A snapshot file and its manifest. */
 public record SavedSnapshot(Path file, Path manifestFile, BackupResult backup) {}

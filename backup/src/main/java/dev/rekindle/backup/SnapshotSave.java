@@ -8,9 +8,8 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 
 /**
- * Saves a snapshot of a live etcd to one file, proved: the pipeline of a backup with the file's directory as its store. The file
- * appears under its name complete, synced, with mode 0600, or not at all; {@code FILE.manifest.json} follows it. Neither is ever
- * replaced.
+ * Saves a verified snapshot to a file by running the backup pipeline on its directory. The file is synced and published
+ * atomically with mode 0600, followed by {@code FILE.manifest.json}. Existing files are never replaced.
  */
 public final class SnapshotSave {
     private static final String TOOL = "rekindle";
@@ -18,7 +17,7 @@ public final class SnapshotSave {
     private final BackupListener listener;
     private final InstantSource clock;
 
-    /** A save that tells its steps to the listener. */
+    /** Creates an instance that reports progress to the listener. */
     public SnapshotSave(BackupListener listener, InstantSource clock) {
         this.listener = listener;
         this.clock = clock;

@@ -6,11 +6,11 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * What {@code rekindle snapshot save} is asked for.
+ * The arguments of {@code rekindle snapshot save}.
  *
- * @param endpoints of the members that the snapshot may be taken from
- * @param file that must not exist; its directory must
- * @param toolVersion for the manifest
+ * @param endpoints the members that may serve the snapshot
+ * @param file a new file in an existing directory
+ * @param toolVersion recorded in the manifest
  */
 public record SnapshotSaveRequest(
         List<Endpoint> endpoints, ConnectionOptions connection, Path file, BackupOptions options, String toolVersion) {
@@ -18,7 +18,7 @@ public record SnapshotSaveRequest(
     public SnapshotSaveRequest {
         endpoints = List.copyOf(endpoints);
         if (endpoints.isEmpty()) {
-            throw new IllegalArgumentException("no endpoint was named");
+            throw new IllegalArgumentException("no endpoint was specified");
         }
         if (file.getFileName() == null) {
             throw new IllegalArgumentException(file + " does not name a file");

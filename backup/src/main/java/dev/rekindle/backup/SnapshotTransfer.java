@@ -11,8 +11,8 @@ import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 
 /**
- * Moves a snapshot from its stream through the scanner into the upload. Hashing, checking pages and writing have a thread each
- * and see the same chunks, so that the slowest of them sets the pace and nothing is copied for the others.
+ * Streams a snapshot to the scanner and the upload. Hashing, page checks and writing each run on a thread and share the
+ * same chunks without copying.
  */
 final class SnapshotTransfer {
     private final SnapshotStream stream;
@@ -21,7 +21,7 @@ final class SnapshotTransfer {
     private final LongSupplier spooled;
     private final BackupListener listener;
 
-    /** With what says how many bytes were spooled so far. */
+    /** {@code spooled} supplies the number of bytes spooled so far. */
     SnapshotTransfer(
             SnapshotStream stream,
             SnapshotScanner scanner,
@@ -35,7 +35,7 @@ final class SnapshotTransfer {
         this.listener = listener;
     }
 
-    /** Reads to the end of the stream and returns what the scan proved. The upload is neither completed nor aborted here. */
+    /** Reads the whole stream and returns the scan report. The caller completes or aborts the upload. */
     SnapshotReport run() throws IOException {
         long total = stream.totalBytes();
         try (var fan = new ChunkFan(List.of(
@@ -53,15 +53,15 @@ final class SnapshotTransfer {
         return report;
     }
 
-    /** As soon as the first pages tell their number, what the member announced must be the same. */
+    /** Scans pages and checks that the size in the meta pages equals the size that the member announced. */
     private void scanPages(ByteBuffer bytes) throws IOException {
         scanner.updatePages(bytes);
         OptionalLong expected = scanner.announcedLength();
         if (expected.isPresent() && expected.getAsLong() != stream.totalBytes()) {
             throw new BackupException(
                     BackupException.Reason.SOURCE_INCONSISTENT,
-                    "the member announced " + stream.totalBytes() + " bytes, its first page says "
-                            + expected.getAsLong() + "; it streams another file than its own database");
+                    "the member announced " + stream.totalBytes() + " bytes, but its first page declares "
+                            + expected.getAsLong() + "; the member is not streaming its own database");
         }
     }
 }

@@ -14,10 +14,7 @@ import java.util.HexFormat;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 
-/**
- * Asks a store whether it holds what was written: size and checksum by its own account, and where it keeps no checksum (files)
- * by reading the object back.
- */
+/** Verifies a stored object by the size and checksum that the store reports. Reads it back if there is no checksum. */
 final class StoredProof {
     private static final int BUFFER_BYTES = 1 << 20;
 
@@ -91,7 +88,7 @@ final class StoredProof {
     private static BackupException differs(StoredObject object, String what, String expected, String found) {
         return new BackupException(
                 Reason.STORE_DIFFERS,
-                "the store does not hold what was written at " + object.key() + ": " + what + ": expected " + expected
-                        + ", found " + found + "; it is taken for no backup, check the store");
+                "the stored object differs from the upload at " + object.key() + ": " + what + ": expected " + expected
+                        + ", found " + found + "; it does not count as a backup, check the store");
     }
 }

@@ -1,5 +1,5 @@
 /**
- * A backup from etcd's client port to an object that is proved before it is visible:
+ * Streams a snapshot from etcd to a store and verifies it before publishing:
  *
  * <pre>
  * choose a member → stream → scan and upload as it streams → compare with every member → publish → head → manifest, last

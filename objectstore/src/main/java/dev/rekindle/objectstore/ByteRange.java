@@ -1,6 +1,6 @@
 package dev.rekindle.objectstore;
 
-/** A part of an object, in bytes: from {@code offset}, at most {@code length} of them. */
+/** A part of an object: at most {@code length} bytes, starting at {@code offset}. */
 public record ByteRange(long offset, long length) {
 
     /** The whole object. */
@@ -8,12 +8,13 @@ public record ByteRange(long offset, long length) {
 
     public ByteRange {
         if (offset < 0 || length < 1) {
-            throw new IllegalArgumentException("a byte range has an offset of 0 or more and a length of 1 or more, not "
-                    + offset + " and " + length);
+            throw new IllegalArgumentException(
+                    "a byte range needs an offset of at least 0 and a length of at least 1, got " + offset + " and "
+                            + length);
         }
     }
 
-    /** Everything from an offset on. */
+    /** Returns the range from an offset to the end. */
     public static ByteRange from(long offset) {
         return new ByteRange(offset, Long.MAX_VALUE);
     }

@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** The rules that keys and prefixes share, for the stores. */
+/** Syntax rules for keys and prefixes. */
 public final class KeySyntax {
     private static final int QUOTED_CHARS = 80;
 
@@ -42,7 +42,7 @@ public final class KeySyntax {
         return Arrays.compareUnsigned(a.getBytes(StandardCharsets.UTF_8), b.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** A hostile value made printable: quoted, control characters escaped, cut after {@value #QUOTED_CHARS} characters. */
+    /** Quotes an untrusted value, escapes control characters and truncates it to {@value #QUOTED_CHARS} characters. */
     public static String quoted(String value) {
         var shown = new StringBuilder("'");
         value.codePoints().limit(QUOTED_CHARS).forEach(c -> {
@@ -55,7 +55,7 @@ public final class KeySyntax {
         return shown.append(value.length() > QUOTED_CHARS ? "…'" : "'").toString();
     }
 
-    /** The key that a store listed by this name, relative to where it is open; else the name, quoted, is added to {@code unnameable}. */
+    /** Parses a listed name, relative to the store's prefix. Adds an invalid name, quoted, to {@code unnameable}. */
     public static Optional<ObjectKey> listed(String name, List<String> unnameable) {
         if (name.isEmpty() || name.endsWith("/")) {
             return Optional.empty(); // a console's "folder"

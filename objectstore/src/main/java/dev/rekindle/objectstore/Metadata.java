@@ -6,19 +6,19 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a store keeps beside an object for people who look into a bucket. It is advice: what a restore relies on stands in the
- * manifest, and a directory keeps none of it.
+ * Object metadata for users who browse a bucket. It is informational: a restore relies on the manifest, and a file
+ * store keeps no metadata.
  *
  * @param contentType a media type, e.g. {@code application/json}
- * @param values names of lower-case letters, digits and {@code -}; values of printable ASCII; together at most
- *     {@value #MAX_BYTES} bytes, S3's limit. So none of it can end or forge a header.
+ * @param values names of lower-case letters, digits and {@code -}, with printable ASCII values, so that none can inject
+ *     a header; at most {@value #MAX_BYTES} bytes in total (S3's limit)
  */
 public record Metadata(String contentType, SortedMap<String, String> values) {
 
-    /** The most that names and values may have together, in bytes. */
+    /** The maximum total size of names and values. */
     public static final int MAX_BYTES = 2048;
 
-    /** Nothing known but that it is bytes. */
+    /** A binary object without metadata. */
     public static final Metadata NONE = new Metadata("application/octet-stream", Map.of());
 
     public Metadata {
@@ -38,7 +38,7 @@ public record Metadata(String contentType, SortedMap<String, String> values) {
         }
     }
 
-    /** Metadata from any map. */
+    /** Creates metadata from an unsorted map. */
     public Metadata(String contentType, Map<String, String> values) {
         this(contentType, new TreeMap<>(values));
     }

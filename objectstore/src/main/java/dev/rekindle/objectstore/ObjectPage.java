@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Some objects of a listing, in the store's order, and where to go on; without a token this was the last page.
+ * One page of a listing, in the store's order. The last page has no token.
  *
- * @param unnameable names that no {@link ObjectKey} can have, quoted and with control characters escaped: of foreign objects, to be told of only.
- *     The empty objects that stand for directories in some buckets, whose names end in {@code /}, are none of them.
+ * @param unnameable names of foreign objects that are not valid {@link ObjectKey}s, quoted and escaped for display.
+ *     Directory placeholders (names that end in {@code /}) are left out.
  */
 public record ObjectPage(List<StoredObject> objects, List<String> unnameable, Optional<PageToken> next) {
 
@@ -16,7 +16,7 @@ public record ObjectPage(List<StoredObject> objects, List<String> unnameable, Op
         unnameable = List.copyOf(unnameable);
     }
 
-    /** Where every name is a key. */
+    /** Creates a page in which every name is a valid key. */
     public ObjectPage(List<StoredObject> objects, Optional<PageToken> next) {
         this(objects, List.of(), next);
     }

@@ -1,8 +1,8 @@
 package dev.rekindle.objectstore;
 
 /**
- * A "directory" of keys: empty for the whole store, or segments that end in {@code /}. Because it ends there, the prefix
- * {@code a/} never touches {@code ab/}. The segments obey the rules of {@link ObjectKey}.
+ * A "directory" of keys: empty for the whole store, or segments that end in {@code /}, so that {@code a/} never matches
+ * {@code ab/}. The segments follow the rules of {@link ObjectKey}.
  */
 public record ObjectPrefix(String value) {
 
@@ -18,12 +18,12 @@ public record ObjectPrefix(String value) {
         }
     }
 
-    /** The key of an object directly or further below this prefix. */
+    /** Resolves a relative name against this prefix. */
     public ObjectKey key(String relative) {
         return new ObjectKey(value + relative);
     }
 
-    /** Whether a key lies under this prefix. */
+    /** Returns whether a key starts with this prefix. */
     public boolean contains(ObjectKey key) {
         return key.value().startsWith(value);
     }

@@ -5,33 +5,32 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * A bucket, or a directory, of objects that are created once and never replaced.
+ * A bucket or directory of objects that are created once and never replaced.
  *
- * <p>Every implementation passes the same contract suite ({@code ObjectStoreContract} in the tests). Safe for use by several
- * threads; an {@link Upload} or a channel belongs to the thread that asked for it. Calls block, retry what is worth retrying
- * inside the store's own deadline, and end with an {@link ObjectStoreException} whose {@link ObjectStoreException#kind() kind}
- * says what happened.
+ * <p>Every implementation passes the {@code ObjectStoreContract} tests. A store is thread-safe; an {@link Upload} or a
+ * channel is not. Calls block and retry transient errors until the store's deadline. They then throw an {@link
+ * ObjectStoreException} with a {@link ObjectStoreException#kind() kind}.
  */
 public interface ObjectStore extends AutoCloseable {
 
-    /** Where this store is, for people, as a URL without secrets: {@code file:///var/backups/}, {@code s3://bucket/prefix/}. */
+    /** Returns a URL for display, without secrets: {@code file:///var/backups/}, {@code s3://bucket/prefix/}. */
     String location();
 
     /**
-     * Starts an object. Nothing is visible at the key until {@link Upload#complete()} returns. A key that is taken is refused
-     * here or at completion, always with {@code ALREADY_EXISTS}, whichever creator came first.
+     * Starts an upload. The object is invisible until {@link Upload#complete()} returns. If the key exists, this call
+     * or the completion fails with {@code ALREADY_EXISTS}.
      *
-     * @param expectedBytes about how long it will be; a store that limits the number of parts sizes them by it, so that a
-     *     much longer object may be refused while it is written
+     * @param expectedBytes the approximate size. A store that limits the number of parts derives their size from it,
+     *     and may reject a much larger object during the upload.
      */
     Upload create(ObjectKey key, Metadata metadata, long expectedBytes) throws ObjectStoreException;
 
-    /** What the store itself says about the newest version at the key; empty when there is none. */
+    /** Returns the latest version of an object, or empty if it does not exist. */
     Optional<StoredObject> head(ObjectKey key) throws ObjectStoreException;
 
     /**
-     * Whether what an earlier listing, head or upload described still stands at its key: the same version, of the same size. To be asked rather
-     * than to compare versions, because a store may name one version in several ways, a listing's shorter than a head's.
+     * Returns whether an object from an earlier listing, head or upload still has the same version and size. Use this
+     * instead of comparing versions: a listing may return a shorter form of a version than a head.
      */
     default boolean stands(StoredObject seen) throws ObjectStoreException {
         return head(seen.key())
@@ -40,47 +39,48 @@ public interface ObjectStore extends AutoCloseable {
     }
 
     /**
-     * Opens one version of an object for reading. Fails with {@code NOT_FOUND} when the key is free, {@code CHANGED} when another
-     * version stands there, {@code INVALID_RANGE} when the range begins behind the object's end. The channel ends at the end of
-     * the range or of the object, whichever is first, and fails rather than end early; the caller closes it.
+     * Opens one version of an object. Fails with {@code NOT_FOUND} if the object does not exist, {@code CHANGED} if it
+     * has another version, and {@code INVALID_RANGE} if the range starts past its end. The channel ends with the range
+     * or the object, and throws instead of ending early. The caller closes it.
      */
     ReadableByteChannel read(ObjectKey key, ObjectVersion version, ByteRange range) throws ObjectStoreException;
 
-    /** The first page of the objects under a prefix, in the byte order of their keys. Some stores sort each directory by itself, so sort what has to be in order. */
+    /**
+     * Returns the first page of objects under a prefix, in byte order of their keys. Some stores sort each directory
+     * separately, so sort the result if order matters.
+     */
     ObjectPage list(ObjectPrefix prefix) throws ObjectStoreException;
 
-    /** The page that follows the one which returned {@code token}, for the same prefix. */
+    /** Returns the page after the one that returned {@code token}, for the same prefix. */
     ObjectPage list(ObjectPrefix prefix, PageToken token) throws ObjectStoreException;
 
     /**
-     * Deletes exactly this version. Fails with {@code NOT_FOUND} when the key is free and with {@code CHANGED}, deleting nothing,
-     * when another version stands there.
+     * Deletes exactly this version. Fails with {@code NOT_FOUND} if the object does not exist, and with {@code
+     * CHANGED}, deleting nothing, if it has another version.
      */
     void delete(ObjectKey key, ObjectVersion version) throws ObjectStoreException;
 
     /**
-     * Lets a holder read this one version, and nothing else, over HTTP without credentials of its own. What it returns is a secret.
-     * The ticket of a directory is the URL of a file, which delivers whatever stands at its path: only its size and digest tell
-     * which object that is.
+     * Creates a ticket, a secret that lets its holder read only this version over HTTP without credentials. A file
+     * store returns a file URL, which does not pin the version: the reader must check size and digest.
      *
-     * @param life how long it should hold; a store may grant less, see {@link ReadTicket#expires()}
+     * @param life the requested lifetime; a store may grant less, see {@link ReadTicket#expires()}
      */
     ReadTicket ticket(ObjectKey key, ObjectVersion version, Duration life) throws ObjectStoreException;
 
     /**
-     * Tries what a backup and a restore need, by an object of its own below the prefix that is deleted again, and asks what the
-     * API tells about the store. Fails only when nothing can be learned at all; a single "no" is a finding.
+     * Tests the operations that backup and restore need with a temporary object under the prefix, and reads the
+     * bucket's settings. A failed check is a finding; the call throws only if no check can run.
      */
     StoreProbe probe(ObjectPrefix prefix) throws ObjectStoreException;
 
     /**
-     * Removes what uploads that were never ended have left below a prefix (parts of a multipart upload, temporary files), if
-     * they began longer ago than {@code age}. An upload that is alive must be younger. Returns how many were removed; 0 where
-     * the store removes them itself.
+     * Deletes the parts and temporary files of unfinished uploads under a prefix that started more than {@code age}
+     * ago. Active uploads must be younger. Returns the number deleted, or 0 if the store expires them itself.
      */
     int sweep(ObjectPrefix prefix, Duration age) throws ObjectStoreException;
 
-    /** Lets go of connections and threads; uploads that are still open are aborted by their owners, not here. */
+    /** Releases connections and threads. The owners of open uploads must abort them. */
     @Override
     void close();
 }

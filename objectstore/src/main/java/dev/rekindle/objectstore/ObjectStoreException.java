@@ -2,49 +2,49 @@ package dev.rekindle.objectstore;
 
 import java.io.IOException;
 
-/** A store refused or failed; the message is for people and carries no credential. */
+/** A failed store operation. The message is for users and contains no credentials. */
 public final class ObjectStoreException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    /** What happened, as a caller must tell it apart. The names are stable. */
+    /** The category of a failure. The names are stable. */
     public enum Kind {
-        /** The key is taken; what stands there was not touched. */
+        /** The key already exists; its object is unchanged. */
         ALREADY_EXISTS,
         /** No object at this key, or no such bucket or directory. */
         NOT_FOUND,
-        /** Another version stands at this key. */
+        /** The object has another version. */
         CHANGED,
-        /** The range begins behind the end of the object. */
+        /** The range starts past the end of the object. */
         INVALID_RANGE,
-        /** The store understood and refuses these credentials or this operation. */
+        /** The store rejects the credentials or the operation. */
         DENIED,
         /** No space left, or a quota is used up. */
         NO_SPACE,
         /** The store could not be reached or failed; trying again may help. */
         UNAVAILABLE,
-        /** This store cannot do what was asked, e.g. publish without replacing. */
+        /** The store does not support the operation, e.g. create-only writes. */
         UNSUPPORTED,
         /** The calling thread was interrupted. */
         INTERRUPTED,
-        /** The object may or may not have been published; its head tells. */
+        /** The object may or may not have been published; check with a head request. */
         OUTCOME_UNKNOWN
     }
 
     private final Kind kind;
 
-    /** A failure with its cause; {@code message} says what, where and what to do next. */
+    /** Creates an exception. The message names the problem, the location and the next step. */
     public ObjectStoreException(Kind kind, String message, Throwable cause) {
         super(message, cause);
         this.kind = kind;
     }
 
-    /** A refusal that no other exception caused. */
+    /** Creates an exception without a cause. */
     public ObjectStoreException(Kind kind, String message) {
         super(message);
         this.kind = kind;
     }
 
-    /** What happened. */
+    /** Returns the category of the failure. */
     public Kind kind() {
         return kind;
     }

@@ -9,12 +9,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What lets its holder read one version of one object: {@code GET url} with these headers. URL and headers are secrets and
- * appear in no text of this type.
+ * Lets its holder read one version of one object with {@code GET url} and these headers. The query and the headers are
+ * secrets.
  *
- * @param url {@code https}, {@code http} or {@code file}; its query may be a signature
- * @param headers to be sent with every request, by name; ranges may be added
- * @param expires from when on the store may refuse it, by its own clock; empty for files
+ * @param url {@code https}, {@code http} or {@code file}; its query may contain a signature
+ * @param headers required on every request; the reader may add a range
+ * @param expires the expiry time by the store's clock; empty for files
  */
 public record ReadTicket(URI url, SortedMap<String, String> headers, Optional<Instant> expires) {
 
@@ -22,12 +22,12 @@ public record ReadTicket(URI url, SortedMap<String, String> headers, Optional<In
         headers = Collections.unmodifiableSortedMap(new TreeMap<>(headers));
     }
 
-    /** A ticket with headers from any map. */
+    /** Creates a ticket from an unsorted map of headers. */
     public ReadTicket(URI url, Map<String, String> headers, Optional<Instant> expires) {
         this(url, new TreeMap<>(headers), expires);
     }
 
-    /** Says where it leads, never the query or a header's value. */
+    /** Omits the query and the header values. */
     @Override
     public String toString() {
         return "ReadTicket[" + url.getScheme() + "://" + (url.getRawAuthority() == null ? "" : url.getRawAuthority())

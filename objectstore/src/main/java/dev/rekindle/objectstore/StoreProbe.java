@@ -6,75 +6,75 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * What a store can and cannot do, found by trying and by asking.
+ * The capabilities and settings of a store, as found by a probe.
  *
- * @param location of the store, without secrets
- * @param findings one for each {@link Check} that makes sense for this kind of store, in the order of the checks
- * @param clockSkew by how much the store's clock is ahead of ours; empty where it shows none
+ * @param location the store's URL, without secrets
+ * @param findings one for each {@link Check} that applies to this kind of store, in order
+ * @param clockSkew how far the store's clock is ahead of the local one; empty if unknown
  */
 public record StoreProbe(String location, List<Finding> findings, Optional<Duration> clockSkew) {
 
-    /** How the names of objects begin that are there only to be tried with. */
+    /** The name prefix of temporary probe objects. */
     public static final String NAME = "rekindle-probe-";
 
-    /** A key that nobody else has, for an object that is tried with and removed again. */
+    /** Returns a unique key for a temporary probe object. */
     public static ObjectKey key(ObjectPrefix prefix) {
         return prefix.key(NAME + UUID.randomUUID());
     }
 
-    /** Whether an object is there only to be tried with. */
+    /** Returns whether a key belongs to a probe object. */
     public static boolean isOfAProbe(ObjectKey key) {
         return key.name().startsWith(NAME);
     }
 
-    /** What is looked at. */
+    /** The checks of a probe. */
     public enum Check {
         /** An object can be written. */
         PUT,
-        /** Its size and version can be asked for. */
+        /** Its size and version can be read. */
         HEAD,
         /** A range of it can be read. */
         READ,
-        /** A read that names another version is refused. */
+        /** A read of another version is rejected. */
         PINNED_READ,
         /** It can be found in a listing. */
         LIST,
-        /** A taken key is refused by the store itself, in one step. */
+        /** The store atomically rejects a write to an existing key. */
         CREATE_ONLY,
-        /** The same when an object is made of parts. */
+        /** The store also rejects a multipart upload to an existing key. */
         CREATE_ONLY_PARTS,
-        /** The store keeps a checksum of the whole object, and refuses bytes that do not match a given one. */
+        /** The store keeps a whole-object checksum and rejects data that does not match it. */
         CHECKSUM,
         /** Exactly one version can be deleted. */
         DELETE,
-        /** The store's clock agrees with ours. */
+        /** The store's clock matches the local one. */
         CLOCK,
         /** Older versions of a key are kept. */
         VERSIONING,
         /** Objects can be locked against deletion. */
         OBJECT_LOCK,
-        /** Rules that delete objects, or parts of uploads that were never ended. */
+        /** Lifecycle rules that delete objects or unfinished uploads. */
         LIFECYCLE,
-        /** The world can read it. */
+        /** Whether the store is publicly accessible. */
         PUBLIC_ACCESS
     }
 
-    /** What a check found. */
+    /** The result of a check. */
     public enum Verdict {
-        /** As a backup wants it. */
+        /** Suitable for backups. */
         GOOD,
-        /** Backups work, and a person should know. */
+        /** Backups work, but the user should review the finding. */
         WARNING,
         /** Backups cannot work, or would not be safe. */
         BAD,
-        /** The store does not tell, or must not be asked with these credentials. */
+        /** The store does not report this, or the credentials lack the permission. */
         UNKNOWN
     }
 
     /**
-     * One finding.
+     * The result of one check.
      *
-     * @param detail for people: what was found, and what to do where it is not good
+     * @param detail a message for users, with the next step if the result is not good
      */
     public record Finding(Check check, Verdict verdict, String detail) {}
 
@@ -82,7 +82,7 @@ public record StoreProbe(String location, List<Finding> findings, Optional<Durat
         findings = List.copyOf(findings);
     }
 
-    /** Whether nothing stands in the way of a backup. */
+    /** Returns whether no finding prevents backups. */
     public boolean permitsBackups() {
         return findings.stream().noneMatch(finding -> finding.verdict() == Verdict.BAD);
     }

@@ -4,12 +4,12 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * What a store says about one version of an object.
+ * The attributes of one version of an object.
  *
  * @param size in bytes
- * @param checksum of the whole object, computed by the store or, after an upload, from the bytes handed in; empty where the
- *     store keeps none (files, listings)
- * @param metadata as given at creation; empty where the store keeps none (files, listings)
+ * @param checksum the whole-object checksum from the store or, after an upload, from the bytes written; empty for files
+ *     and listings
+ * @param metadata as given at creation; empty for files and listings
  * @param lastModified by the store's clock
  */
 public record StoredObject(

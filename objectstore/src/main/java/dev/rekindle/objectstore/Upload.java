@@ -5,35 +5,35 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * An object that is being written. Use it in try-with-resources: leaving the block without {@link #complete()} aborts.
+ * An object that is being written. Use it in try-with-resources: closing without {@link #complete()} aborts.
  *
- * <p>Belongs to one thread at a time. A store may keep parts in flight behind it (S3 multipart) or write through (files, GCS
- * resumable sessions); memory is bounded either way, because {@link #write} blocks when the store is slower than the writer.
+ * <p>Not thread-safe. A store may send parts in the background (S3) or write through (files, GCS). Memory is bounded
+ * either way, because {@link #write} blocks when the store is slower than the writer.
  */
 public interface Upload extends AutoCloseable {
 
-    /** The key this object will have. */
+    /** Returns the key of the object. */
     ObjectKey key();
 
-    /** Takes all remaining bytes of the buffer, which the caller may reuse at once. A failure here is final: abort. */
+    /** Consumes the remaining bytes; the caller may reuse the buffer at once. After a failure, abort the upload. */
     void write(ByteBuffer bytes) throws ObjectStoreException;
 
     /**
-     * The bytes written so far as a local file, where the store has one, so that a proof may read them again before they are
-     * published. The file belongs to the store: read it, do not keep or change it. Empty for stores over a network.
+     * Returns the local file with the bytes written so far, so that they can be verified before publishing. The caller
+     * must not change or keep the file. Empty for network stores.
      */
     Optional<Path> staged();
 
     /**
-     * Makes the bytes durable and publishes them under the key, in one step that replaces nothing. Returns what was stored, with
-     * the checksum computed from the bytes handed in.
+     * Makes the bytes durable and publishes them atomically, without replacing an object. Returns the object with the
+     * checksum of the bytes written.
      *
-     * <p>Fails with {@code ALREADY_EXISTS} when the key was taken meanwhile, with {@code OUTCOME_UNKNOWN} when the store may or
-     * may not have published (ask {@link ObjectStore#head}); after any other failure nothing is visible.
+     * <p>Fails with {@code ALREADY_EXISTS} if the key was created in the meantime, and with {@code OUTCOME_UNKNOWN} if
+     * the object may have been published (check {@link ObjectStore#head}). After any other failure nothing is visible.
      */
     StoredObject complete() throws ObjectStoreException;
 
-    /** Drops what was written and leaves nothing behind. Does nothing after {@link #complete()} or a second time. */
+    /** Discards the written data. Does nothing after {@link #complete()} or a previous abort. */
     void abort() throws ObjectStoreException;
 
     /** Aborts unless completed. */

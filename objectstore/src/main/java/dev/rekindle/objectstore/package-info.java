@@ -1,9 +1,8 @@
 /**
- * Where backups live: one small interface, {@link dev.rekindle.objectstore.ObjectStore}, and its stores.
+ * Backup storage: the {@link dev.rekindle.objectstore.ObjectStore} interface and its implementations.
  *
- * <p>The interface says what a backup needs and no more, in words that a bucket and a directory share. An object is written
- * once, as a stream, and appears at its key complete or not at all; a key that is taken stays as it is. Readers and deleters
- * name the version they mean. Nothing here knows what the bytes are.
+ * <p>An object is streamed once, is published atomically and is never replaced. Reads and deletes specify a version.
+ * The content is opaque to this package.
  */
 @NullMarked
 package dev.rekindle.objectstore;

@@ -7,27 +7,27 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * What a catalogue entry is. A state is what names, sizes and manifests tell, without reading a snapshot: that its bytes are what
- * the manifest says was proved when it was stored, and is proved again by reading it.
+ * The state of a catalogue entry, derived from names, sizes and manifests. The snapshot is not read: its content was
+ * verified when it was stored, and is verified again on every read.
  */
 public sealed interface BackupState {
 
     /** An object and the manifest that describes it: key and size agree. */
     record Complete(Manifest manifest) implements BackupState {}
 
-    /** Complete by its looks, and found not to be what its manifest says: by a verification, or a drill. */
+    /** Appears complete, but a verification or drill found that it does not match its manifest. */
     record Suspect(Manifest manifest, String reason) implements BackupState {}
 
-    /** A snapshot by its name, and nothing vouches for it: an upload under way or cut off, or a copy made by hand. */
+    /** A snapshot without a manifest: a running or interrupted backup, or a manual copy. */
     record ObjectWithoutManifest() implements BackupState {}
 
-    /** A manifest whose object is gone: a removal that was cut off, or a loss. */
+    /** A manifest whose object is missing, after an interrupted deletion or data loss. */
     record ManifestWithoutObject(Manifest manifest) implements BackupState {}
 
-    /** What stands where a manifest belongs cannot be read as one. */
+    /** The manifest cannot be read or parsed. */
     record ManifestUnreadable(String reason) implements BackupState {}
 
-    /** The manifest describes another object than the one beside it. */
+    /** The manifest describes a different object. */
     record ManifestOfAnother(Manifest manifest, List<Difference> differences) implements BackupState {
         public ManifestOfAnother {
             differences = List.copyOf(differences);
@@ -37,13 +37,13 @@ public sealed interface BackupState {
     /** A signature whose manifest was never written. */
     record SignatureWithoutManifest() implements BackupState {}
 
-    /** In the directory of a drill, which has put it there and removes it again: sound or not, it is nobody's data. */
+    /** Temporary data of a drill, which deletes it. */
     record OfADrill() implements BackupState {}
 
-    /** Not named as a backup is. */
+    /** An object that does not have a backup name. */
     record Foreign() implements BackupState {}
 
-    /** The manifest, where one could be read. */
+    /** Returns the manifest, if it was readable. */
     default Optional<Manifest> readManifest() {
         return switch (this) {
             case Complete(Manifest manifest) -> Optional.of(manifest);
@@ -55,7 +55,7 @@ public sealed interface BackupState {
         };
     }
 
-    /** Whether it only stands among backups, so that who looks for one need not hear of it. */
+    /** Returns whether the entry is unrelated to backups and can be left out of messages. */
     default boolean isBystander() {
         return switch (this) {
             case OfADrill _, Foreign _ -> true;
@@ -69,19 +69,19 @@ public sealed interface BackupState {
         };
     }
 
-    /** The state as a clause for people. */
+    /** Describes the state for users. */
     default String explanation() {
         return switch (this) {
             case Complete _ -> "complete";
             case Suspect suspect -> "suspect: " + suspect.reason();
-            case ObjectWithoutManifest _ -> "a snapshot by its name, without a manifest";
-            case ManifestWithoutObject _ -> "a manifest whose object is gone";
+            case ObjectWithoutManifest _ -> "a snapshot without a manifest";
+            case ManifestWithoutObject _ -> "a manifest whose object is missing";
             case ManifestUnreadable(String reason) -> "its manifest cannot be read: " + reason;
             case ManifestOfAnother other ->
-                "its manifest is of another object: "
+                "its manifest describes another object: "
                         + other.differences().stream().map(Object::toString).collect(Collectors.joining("; "));
             case SignatureWithoutManifest _ -> "a signature without its manifest";
-            case OfADrill _ -> "of a drill, which removes it when it ends";
+            case OfADrill _ -> "belongs to a drill, which deletes it when it ends";
             case Foreign _ -> "not named as a backup";
         };
     }

@@ -5,40 +5,39 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Everything under a prefix at one look.
+ * The contents of a prefix at the time of one listing.
  *
- * @param location of the store, without secrets
+ * @param location the store's URL, without secrets
  * @param entries newest first
- * @param unnameable names of foreign objects that no key can have, quoted and with control characters escaped
+ * @param unnameable names of foreign objects that are not valid keys, quoted and escaped
  */
 public record Catalogue(String location, ObjectPrefix prefix, List<CatalogueEntry> entries, List<String> unnameable) {
 
     /**
-     * How many of what.
+     * The number of entries in each state.
      *
-     * @param verified complete backups that a restore would trust
-     * @param suspect complete ones with a bad signature, or found wrong
-     * @param incomplete objects without a manifest, and manifests that are unreadable or of another object
-     * @param manifestsWithoutObject what a removal that was cut off leaves, or a loss
-     * @param foreign everything else, signatures without a manifest and what drills have put among it
-     * @param bytes of the objects, without manifests and signatures
+     * @param verified complete backups that a restore trusts
+     * @param suspect complete backups with a bad signature or a failed verification
+     * @param incomplete objects without a manifest, and unreadable or mismatched manifests
+     * @param foreign everything else, including orphaned signatures and drill data
+     * @param bytes the size of the objects, without manifests and signatures
      */
     public record Summary(
             int verified, int suspect, int incomplete, int manifestsWithoutObject, int foreign, long bytes) {}
 
     /** Sorts the entries. */
     public Catalogue {
-        // A listing that is read while it changes may name one twice.
+        // A listing may repeat a name if the store changes meanwhile.
         unnameable = unnameable.stream().distinct().toList();
         entries = entries.stream().sorted(CatalogueEntry.NEWEST_FIRST).toList();
     }
 
-    /** The backup that a restore of the latest would take. */
+    /** Returns the backup that a restore of the latest would use. */
     public Optional<CatalogueEntry> newestVerified() {
         return entries.stream().filter(CatalogueEntry::verified).findFirst();
     }
 
-    /** Counts and bytes. */
+    /** Counts entries and bytes. */
     public Summary summary() {
         int verified = 0;
         int suspect = 0;

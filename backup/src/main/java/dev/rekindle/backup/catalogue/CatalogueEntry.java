@@ -14,10 +14,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A backup, or whatever stands among backups. At least one of object, manifest and signature is there.
+ * A backup or another object under the prefix. At least one of object, manifest and signature is present.
  *
- * @param signatureCheck of the manifest
- * @param time when the backup began by its manifest; else by the stamp in its name; else when the store took it
+ * @param time the start time from the manifest, or else the timestamp in the name, or else the modification time
  */
 public record CatalogueEntry(
         Optional<StoredObject> object,
@@ -27,63 +26,63 @@ public record CatalogueEntry(
         SignatureCheck signatureCheck,
         Instant time) {
 
-    /** Newest first; of two with the same time the one with the greater key. */
+    /** Newest first, then by descending key. */
     public static final Comparator<CatalogueEntry> NEWEST_FIRST = Comparator.comparing(CatalogueEntry::time)
             .thenComparing(CatalogueEntry::key)
             .reversed();
 
-    /** Of backups that several machines take at once it is their clocks that say which is newer. */
+    /** Backups this close together may come from machines with different clocks, so their order is uncertain. */
     private static final Duration AT_ONCE = Duration.ofMinutes(1);
 
     public CatalogueEntry {
         if (object.isEmpty() && manifest.isEmpty() && signature.isEmpty()) {
-            throw new IllegalArgumentException("a catalogue entry stands for something in the store");
+            throw new IllegalArgumentException("a catalogue entry needs an object, a manifest or a signature");
         }
     }
 
-    /** The key of the object; where there is none, of the manifest, or of the signature. */
+    /** Returns the key of the object, or else of the manifest, or else of the signature. */
     public ObjectKey key() {
         return parts().findFirst().orElseThrow().key();
     }
 
-    /** The part of the key up to its last {@code /}, empty at the root: the backups of one cluster lie side by side. */
+    /** Returns the key up to its last {@code /}, or an empty string. The backups of a cluster share a directory. */
     public String directory() {
         String key = key().value();
         return key.substring(0, key.lastIndexOf('/') + 1);
     }
 
-    /** Object, manifest and signature, those that are there. */
+    /** Returns object, manifest and signature, if present. */
     public Stream<StoredObject> parts() {
         return Stream.of(object, manifest, signature).flatMap(Optional::stream);
     }
 
-    /** Bytes of the object itself, as stored; 0 where there is none. */
+    /** Returns the stored size of the object, or 0 if it is missing. */
     public long size() {
         return object.map(StoredObject::size).orElse(0L);
     }
 
-    /** What all its parts take in the store. */
+    /** Returns the total size of all parts. */
     public long bytes() {
         return parts().mapToLong(StoredObject::size).sum();
     }
 
-    /** Whether a restore would take it by its name: complete, and its signature permits it. */
+    /** Returns whether it can be restored by name: it is complete and has no bad signature. */
     public boolean restorable() {
         return state instanceof BackupState.Complete && signatureCheck.permits();
     }
 
-    /** Whether a restore would choose it by itself: nothing is wrong with it, and a quorum has confirmed that it was the newest data. */
+    /** Returns whether a restore may select it automatically: it is restorable and was taken with quorum. */
     public boolean verified() {
         return restorable() && !isOfSurvivor();
     }
 
-    /** Whether it is the data of one member of a cluster that had lost its quorum. */
+    /** Returns whether it was taken from a cluster without quorum. */
     public boolean isOfSurvivor() {
         return state instanceof BackupState.Complete(var content)
                 && content.source().isOfSurvivor();
     }
 
-    /** Those of them that a restore would trust, in the same order, as one asks which of them is meant. */
+    /** Summarizes the verified entries, in order, for lineage checks. */
     public static List<Taken> taken(List<CatalogueEntry> entries) {
         return entries.stream()
                 .filter(CatalogueEntry::verified)
@@ -100,7 +99,7 @@ public record CatalogueEntry(
                 content.time().finished());
     }
 
-    /** The same backup, found not to be what its manifest says; only a complete one can become suspect. */
+    /** Returns a copy marked as suspect. An entry that is not complete stays unchanged. */
     public CatalogueEntry suspect(String reason) {
         return state instanceof BackupState.Complete(var content)
                 ? new CatalogueEntry(
@@ -108,24 +107,24 @@ public record CatalogueEntry(
                 : this;
     }
 
-    /** Whether the object is not the one that was stored with the manifest: written anew since, by somebody, with bytes that nobody has looked at. */
+    /** Returns whether the object was rewritten after its manifest, so that its content is unverified. */
     public boolean rewritten() {
         return state instanceof BackupState.Complete(var content)
                 && object.isPresent()
                 && !object.get().version().agreesWith(content.object().version());
     }
 
-    /** What it is, as a clause for people. */
+    /** Describes the entry for users. */
     public String explanation() {
         if (signatureCheck instanceof BadSignature(String reason)) {
             return reason;
         }
         if (isOfSurvivor()) {
-            return "complete, and saved without a quorum: other members may have had newer data";
+            return "complete, but saved without a quorum: other members may have had newer data";
         }
         return object.isPresent() && manifest.isEmpty()
                 ? OtherTool.of(object.get().key())
-                        .map(tool -> "named as " + tool + " names snapshots; it has no manifest")
+                        .map(tool -> "named like a snapshot of " + tool + "; it has no manifest")
                         .orElseGet(state::explanation)
                 : state.explanation();
     }

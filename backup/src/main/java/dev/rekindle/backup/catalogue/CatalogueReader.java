@@ -24,23 +24,23 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Lists a prefix to its last page, reads every manifest, and says what is there. */
+/** Builds a {@link Catalogue} by listing a prefix and reading every manifest. */
 public final class CatalogueReader {
     private static final int IN_FLIGHT = 8;
 
     private final ObjectStore store;
     private final ManifestReader manifests;
 
-    /** A reader that checks signatures if it is given a verifier. */
+    /** Creates a reader that checks signatures if a verifier is given. */
     public CatalogueReader(ObjectStore store, Optional<ManifestVerifier> verifier) {
         this.store = store;
         this.manifests = new ManifestReader(store, verifier);
     }
 
     /**
-     * Looks. Memory grows with the number of objects; at most eight manifests are read at a time. Fails with
-     * {@link ObjectStoreException} when the store cannot be listed or stops answering; a single object that cannot be read is an
-     * entry that says so.
+     * Reads the catalogue, eight manifests at a time. Memory grows with the number of objects. Fails with {@link
+     * ObjectStoreException} if the store cannot be listed or stops responding. An unreadable manifest only affects its
+     * entry.
      */
     public Catalogue read(ObjectPrefix prefix) throws IOException {
         List<String> unnameable = new ArrayList<>();
@@ -51,7 +51,7 @@ public final class CatalogueReader {
                 store.location(), prefix, new Pairing(objects, signatures, readings).entries(), unnameable);
     }
 
-    /** Looks at one object and whatever belongs to it, without listing; empty when there is no such object. */
+    /** Reads the entry of one object without listing. Returns empty if the object does not exist. */
     public Optional<CatalogueEntry> readOne(ObjectKey object) throws IOException {
         NavigableMap<ObjectKey, StoredObject> objects = new TreeMap<>();
         store.head(object).ifPresent(found -> objects.put(object, found));
@@ -78,7 +78,7 @@ public final class CatalogueReader {
         var objects = new TreeMap<ObjectKey, StoredObject>();
         ObjectPage page = store.list(prefix);
         while (true) {
-            // A store may list an object twice while it is written to, or, wrongly, one beside the prefix.
+            // A store may list an object twice during a write, or wrongly list one outside the prefix.
             page.objects().stream()
                     .filter(object -> prefix.contains(object.key()))
                     .forEach(object -> objects.put(object.key(), object));
@@ -91,12 +91,13 @@ public final class CatalogueReader {
             if (page.next().equals(next)) {
                 throw new ObjectStoreException(
                         Kind.UNAVAILABLE,
-                        "the listing of " + store.location() + prefix + " does not go on: the same page comes again");
+                        "the listing of " + store.location() + prefix
+                                + " makes no progress: the store repeats the same page");
             }
         }
     }
 
-    /** Signatures by the manifest that they are of. */
+    /** Indexes signatures by manifest key. */
     private static Map<ObjectKey, StoredObject> signatures(NavigableMap<ObjectKey, StoredObject> objects) {
         var signatures = new HashMap<ObjectKey, StoredObject>();
         for (StoredObject object : objects.values()) {
@@ -130,7 +131,7 @@ public final class CatalogueReader {
             } catch (InterruptedException e) {
                 threads.shutdownNow();
                 Thread.currentThread().interrupt();
-                throw new ObjectStoreException(Kind.INTERRUPTED, "interrupted while manifests were read", e);
+                throw new ObjectStoreException(Kind.INTERRUPTED, "interrupted while reading manifests", e);
             }
         }
     }

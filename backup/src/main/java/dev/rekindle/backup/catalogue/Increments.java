@@ -12,21 +12,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What etcd-druid has stored after one of its full snapshots: files of events, which only its own {@code etcdbrctl restore} can apply. A restore of the full
- * snapshot alone lacks them.
+ * The delta snapshots that etcd-druid stored after a full snapshot. Only {@code etcdbrctl restore} can apply them, so a
+ * restore of the full snapshot lacks their events.
  *
- * @param files how many there are
- * @param from revision of the full snapshot
- * @param to revision up to which the events reach
+ * @param from the revision of the full snapshot
+ * @param to the last revision of the deltas
  */
 public record Increments(int files, long from, long to) {
     private static final Pattern NAME = Pattern.compile("(Full|Incr)-[0-9]{8,}-([0-9]{8,18})-[0-9]{9,11}(\\..*)?");
 
     /**
-     * Those that belong to a full snapshot; empty where there are none, or the name is another tool's.
+     * Finds the deltas after a full snapshot. Returns empty if there are none or the name is not etcd-druid's.
      *
-     * @param full name of the snapshot, without its directory
-     * @param beside names of what lies in the same directory
+     * @param full the snapshot's name, without its directory
+     * @param beside the other names in that directory
      */
     public static Optional<Increments> after(String full, Collection<String> beside) {
         Matcher snapshot = NAME.matcher(full);
@@ -44,7 +43,7 @@ public record Increments(int files, long from, long to) {
         return reach.isEmpty() ? Optional.empty() : Optional.of(new Increments(reach.size(), from, reach.getLast()));
     }
 
-    /** Names of all files of events directly below a prefix. */
+    /** Lists the delta snapshots directly under a prefix. */
     public static List<String> in(ObjectStore store, ObjectPrefix prefix) throws ObjectStoreException {
         var names = new ArrayList<String>();
         ObjectPage page = store.list(prefix);
@@ -60,7 +59,7 @@ public record Increments(int files, long from, long to) {
         }
     }
 
-    /** What would be missing, as a clause. */
+    /** Describes what a restore would lack. */
     public String missing() {
         return "etcd-druid has stored " + files + (files == 1 ? " file" : " files")
                 + " of events after this snapshot, up to revision " + to + ", so " + (to - from)

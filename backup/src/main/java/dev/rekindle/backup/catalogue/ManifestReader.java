@@ -16,35 +16,32 @@ import java.nio.channels.Channels;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Reads one manifest from a store, never more of it than a manifest can have. Safe for use by several threads. */
+/** Reads a manifest from a store, with a size limit. Thread-safe. */
 public final class ManifestReader {
     private final ObjectStore store;
     private final Optional<ManifestVerifier> verifier;
 
-    /** What stands where a manifest belongs. */
+    /** The result of reading a manifest. */
     public sealed interface Reading {
 
         /**
-         * A manifest, and what is known of its signature.
+         * A manifest and the result of its signature check.
          *
-         * @param lossless whether this version, writing it again, writes the same bytes; a later version's may say more
+         * @param lossless whether serializing it again gives the same bytes; false if it has fields of a later release
          */
         record Parsed(Manifest manifest, SignatureCheck signature, boolean lossless) implements Reading {}
 
-        /** Something else, or nothing that these credentials may read. */
+        /** The object is not a manifest, or is not accessible. */
         record Unreadable(String reason) implements Reading {}
     }
 
-    /** A reader that checks signatures if it is given a verifier. */
+    /** Creates a reader that checks signatures if a verifier is given. */
     public ManifestReader(ObjectStore store, Optional<ManifestVerifier> verifier) {
         this.store = store;
         this.verifier = verifier;
     }
 
-    /**
-     * Reads exactly these versions. What is wrong with this one manifest is an answer; it fails only when the store cannot answer
-     * (unreachable, interrupted).
-     */
+    /** Reads exactly these versions. An invalid manifest is a result; only a store failure or an interrupt throws. */
     public Reading read(StoredObject manifest, Optional<StoredObject> signature) throws IOException {
         String name = manifest.key().value();
         if (manifest.size() == 0 || manifest.size() > ManifestJson.MAX_BYTES) {
@@ -70,7 +67,7 @@ public final class ManifestReader {
         }
     }
 
-    /** One byte more than may be there, so that what is too long shows. */
+    /** Reads one byte past the limit, to detect an oversized object. */
     private byte[] bytes(StoredObject object, int most) throws IOException {
         if (object.size() == 0) {
             return new byte[0];

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Tools that leave snapshots in stores, told by the names that they give. */
+/** Other backup tools, recognized by the names of their snapshots. */
 public enum OtherTool {
     /** {@code etcd-snapshot-NODE-UNIXTIME} and {@code on-demand-NODE-UNIXTIME}, plain or as {@code .zip}. */
     K3S("k3s or RKE2", "(etcd-snapshot|on-demand)-.*-[0-9]{9,11}(\\.zip)?"),
@@ -13,9 +13,9 @@ public enum OtherTool {
     ETCD_DRUID("etcd-druid", "(Full|Incr)-[0-9]{8,}-[0-9]{8,}-[0-9]{9,11}(\\.(gz|zlib|lzw))?(\\.final)?"),
     /** {@code snapshot_2026-05-01_020000.db}. */
     OPENSHIFT("OpenShift", "snapshot_[0-9]{4}-[0-9]{2}-[0-9]{2}_[0-9]{6}\\.db"),
-    /** {@code CLUSTER-CONFIG-2006-01-02t15-04-05.db.gz}, once {@code CLUSTER-CONFIG-2006-01-02T15:04:05}. */
+    /** {@code CLUSTER-CONFIG-2006-01-02t15-04-05.db.gz}, formerly {@code CLUSTER-CONFIG-2006-01-02T15:04:05}. */
     KUBERMATIC("KKP", ".+-[0-9]{4}-[0-9]{2}-[0-9]{2}[tT][0-9]{2}[-:][0-9]{2}[-:][0-9]{2}(\\.db(\\.gz)?)?"),
-    /** {@code CLUSTER-TIME.snap}, packed and encrypted. */
+    /** {@code CLUSTER-TIME.snap}, optionally compressed and encrypted. */
     TALOS("talos-backup", ".+\\.snap(\\.zst)?(\\.age)?");
 
     private final String text;
@@ -26,14 +26,14 @@ public enum OtherTool {
         this.name = Pattern.compile(name);
     }
 
-    /** The tool that gives such names; empty where none is known. */
+    /** Returns the tool that uses such names, if known. */
     public static Optional<OtherTool> of(ObjectKey key) {
         return Arrays.stream(values())
                 .filter(tool -> tool.name.matcher(key.name()).matches())
                 .findFirst();
     }
 
-    /** What people call it. */
+    /** Returns the display name. */
     @Override
     public String toString() {
         return text;

@@ -20,8 +20,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Which manifest belongs to which object. A manifest first takes the object that it names, if that stands where it may; what
- * is then left over is paired by name alone, and called by what is wrong with it. Each object has one manifest at most.
+ * Matches manifests to objects. A manifest first claims the object that it references, if their names correspond. The
+ * rest are paired by name and reported as mismatches. An object has at most one manifest.
  */
 final class Pairing {
     private final NavigableMap<ObjectKey, StoredObject> found;
@@ -30,7 +30,7 @@ final class Pairing {
     private final Set<ObjectKey> taken = new HashSet<>();
     private final List<CatalogueEntry> entries = new ArrayList<>();
 
-    /** From everything found; signatures and readings are by the key of their manifest. */
+    /** {@code signatures} and {@code readings} are indexed by manifest key. */
     Pairing(
             NavigableMap<ObjectKey, StoredObject> found,
             Map<ObjectKey, StoredObject> signatures,
@@ -59,7 +59,7 @@ final class Pairing {
         return entries;
     }
 
-    /** The object beside a manifest that is the one it names. */
+    /** Returns the adjacent object that the manifest references. */
     private Optional<ObjectKey> namedBy(ObjectKey manifest) {
         return reading(manifest) instanceof Reading.Parsed parsed
                 ? beside(manifest).filter(key -> isSame(parsed.manifest(), key)).findFirst()
@@ -77,8 +77,8 @@ final class Pairing {
     }
 
     /**
-     * Whether a manifest names this key. A store may be opened at a prefix of the one that was written to, or the other way
-     * round, so the shorter of both must be the end of the longer, from a {@code /} on.
+     * Returns whether a manifest references this key. The store may be opened at another depth than when it was
+     * written, so one key only has to be a path suffix of the other.
      */
     private static boolean isSame(Manifest manifest, ObjectKey key) {
         String named = "/" + manifest.object().key();
@@ -122,8 +122,7 @@ final class Pairing {
             if (own.isPresent() && !found.containsKey(own.get())) {
                 return new BackupState.ManifestWithoutObject(content);
             }
-            String other =
-                    own.isPresent() ? "an object with a manifest of its own" : "no object of that name beside it";
+            String other = own.isPresent() ? "an object with a manifest of its own" : "no object with that name";
             differences.add(new Difference("object.key", content.object().key(), other));
             return new BackupState.ManifestOfAnother(content, differences);
         }
@@ -166,10 +165,10 @@ final class Pairing {
     }
 
     private Reading reading(ObjectKey manifest) {
-        return Objects.requireNonNull(readings.get(manifest), "every manifest was read");
+        return Objects.requireNonNull(readings.get(manifest), "manifest was not read");
     }
 
     private StoredObject stored(ObjectKey key) {
-        return Objects.requireNonNull(found.get(key), "the key was found");
+        return Objects.requireNonNull(found.get(key), "key was not listed");
     }
 }

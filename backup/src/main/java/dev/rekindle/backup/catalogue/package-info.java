@@ -1,6 +1,6 @@
 /**
- * What a prefix of a store really holds: every object found, paired with its manifest, and called by what it is.
- * {@link dev.rekindle.backup.catalogue.CatalogueReader} reads it; nothing here changes a store.
+ * Lists the objects under a prefix, matches them with manifests and classifies them. The entry point is {@link
+ * dev.rekindle.backup.catalogue.CatalogueReader}. This package never writes to a store.
  */
 @NullMarked
 package dev.rekindle.backup.catalogue;

@@ -35,20 +35,18 @@ import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 
 /**
- * Copies one backup, proved while its bytes go by once: a plain snapshot is scanned as a backup is, anything else is compared
- * with its manifest by size and SHA-256. The object becomes visible only when all that holds, the destination is then asked what
- * it has, and the manifest comes last, with the new key and version. Everything else in it stays as the backup wrote it. Memory is
- * bounded as in a backup. A failure leaves nothing visible.
+ * Copies and verifies a backup in one pass with bounded memory. A plain snapshot is fully scanned; an encoded one is
+ * checked by size and SHA-256. The object is then published and verified in the destination. The manifest is written
+ * last, with the new key and version and otherwise unchanged. A failure leaves nothing visible.
  */
 public final class BackupCopy {
-    /** For the rows of HashKV; a snapshot with more is compared by everything else. */
+    /** Memory for the rows of HashKV. For a larger snapshot, only HashKV is not compared. */
     private static final long ROW_BUDGET_BYTES = 32L << 20;
 
     private final ObjectStore from;
     private final ObjectStore to;
     private final LongConsumer progress;
 
-    /** A backup as it was found. */
     private record Source(StoredObject object, Reading.Parsed manifest) {
         Manifest described() {
             return manifest.manifest();
@@ -56,9 +54,9 @@ public final class BackupCopy {
     }
 
     /**
-     * Copies from one store to another, or within one; both stay the caller's to close.
+     * Copies between two stores or within one. The caller closes them.
      *
-     * @param progress hears how many bytes were read so far, on the thread of {@link #run}
+     * @param progress receives the total bytes read, on the thread of {@link #run}
      */
     public BackupCopy(ObjectStore from, ObjectStore to, LongConsumer progress) {
         this.from = from;
@@ -67,9 +65,12 @@ public final class BackupCopy {
     }
 
     /**
-     * Copies. Fails with {@link CopyException} (the source), {@link SnapshotCorruptException} (what it holds is no sound
-     * snapshot), {@link ObjectStoreException} (a store, {@code ALREADY_EXISTS} when the destination is taken) or
-     * {@link BackupException} (the destination does not hold what was written, or the thread was interrupted).
+     * Copies the backup.
+     *
+     * @throws CopyException if the source is incomplete, mismatched or badly signed
+     * @throws SnapshotCorruptException if the source is not a valid snapshot
+     * @throws ObjectStoreException if a store fails or the destination key exists
+     * @throws BackupException if the stored copy differs or the thread is interrupted
      */
     public CopyResult run(CopyRequest request) throws IOException {
         Source source = look(request);
@@ -105,10 +106,10 @@ public final class BackupCopy {
     }
 
     /**
-     * Finishes a copy that was cut off before it had its manifest, and whose object the store does not let go: reads that back, compares it with what the source's
-     * manifest says, and writes its own. Fails as {@link #run} does, and leaves the object.
+     * Completes an interrupted copy whose object cannot be deleted: verifies the object against the source manifest and
+     * writes the missing manifest. Fails like {@link #run}, but keeps the object.
      *
-     * @param left the object at the destination's key
+     * @param left the object at the destination key
      */
     public CopyResult finish(CopyRequest request, StoredObject left) throws IOException {
         Source source = look(request);
@@ -123,7 +124,7 @@ public final class BackupCopy {
         return new CopyResult(left, manifest, Proof.BYTES, source.manifest().signature());
     }
 
-    /** What can be refused before a byte of the snapshot is read. */
+    /** Runs the checks that do not need the snapshot's content. */
     private Source look(CopyRequest request) throws IOException {
         StoredObject object = head(request.source().object());
         StoredObject manifest = head(request.source().manifest());
@@ -132,8 +133,8 @@ public final class BackupCopy {
         if (request.signature() instanceof CopySignature.Refuse && signature.isPresent()) {
             throw new CopyException(
                     Reason.SIGNATURE,
-                    name(manifest.key()) + " is signed, and its signature does not hold for a copy, which has another"
-                            + " key; give the keys to check it and to sign the copy, or say that it may go");
+                    name(manifest.key()) + " is signed, and its signature is not valid for a copy, which has another"
+                            + " key; specify the keys to verify it and to sign the copy, or allow an unsigned copy");
         }
         Reading reading = new ManifestReader(from, request.signature().checkedBy()).read(manifest, signature);
         return switch (reading) {
@@ -145,7 +146,7 @@ public final class BackupCopy {
             when !parsed.lossless() ->
                 throw new CopyException(
                         Reason.SOURCE_INCOMPLETE,
-                        name(manifest.key()) + " says things that this version of rekindle does not know, and a copy"
+                        name(manifest.key()) + " has fields that this version of rekindle does not know, and a copy"
                                 + " would lose them; copy it with the version that wrote it, or a later one");
             case Reading.Parsed parsed -> {
                 var source = new Source(object, parsed);
@@ -161,7 +162,7 @@ public final class BackupCopy {
                 && !manifest.version().agreesWith(recorded.get().value())) {
             throw new CopyException(
                     Reason.SOURCE_DIFFERS,
-                    name(manifest.key()) + " was written anew: expected version " + recorded.get() + ", found "
+                    name(manifest.key()) + " was rewritten: expected version " + recorded.get() + ", found "
                             + manifest.version() + "; nothing was copied, find out who writes to the store");
         }
     }
@@ -224,7 +225,7 @@ public final class BackupCopy {
     private CopyException differs(Source source, String differences) {
         return new CopyException(
                 Reason.SOURCE_DIFFERS,
-                name(source.object().key()) + " is not what its manifest says: " + differences
+                name(source.object().key()) + " does not match its manifest: " + differences
                         + "; nothing was copied, verify the source");
     }
 

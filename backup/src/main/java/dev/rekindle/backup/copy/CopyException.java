@@ -2,17 +2,17 @@ package dev.rekindle.backup.copy;
 
 import java.io.IOException;
 
-/** A backup that was not copied; nothing of it is visible at the destination. The message is for people. */
+/** A copy failed; nothing is visible at the destination. The message is for users. */
 public final class CopyException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    /** Why, as a caller must tell it apart. The names are stable. */
+    /** The category of a failure. The names are stable. */
     public enum Reason {
         /** No object, no manifest, or one that cannot be read. */
         SOURCE_INCOMPLETE,
-        /** The source is not what its manifest says. */
+        /** The source does not match its manifest. */
         SOURCE_DIFFERS,
-        /** An encrypted object is bound to its name, and the copy was to have another. */
+        /** The copy would rename an encrypted object, which is bound to its name. */
         RENAMED,
         /** The signature of the source is bad, missing, or would be lost. */
         SIGNATURE
@@ -25,7 +25,7 @@ public final class CopyException extends IOException {
         this.reason = reason;
     }
 
-    /** Why. */
+    /** Returns the category of the failure. */
     public Reason reason() {
         return reason;
     }

@@ -6,14 +6,12 @@ import dev.rekindle.objectstore.ObjectVersion;
 import java.util.Optional;
 
 /**
- * What to copy.
+ * The arguments of a copy.
  *
- * @param source keys in the store that is read
- * @param destination keys in the store that is written, where nothing may stand; the end of the object's name, which says
- *     whether it is compressed or encrypted, must be the source's
- * @param manifestVersion of the source, as who asks has recorded it: another manifest may tell of another backup, and is refused; empty
- *     for the one that is there
- * @param metadata what the store keeps beside the copy
+ * @param destination unused keys with the same encoding suffix as the source
+ * @param manifestVersion the required version of the source manifest, because another may describe another backup;
+ *     empty to accept any
+ * @param metadata the object metadata of the copy
  */
 public record CopyRequest(
         BackupKeys source,
@@ -24,12 +22,13 @@ public record CopyRequest(
 
     public CopyRequest {
         if (!BackupKeys.encoding(source.object()).equals(BackupKeys.encoding(destination.object()))) {
-            throw new IllegalArgumentException("a copy keeps the .gz and .enc of its source, which say what is in it: "
-                    + source.object() + " cannot become " + destination.object());
+            throw new IllegalArgumentException(
+                    "a copy must keep the .gz and .enc suffixes of its source, which indicate its encoding: "
+                            + source.object() + " cannot become " + destination.object());
         }
     }
 
-    /** A copy of what is there. */
+    /** Creates a request that accepts any manifest version. */
     public CopyRequest(BackupKeys source, BackupKeys destination, CopySignature signature) {
         this(source, destination, signature, Optional.empty(), Metadata.NONE);
     }

@@ -5,18 +5,17 @@ import dev.rekindle.backup.manifest.SignatureCheck;
 import dev.rekindle.objectstore.StoredObject;
 
 /**
- * A copy that stands.
+ * A completed copy.
  *
- * @param manifest as written beside it
- * @param sourceSignature what was known of the source's signature
+ * @param manifest the manifest of the copy
  */
 public record CopyResult(StoredObject stored, Manifest manifest, Proof proof, SignatureCheck sourceSignature) {
 
-    /** What was proved while the bytes went by. */
+    /** How the data was verified during the copy. */
     public enum Proof {
-        /** It is a sound etcd snapshot, and the one that the manifest describes: digest, structure, revisions, hashes. */
+        /** It is a valid snapshot that matches the manifest in digest, structure, revisions and hashes. */
         SNAPSHOT,
-        /** Size and SHA-256 are the manifest's. What is compressed or encrypted is not looked into. */
+        /** Size and SHA-256 match the manifest. Encoded content is not inspected. */
         BYTES
     }
 }

@@ -5,27 +5,24 @@ import dev.rekindle.backup.manifest.ManifestVerifier;
 import java.util.Optional;
 
 /**
- * What becomes of a signature. It cannot come along: the manifest of a copy names another key and version, so the signed bytes
- * are others. Who copies therefore says what is wanted.
+ * How a copy handles signatures. The source's signature cannot be reused, because the new manifest has another key and
+ * version.
  */
 public sealed interface CopySignature {
 
-    /** Refuses to copy a signed backup, rather than let its signature go unseen. */
+    /** Rejects a signed backup instead of silently dropping its signature. */
     record Refuse() implements CopySignature {}
 
-    /** The copy is not signed; with a verifier the source's signature is checked first, and a bad one refuses the copy. */
+    /** Leaves the copy unsigned. With a verifier, a bad source signature fails the copy. */
     record Drop(Optional<ManifestVerifier> verifier) implements CopySignature {}
 
-    /**
-     * The copy is signed by this signer, after the source passed the verifier. A verifier that accepts unsigned manifests lets
-     * the signer vouch for what nobody signed.
-     */
+    /** Verifies the source and signs the copy. If the verifier accepts unsigned manifests, these get signed too. */
     record Replace(ManifestVerifier verifier, ManifestSigner signer) implements CopySignature {}
 
-    /** The copy is signed by this signer, who answers for the source without a check: for who knows its manifest by its version. */
+    /** Signs the copy without verifying the source's signature, for callers that pin the manifest version. */
     record Vouch(ManifestSigner signer) implements CopySignature {}
 
-    /** What the source is checked with. */
+    /** Returns the verifier for the source. */
     default Optional<ManifestVerifier> checkedBy() {
         return switch (this) {
             case Refuse(), Vouch _ -> Optional.empty();
@@ -34,7 +31,7 @@ public sealed interface CopySignature {
         };
     }
 
-    /** What the copy is signed with. */
+    /** Returns the signer for the copy. */
     default Optional<ManifestSigner> signedBy() {
         return switch (this) {
             case Refuse(), Drop _ -> Optional.empty();

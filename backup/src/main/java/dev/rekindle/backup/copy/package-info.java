@@ -1,6 +1,4 @@
-/**
- * Copies of backups from one store to another, proved on the way. See {@link dev.rekindle.backup.copy.BackupCopy}.
- */
+/** Verified copies of backups between stores. See {@link dev.rekindle.backup.copy.BackupCopy}. */
 @NullMarked
 package dev.rekindle.backup.copy;
 

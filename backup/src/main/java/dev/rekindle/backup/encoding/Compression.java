@@ -1,10 +1,10 @@
 package dev.rekindle.backup.encoding;
 
-/** How an object is made smaller: docs/decisions has the measurements behind it. */
+/** The compression of a stored object. See docs/decisions for the measurements. */
 public enum Compression {
-    /** Not at all. */
+    /** No compression. */
     NONE(""),
-    /** As gzip members. */
+    /** Multi-member gzip. */
     GZIP(".gz");
 
     private final String suffix;
@@ -13,7 +13,6 @@ public enum Compression {
         this.suffix = suffix;
     }
 
-    /** What it appends to a name. */
     String suffix() {
         return suffix;
     }

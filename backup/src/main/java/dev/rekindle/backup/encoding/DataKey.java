@@ -11,7 +11,7 @@ import com.google.crypto.tink.util.SecretBytes;
 import java.security.GeneralSecurityException;
 import java.util.HexFormat;
 
-/** The key of one object and no other. Prints as nothing but its kind. */
+/** The encryption key of a single object. {@code toString} hides it. */
 public final class DataKey {
     static final int BYTES = 32;
 
@@ -25,10 +25,10 @@ public final class DataKey {
         return new DataKey(SecretBytes.randomBytes(BYTES));
     }
 
-    /** Refuses another length than {@value #BYTES} with {@link IllegalArgumentException}. */
+    /** Throws {@link IllegalArgumentException} unless the key has {@value #BYTES} bytes. */
     static DataKey of(byte[] secret) {
         if (secret.length != BYTES) {
-            throw new IllegalArgumentException("a data key has " + BYTES + " bytes, not " + secret.length);
+            throw new IllegalArgumentException("a data key must have " + BYTES + " bytes, not " + secret.length);
         }
         return new DataKey(SecretBytes.copyFrom(secret, InsecureSecretKeyAccess.get()));
     }
@@ -37,7 +37,7 @@ public final class DataKey {
         return secret.toByteArray(InsecureSecretKeyAccess.get());
     }
 
-    /** The key itself as 64 hex digits, for a restore's ticket and nothing else. */
+    /** Returns the key as 64 hex digits. Use it only for a restore ticket. */
     public String hex() {
         return HexFormat.of().formatHex(bytes());
     }
@@ -51,7 +51,7 @@ public final class DataKey {
                     .build();
             return handle.getPrimitive(StreamingAeadConfig2026.get(), StreamingAead.class);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("AES256_GCM_HKDF_1MB does not work on this Java", e);
+            throw new IllegalStateException("AES256_GCM_HKDF_1MB is not available in this JVM", e);
         }
     }
 

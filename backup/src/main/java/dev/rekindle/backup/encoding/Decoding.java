@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 
 /**
- * A stored object read as the snapshot in it, whatever its encoding. The end is reached only when both, the object and the snapshot, have the
- * length and the SHA-256 that the manifest says; until then the bytes are unproved. Never yields more bytes than the manifest declares. Belongs
- * to one thread.
+ * Decodes a stored object into its snapshot. The bytes are unverified until the end of the stream, when size and
+ * SHA-256 of both forms are checked against the manifest. Never returns more bytes than the manifest declares. Not
+ * thread-safe.
  */
 public final class Decoding implements ReadableByteChannel {
     private static final int BUFFER_BYTES = 256 << 10;
@@ -38,8 +38,8 @@ public final class Decoding implements ReadableByteChannel {
     /**
      * Opens an object.
      *
-     * @param object its bytes from the first to the last; closed with what this returns, and when this fails
-     * @param key of {@link KeyCheck#dataKey}; needed where the object is encrypted
+     * @param object the whole stored object; closed with the result, or on failure
+     * @param key from {@link KeyCheck#dataKey}; required if the object is encrypted
      */
     public static Decoding open(ReadableByteChannel object, Manifest manifest, Optional<DataKey> key)
             throws IOException {
@@ -73,7 +73,7 @@ public final class Decoding implements ReadableByteChannel {
             return key.streamingAead()
                     .newDecryptingStream(object, encryption.associatedData().getBytes(StandardCharsets.UTF_8));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException(StoredEncoding.SCHEME + " does not work on this Java", e);
+            throw new IllegalStateException(StoredEncoding.SCHEME + " is not available in this JVM", e);
         }
     }
 
@@ -114,13 +114,13 @@ public final class Decoding implements ReadableByteChannel {
         }
     }
 
-    /** What lies behind the end that the decoder saw belongs to the object, and to its digest, too. */
+    /** Reads any bytes after the decoder's end, because the stored digest includes them. */
     private void drain() throws IOException {
         if (object.failure().isPresent()) {
             throw object.failure().get();
         }
         while (object.size() <= manifest.object().size() && object.read(buffer, 0, buffer.length) >= 0) {
-            // read() counts
+            // read() updates size and digest
         }
     }
 
@@ -143,7 +143,7 @@ public final class Decoding implements ReadableByteChannel {
                 manifest.object().key() + " is not the object that its manifest describes: " + why);
     }
 
-    /** A failure of the store is its own; any other is about the bytes. */
+    /** Returns the store's error if there was one. Any other error means that the object is damaged. */
     private static IOException meaning(IOException e, ObjectBytes object, Manifest manifest) {
         if (object.failure().isPresent()) {
             return object.failure().get();

@@ -14,8 +14,8 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * The snapshot in an object that is encrypted and not compressed, read from any position. Of the object only the segments of 1 MiB are read that hold
- * the bytes; each is proved by itself, and {@link Decoding} proves the whole. Safe for several threads.
+ * Random access to an encrypted, uncompressed snapshot. Reads and authenticates only the 1 MiB segments that are
+ * needed; {@link Decoding} verifies the whole object. Thread-safe.
  */
 public final class DecryptedSource implements PositionalSource {
     private final Manifest manifest;
@@ -31,8 +31,8 @@ public final class DecryptedSource implements PositionalSource {
     /**
      * Opens an object.
      *
-     * @param object as it is stored; closed with what this returns, and when this fails
-     * @param key of {@link KeyCheck#dataKey}
+     * @param object the stored object; closed with the result, or on failure
+     * @param key from {@link KeyCheck#dataKey}
      */
     public static DecryptedSource open(PositionalSource object, Manifest manifest, DataKey key) throws IOException {
         String associated = manifest.encoding()
@@ -47,7 +47,7 @@ public final class DecryptedSource implements PositionalSource {
             return new DecryptedSource(manifest, stored, plain);
         } catch (GeneralSecurityException e) {
             object.close();
-            throw new IllegalStateException(StoredEncoding.SCHEME + " does not work on this Java", e);
+            throw new IllegalStateException(StoredEncoding.SCHEME + " is not available in this JVM", e);
         } catch (IOException e) {
             object.close();
             throw meaning(e, stored, manifest);
@@ -73,7 +73,7 @@ public final class DecryptedSource implements PositionalSource {
         return Arrays.copyOf(bytes.array(), bytes.position());
     }
 
-    /** Tink tells a store that failed from a wrong key no better than {@code GZIPInputStream} tells it from the end. */
+    /** Returns the store's error if there was one, because Tink reports it like a wrong key. */
     private static IOException meaning(IOException e, StoredChannel object, Manifest manifest) {
         return object.failure.orElseGet(() -> new EncodingException(
                 Reason.OBJECT_DAMAGED,
@@ -87,7 +87,7 @@ public final class DecryptedSource implements PositionalSource {
         object.close();
     }
 
-    /** The object as Tink wants to read it. Remembers a failure of the store. */
+    /** Adapts the object for Tink and records a store failure. */
     private static final class StoredChannel implements SeekableByteChannel {
         private final PositionalSource source;
         private Optional<IOException> failure = Optional.empty();

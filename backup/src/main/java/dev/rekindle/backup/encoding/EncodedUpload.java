@@ -11,8 +11,8 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The way of a snapshot into an upload: compressed, encrypted and digested, as far as was asked for. Neither completes nor aborts the upload.
- * Belongs to one thread at a time.
+ * Compresses, encrypts and digests a snapshot into an upload, as configured. The caller completes or aborts the upload.
+ * Not thread-safe.
  */
 public final class EncodedUpload implements AutoCloseable {
     private static final int MOST_THREADS = 4;
@@ -25,19 +25,17 @@ public final class EncodedUpload implements AutoCloseable {
     private final Optional<GzipMembers> compressed;
 
     /**
-     * The object as it is stored.
+     * The size, digest and encoding of the stored object.
      *
-     * @param size of it, in bytes
-     * @param sha256 of it
-     * @param encoding how it differs from the snapshot; empty where it does not
+     * @param encoding empty for a plain snapshot
      */
     public record Form(long size, String sha256, Optional<StoredEncoding> encoding) {}
 
     /**
-     * Begins an object, with a fresh data key where it is to be encrypted.
+     * Starts an object, with a new data key if it is encrypted.
      *
-     * @param clusterId of the cluster, hex: with time and name of the object this is what the cipher text is bound to
-     * @param started when the backup began
+     * @param clusterId in hex; the ciphertext is bound to it, the start time and the object name
+     * @param started the start time of the backup
      */
     public EncodedUpload(Upload upload, ObjectEncoding encoding, String clusterId, Instant started) throws IOException {
         this.encoding = encoding;
@@ -66,7 +64,7 @@ public final class EncodedUpload implements AutoCloseable {
         try {
             return new SegmentPieces(key.streamingAead().newEncryptingChannel(below, meaning.bytes()));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("AES256_GCM_HKDF_1MB does not work on this Java", e);
+            throw new IllegalStateException("AES256_GCM_HKDF_1MB is not available in this JVM", e);
         }
     }
 
@@ -74,7 +72,7 @@ public final class EncodedUpload implements AutoCloseable {
         return Math.clamp(Runtime.getRuntime().availableProcessors(), 1, MOST_THREADS);
     }
 
-    /** Takes all remaining bytes of the buffer. */
+    /** Consumes all remaining bytes of the buffer. */
     public void write(ByteBuffer plain) throws IOException {
         if (encoding.isPlain()) {
             upload.write(plain);
@@ -86,17 +84,12 @@ public final class EncodedUpload implements AutoCloseable {
         }
     }
 
-    /** The snapshot's own bytes as a local file, where the store has one and nothing was done to them. */
+    /** Returns the snapshot as a local file, if the store has one and it is not encoded. */
     public Optional<Path> staged() {
         return encoding.isPlain() ? upload.staged() : Optional.empty();
     }
 
-    /**
-     * Writes what is still missing of the object, which may then be completed.
-     *
-     * @param size of the snapshot that was written
-     * @param sha256 of it
-     */
+    /** Flushes the encoders so that the upload can be completed. The arguments describe the plain snapshot. */
     public Form finish(long size, String sha256) throws IOException {
         if (encoding.isPlain()) {
             return new Form(size, sha256, Optional.empty());
@@ -111,7 +104,7 @@ public final class EncodedUpload implements AutoCloseable {
         return new Form(stored.size(), stored.sha256(), Optional.of(described));
     }
 
-    /** Lets go of threads; the upload stays as it is. */
+    /** Stops the compression threads and leaves the upload open. */
     @Override
     public void close() {
         compressed.ifPresent(GzipMembers::abandon);

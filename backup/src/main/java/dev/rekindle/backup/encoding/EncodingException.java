@@ -2,23 +2,23 @@ package dev.rekindle.backup.encoding;
 
 import java.io.IOException;
 
-/** An encoded object or its key that cannot be used. The message is for people and holds no key. */
+/** An encoded object or its key cannot be used. The message is for users and contains no key. */
 public final class EncodingException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    /** Why, as a caller must tell it apart. The names are stable. */
+    /** The category of a failure. The names are stable. */
     public enum Reason {
         /** The object is encrypted, and no private key was given. */
         KEY_MISSING,
-        /** The given keys are those of others than the object's recipients. */
+        /** None of the given keys belongs to a recipient of the object. */
         NOT_A_RECIPIENT,
-        /** The data key does not unwrap: it is damaged, or bound to something else. */
+        /** The data key cannot be unwrapped: it is damaged or belongs to another object. */
         KEY_DAMAGED,
-        /** A key file is not what was expected. */
+        /** A key file is missing or invalid. */
         BAD_KEY_FILE,
-        /** What the object is bound to is not what its manifest says. */
+        /** The associated data does not match the manifest. */
         MEANING_DIFFERS,
-        /** The object's bytes are not those that were stored, or cannot be decoded. */
+        /** The object is corrupt or cannot be decoded. */
         OBJECT_DAMAGED
     }
 
@@ -34,7 +34,7 @@ public final class EncodingException extends IOException {
         this.reason = reason;
     }
 
-    /** Why. */
+    /** Returns the category of the failure. */
     public Reason reason() {
         return reason;
     }

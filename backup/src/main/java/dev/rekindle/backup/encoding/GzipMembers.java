@@ -16,10 +16,10 @@ import java.util.zip.Deflater;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compresses to gzip members of a mebibyte each, several at once, and writes them in order. Any gunzip reads the result as one file. The number
- * of members under way is fixed, so memory is, and a slow channel below holds up the writer. Belongs to one thread.
+ * Compresses 1 MiB gzip members in parallel and writes them in order. Any gunzip reads the result as one file. A fixed
+ * number of buffers bounds memory, so a slow target blocks the writer. Not thread-safe.
  *
- * <p>{@link #close()} writes what is missing and closes the channel below; {@link #abandon()} only lets the threads go.
+ * <p>{@link #close()} flushes and closes the target; {@link #abandon()} only stops the threads.
  */
 final class GzipMembers implements WritableByteChannel {
     static final int MEMBER_BYTES = 1 << 20;
@@ -127,13 +127,13 @@ final class GzipMembers implements WritableByteChannel {
         below.close();
     }
 
-    /** Ends the threads, which are done within the time that one member takes. */
+    /** Stops the threads. Each finishes at most its current member. */
     void abandon() {
         open = false;
         workers.shutdownNow();
     }
 
-    /** A piece of the content and what becomes of it; handed to one thread at a time. */
+    /** The input and output buffers of one gzip member, used by one thread at a time. */
     private static final class Member {
         private final ByteBuffer content = ByteBuffer.allocate(MEMBER_BYTES);
         private final ByteBuffer compressed =

@@ -9,16 +9,16 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Proves, from a manifest alone, that an object can be decrypted, before anything is touched: the key fits one of the recipients, unwraps, and
- * is bound to what the manifest says.
+ * Checks from the manifest alone that an object can be decrypted: a key belongs to a recipient, and it unwraps the data
+ * key with the manifest's associated data.
  */
 public final class KeyCheck {
     private KeyCheck() {}
 
     /**
-     * The data key of the manifest's object; empty where that is not encrypted.
+     * Returns the data key, or empty if the object is not encrypted.
      *
-     * @param keys one after the other until one is a recipient
+     * @param keys tried in order until one belongs to a recipient
      */
     public static Optional<DataKey> dataKey(Manifest manifest, List<PrivateKeys> keys) throws EncodingException {
         Optional<StoredEncoding.Encryption> encryption = manifest.encoding().flatMap(StoredEncoding::encryption);
@@ -37,7 +37,7 @@ public final class KeyCheck {
             throw new EncodingException(
                     Reason.KEY_MISSING,
                     object + " is encrypted for the keys " + String.join(", ", recipients)
-                            + "; give the private key of one of them");
+                            + "; specify the private key of one of them");
         }
         Meaning meaning = meaning(manifest, encryption);
         for (PrivateKeys candidate : keys) {
@@ -50,9 +50,9 @@ public final class KeyCheck {
         throw new EncodingException(
                 Reason.NOT_A_RECIPIENT,
                 object + " is encrypted for the keys " + String.join(", ", recipients)
-                        + ", and none of those is among the given ones "
+                        + ", but the given keys are "
                         + keys.stream().flatMap(key -> key.ids().stream()).collect(Collectors.joining(", "))
-                        + "; give the private key of one of them, if need be the escrow");
+                        + "; specify the private key of a recipient, such as the escrow key");
     }
 
     private static Meaning meaning(Manifest manifest, StoredEncoding.Encryption encryption) throws EncodingException {
@@ -60,8 +60,8 @@ public final class KeyCheck {
         if (!meaning.text().equals(encryption.associatedData())) {
             throw new EncodingException(
                     Reason.MEANING_DIFFERS,
-                    manifest.object().key() + ": the manifest is not the one that was written for this object: it was "
-                            + "encrypted as \"" + encryption.associatedData() + "\", and the manifest says \""
+                    manifest.object().key() + ": the manifest does not belong to this object: it was "
+                            + "encrypted as \"" + encryption.associatedData() + "\", but the manifest has \""
                             + meaning.text()
                             + "\"");
         }

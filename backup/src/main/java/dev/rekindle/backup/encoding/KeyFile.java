@@ -13,7 +13,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** What files of public and private keys have in common. No message repeats what is in one. */
+/** Helpers for public and private key files. No message quotes their content. */
 final class KeyFile {
     /** How Tink marks a private key in its JSON (KeyMaterialType of tink.proto). */
     static final String PRIVATE = "ASYMMETRIC_PRIVATE";
@@ -43,7 +43,7 @@ final class KeyFile {
                     .digest(key.getPublicKeyBytes().toByteArray());
             return HexFormat.of().formatHex(digest, 0, ID_BYTES);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 
@@ -51,7 +51,7 @@ final class KeyFile {
         return new EncodingException(
                 Reason.BAD_KEY_FILE,
                 name + " is not a " + kind
-                        + " key of a recipient; name one as rekindle key generate makes them (a Tink JSON keyset; "
+                        + " key of a recipient; use one from rekindle key generate (a Tink JSON keyset; "
                         + "PEM keys are for signatures)");
     }
 }

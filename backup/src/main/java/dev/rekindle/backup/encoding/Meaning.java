@@ -5,14 +5,13 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 
 /**
- * What an encrypted object is bound to: which backup of which cluster it is. Cipher text and wrapped keys open only together with it, so an
- * object cannot take the place of another one.
+ * The AEAD associated data of an encrypted backup. Ciphertext and wrapped keys decrypt only with it, so one object
+ * cannot be substituted for another.
  *
- * <p>Of the object's key only the name counts, not the prefix before it: a mirror of a bucket under another prefix stays readable, and cluster,
- * time and name already tell any two backups apart.
+ * <p>The key's prefix is excluded so that a mirror under another prefix stays readable. Cluster, time and name already
+ * identify a backup.
  *
- * @param clusterId etcd's, hex
- * @param started when the backup began
+ * @param clusterId the etcd cluster ID in hex
  * @param name the last segment of the object's key
  */
 record Meaning(String clusterId, Instant started, String name) {
@@ -24,8 +23,8 @@ record Meaning(String clusterId, Instant started, String name) {
     }
 
     /**
-     * {@code rekindle/2 cluster=cafe started=2026-11-21T10:15:00.250Z name=daily-20261121T101500Z.db.enc}: the manifest's format, then values
-     * without spaces, and last the only one that may hold any. One text for one meaning.
+     * Returns {@code rekindle/2 cluster=cafe started=2026-11-21T10:15:00.250Z name=daily-20261121T101500Z.db.enc}. Only
+     * the last value can contain spaces, so the format is unambiguous.
      */
     String text() {
         return "rekindle/" + Manifest.ENCODED_FORMAT + " cluster=" + clusterId + " started=" + started + " name="

@@ -7,8 +7,8 @@ import java.nio.channels.ReadableByteChannel;
 import java.util.Optional;
 
 /**
- * An object as it comes from its store, counted and digested. Remembers a failure of the store: whoever decodes the bytes may take it for the
- * end ({@code GZIPInputStream} does, between two members).
+ * Counts and digests the bytes of a stored object. Records a store failure, because a decoder may treat it as the end
+ * of the stream ({@code GZIPInputStream} does between members).
  */
 final class ObjectBytes extends InputStream {
     private final ReadableByteChannel channel;
@@ -46,7 +46,6 @@ final class ObjectBytes extends InputStream {
         }
     }
 
-    /** What the store failed with, if it did. */
     Optional<IOException> failure() {
         return failure;
     }

@@ -16,7 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The private keys of one recipient: a Tink JSON keyset with one HPKE key, or several after a rotation. Prints as the ids of its keys only.
+ * The private keys of one recipient: a Tink JSON keyset with one HPKE key, or several after a rotation. {@code
+ * toString} shows only the IDs.
  */
 public final class PrivateKeys {
     private final KeysetHandle handle;
@@ -27,7 +28,7 @@ public final class PrivateKeys {
         this.ids = List.copyOf(ids);
     }
 
-    /** A fresh key: X25519 with HKDF-SHA-256 and AES-256-GCM (RFC 9180). */
+    /** Generates a key: X25519 with HKDF-SHA-256 and AES-256-GCM (RFC 9180). */
     public static PrivateKeys generate() {
         try {
             var parameters = HpkeParameters.builder()
@@ -36,9 +37,9 @@ public final class PrivateKeys {
                     .setAeadId(HpkeParameters.AeadId.AES_256_GCM)
                     .setVariant(HpkeParameters.Variant.TINK)
                     .build();
-            return of(KeysetHandle.generateNew(parameters, HybridConfig2026.get()), "the fresh key");
+            return of(KeysetHandle.generateNew(parameters, HybridConfig2026.get()), "the generated key");
         } catch (GeneralSecurityException | EncodingException e) {
-            throw new IllegalStateException("HPKE does not work on this Java", e);
+            throw new IllegalStateException("HPKE is not available in this JVM", e);
         }
     }
 
@@ -47,7 +48,7 @@ public final class PrivateKeys {
         return parse(KeyFile.read(file), file.toString());
     }
 
-    /** Parses private keys; {@code name} says where they are from, for the message. */
+    /** Parses private keys. {@code name} identifies their source in error messages. */
     public static PrivateKeys parse(String json, String name) throws EncodingException {
         try {
             return of(
@@ -73,21 +74,21 @@ public final class PrivateKeys {
         return new PrivateKeys(handle, ids);
     }
 
-    /** Which recipients these are: {@link RecipientKey#id()} of each key. */
+    /** Returns the {@link RecipientKey#id()} of each key. */
     public List<String> ids() {
         return ids;
     }
 
-    /** The public key to give to backups: of the primary key. */
+    /** Returns the public key of the primary key. */
     public RecipientKey publicKey() {
         try {
             return RecipientKey.of(handle.getPublicKeysetHandle(), "the public key");
         } catch (GeneralSecurityException | EncodingException e) {
-            throw new IllegalStateException("a private key has no public one", e);
+            throw new IllegalStateException("cannot derive the public key", e);
         }
     }
 
-    /** The file that {@link #parse} reads. A secret: whoever has it reads every backup made for it. */
+    /** Serializes for {@link #parse}. The result is a secret that decrypts all of this recipient's backups. */
     public String json() {
         try {
             return TinkJsonProtoKeysetFormat.serializeKeyset(
@@ -104,8 +105,9 @@ public final class PrivateKeys {
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             throw new EncodingException(
                     Reason.KEY_DAMAGED,
-                    "the data key that was wrapped for " + ids + " does not unwrap: the manifest is damaged, or the "
-                            + "wrapped key is that of another object",
+                    "the data key that was wrapped for " + ids
+                            + " cannot be unwrapped: the manifest is damaged, or the "
+                            + "wrapped key belongs to another object",
                     e);
         }
     }

@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 
-/** The public key of one recipient, for whom data keys are wrapped: a Tink JSON keyset with one enabled HPKE key, or whose primary key is one. */
+/** A recipient's public key, which wraps data keys: a Tink JSON keyset whose primary key is an HPKE key. */
 public final class RecipientKey {
     private final KeysetHandle handle;
     private final String id;
@@ -25,13 +25,13 @@ public final class RecipientKey {
         return parse(KeyFile.read(file), file.toString());
     }
 
-    /** Parses a public key; {@code name} says where it is from, for the message. */
+    /** Parses a public key. {@code name} identifies its source in error messages. */
     public static RecipientKey parse(String json, String name) throws EncodingException {
         if (json.contains(KeyFile.PRIVATE)) {
             throw new EncodingException(
                     Reason.BAD_KEY_FILE,
-                    name + " holds a private key, which a backup does not need and must not have; give the public "
-                            + "key that was made with it");
+                    name + " contains a private key, which a backup must not have; specify the matching public "
+                            + "key");
         }
         try {
             return of(TinkJsonProtoKeysetFormat.parseKeysetWithoutSecret(json, HybridConfig2026.get()), name);
@@ -48,7 +48,7 @@ public final class RecipientKey {
         throw KeyFile.notAKey(name, "public");
     }
 
-    /** 32 hex digits that name the key: the start of the SHA-256 of the public key itself. */
+    /** Returns the first 32 hex digits of the public key's SHA-256. */
     public String id() {
         return id;
     }
@@ -58,11 +58,11 @@ public final class RecipientKey {
             return handle.getPrimitive(HybridConfig2026.get(), HybridEncrypt.class)
                     .encrypt(key.bytes(), meaning.bytes());
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("HPKE does not work on this Java", e);
+            throw new IllegalStateException("HPKE is not available in this JVM", e);
         }
     }
 
-    /** The file that {@link #parse} reads. Not a secret. */
+    /** Serializes for {@link #parse}. The result is not secret. */
     public String json() {
         try {
             return TinkJsonProtoKeysetFormat.serializeKeysetWithoutSecret(handle, HybridConfig2026.get());

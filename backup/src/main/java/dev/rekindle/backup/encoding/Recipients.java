@@ -4,28 +4,31 @@ import dev.rekindle.backup.manifest.StoredEncoding;
 import java.util.Base64;
 import java.util.List;
 
-/** Who can decrypt an object: at least two, since a lost key is a lost backup. Usually an operator, and an escrow kept offline. */
+/**
+ * The recipients who can decrypt an object, usually an operator and an offline escrow. Two are required so that one
+ * lost key does not lose the backups.
+ */
 public record Recipients(List<RecipientKey> keys) {
 
-    /** The fewest. */
+    /** The minimum number of recipients. */
     public static final int FEWEST = 2;
 
-    /** Refuses fewer than {@value #FEWEST} different keys. */
+    /** Rejects duplicates and fewer than {@value #FEWEST} keys. */
     public Recipients {
         keys = List.copyOf(keys);
         long different = keys.stream().map(RecipientKey::id).distinct().count();
         if (different < keys.size()) {
             throw new IllegalArgumentException(
-                    "the same public key is named twice; a second copy of one key is no second recipient");
+                    "the same public key is given twice; each recipient needs a different key");
         }
         if (different < FEWEST) {
-            throw new IllegalArgumentException("a backup is encrypted for at least " + FEWEST
+            throw new IllegalArgumentException("encryption needs at least " + FEWEST
                     + " recipients, one of them usually an escrow kept offline; " + different
-                    + " was given. With one key alone, losing it loses every backup");
+                    + " was given. Losing the only key would lose every backup");
         }
     }
 
-    /** The data key wrapped for each of them, bound to the meaning. */
+    /** Wraps the data key for each recipient, bound to the associated data. */
     List<StoredEncoding.Recipient> wrap(DataKey key, Meaning meaning) {
         return keys.stream()
                 .map(recipient -> new StoredEncoding.Recipient(

@@ -5,9 +5,9 @@ import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
 
 /**
- * Hands Tink's encrypting channel its plain bytes in pieces that end one byte behind a segment, from outside the heap. What comes out is the
- * same for any pieces, but these it encrypts from where they are, and then the JDK works in small steps that are soon compiled to the
- * processor's AES; between two arrays it does a whole segment in one call, which stays interpreted for gigabytes.
+ * Feeds Tink's encrypting channel from a direct buffer, in pieces that end one byte past a segment. The output is the
+ * same, but faster: Tink encrypts these without copying, and the JDK then works in small steps that are soon compiled
+ * to AES instructions. With heap arrays it processes a segment per call, which stays interpreted for gigabytes.
  */
 final class SegmentPieces implements WritableByteChannel {
     private static final int SEGMENT_BYTES = 1 << 20;

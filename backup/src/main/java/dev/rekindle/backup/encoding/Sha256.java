@@ -5,21 +5,21 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** Length and SHA-256 of what passed. */
+/** Computes the length and SHA-256 of a stream. */
 public final class Sha256 {
     private final MessageDigest digest;
     private long size;
 
-    /** Of nothing yet. */
+    /** Creates an empty digest. */
     public Sha256() {
         try {
             digest = MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 
-    /** Takes the next bytes. */
+    /** Consumes the remaining bytes of the buffer. */
     public void update(ByteBuffer bytes) {
         size += bytes.remaining();
         digest.update(bytes);
@@ -29,7 +29,7 @@ public final class Sha256 {
         return size;
     }
 
-    /** Of everything; to be asked once. */
+    /** Returns the digest in hex. Call it only once. */
     public String hex() {
         return HexFormat.of().formatHex(digest.digest());
     }

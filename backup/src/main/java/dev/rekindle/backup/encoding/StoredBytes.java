@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
 
-/** The last step before the store: counts and digests what it is given. Leaves the upload open. */
+/** Counts and digests the bytes written to an upload. Closing it leaves the upload open. */
 final class StoredBytes implements WritableByteChannel {
     private final Upload upload;
     private final Sha256 digest = new Sha256();

@@ -6,16 +6,16 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What a restore's ticket says about an object's encoding, by file name: see the ticket of {@code restore-localize}. */
+/** The encoding entries of a {@code restore-localize} ticket, by file name. */
 public final class TicketValues {
     private static final String AES = "aes256-gcm-hkdf-1mb";
 
     private TicketValues() {}
 
     /**
-     * Size and digest of the snapshot, and what it takes to decode the object. Holds the data key: a secret.
+     * Returns size, digest and decoding parameters. The result is a secret, because it contains the data key.
      *
-     * @param key of {@link KeyCheck#dataKey}
+     * @param key from {@link KeyCheck#dataKey}
      */
     public static SortedMap<String, String> of(Manifest manifest, Optional<DataKey> key) throws EncodingException {
         SortedMap<String, String> values = new TreeMap<>();

@@ -1,10 +1,10 @@
 /**
- * Optional client-side compression and encryption of stored objects. Compressed as gzip members, so that any {@code gunzip} reads them;
- * encrypted by Tink with a fresh data key for each object, which is wrapped for at least two recipients and bound, like the cipher text, to what
- * the object means.
+ * Optional client-side compression and encryption. Compression is multi-member gzip, which any {@code gunzip} reads.
+ * Encryption uses Tink with a new data key per object. That key is wrapped for at least two recipients and, like the
+ * ciphertext, bound to the backup's identity.
  *
- * <p>What this protects is secrecy, and each object's integrity against whoever has no public key. It does not say who wrote an object: a
- * public key is public. That is what a signature is for.
+ * <p>Encryption provides confidentiality, and integrity against attackers without the public key. Only a signature
+ * authenticates the writer.
  */
 @NullMarked
 package dev.rekindle.backup.encoding;

@@ -18,16 +18,16 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Makes calls on one channel: deadline, token, one new login when the token is no longer known, errors explained. */
+/** Sends gRPC calls with a deadline and an auth token, renews an expired token once, and translates errors. */
 final class Calls {
-    /** Where etcd looks for the token: {@code rpctypes.TokenFieldNameGRPC}. */
+    /** etcd's {@code rpctypes.TokenFieldNameGRPC}. */
     private static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
 
     private final Endpoint endpoint;
     private final Channel channel;
     private final ConnectionOptions options;
 
-    /** Absent until the first login, and where etcd's authentication is off. */
+    /** Empty before the first login, or if authentication is disabled. */
     private final AtomicReference<Optional<String>> token = new AtomicReference<>(Optional.empty());
 
     Calls(Endpoint endpoint, Channel channel, ConnectionOptions options) {
@@ -40,7 +40,7 @@ final class Calls {
         return endpoint;
     }
 
-    /** A unary call with the deadline of the connection; {@code action} begins the message when it fails. */
+    /** Sends a unary call with the default timeout. {@code action} starts the error message. */
     <Q, A> A unary(String action, MethodDescriptor<Q, A> method, Q request) throws EtcdException {
         return unary(action, method, request, options.callTimeout());
     }
@@ -61,7 +61,7 @@ final class Calls {
         }
     }
 
-    /** A call that has not been started, with the token of the login. */
+    /** Creates an authenticated call without starting it. */
     <Q, A> ClientCall<Q, A> start(MethodDescriptor<Q, A> method, Duration deadline) throws EtcdException {
         return authenticated().newCall(method, callOptions(deadline));
     }
@@ -76,7 +76,7 @@ final class Calls {
                 : explained;
     }
 
-    /** Whether the failure is a token that etcd no longer knows, and there is a login to renew it with. */
+    /** Returns whether the token has expired and can be renewed. */
     boolean canLogInAgain(Throwable failure) {
         return token.get().isPresent() && EtcdErrors.isExpiredToken(failure);
     }
@@ -102,7 +102,7 @@ final class Calls {
         return ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(headers));
     }
 
-    /** Empty where authentication is off: etcd's own client goes on without a token then, and so does this one. */
+    /** Returns a token, or empty if authentication is disabled. Like etcd's client, calls then continue without one. */
     private Optional<String> logIn(Login login) throws EtcdException {
         AuthenticateRequest request = AuthenticateRequest.newBuilder()
                 .setName(login.user())

@@ -12,13 +12,11 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Who a client is: a private key, and the chain of certificates for it, leaf first. Both may come from one file.
- */
+/** A client's private key and certificate chain, leaf first. Both may come from one file. */
 record ClientIdentity(PrivateKey key, List<X509Certificate> chain) {
     private static final byte[] SIGNED = {1};
 
-    /** Reads both, and fails with the names of the files where they do not belong together. */
+    /** Reads both files and fails if the key matches no certificate. */
     static ClientIdentity read(Path certificateFile, Path keyFile) throws IOException, GeneralSecurityException {
         List<X509Certificate> all = Tls.certificates(certificateFile, "the client certificate (--cert)");
         PrivateKey key = PrivateKeyPem.read(keyFile);
@@ -27,12 +25,14 @@ record ClientIdentity(PrivateKey key, List<X509Certificate> chain) {
                 return new ClientIdentity(key, chain(one, all));
             }
         }
-        throw new CertificateException("the private key in " + keyFile + " is not that of the certificate in "
+        throw new CertificateException("the private key in " + keyFile + " does not match the certificate in "
                 + certificateFile + " (" + Tls.name(all.getFirst().getSubjectX500Principal())
-                + "); name the two that were made together (--cert and --key)");
+                + "); specify a matching pair (--cert and --key)");
     }
 
-    /** From the leaf upwards; Java refuses a chain with anything else in it, such as the rest of a bundle. */
+    /**
+     * Builds the chain from the leaf. Java rejects a chain with unrelated certificates, such as the rest of a bundle.
+     */
     private static List<X509Certificate> chain(X509Certificate leaf, List<X509Certificate> all) {
         List<X509Certificate> chain = new ArrayList<>(List.of(leaf));
         for (X509Certificate one : all) {
@@ -62,11 +62,11 @@ record ClientIdentity(PrivateKey key, List<X509Certificate> chain) {
             signature.update(SIGNED);
             return signature.verify(signed);
         } catch (InvalidKeyException | SignatureException _) {
-            return false; // of another curve or length
+            return false; // different curve or key length
         }
     }
 
-    /** Never the key. */
+    /** Omits the key. */
     @Override
     public String toString() {
         return "ClientIdentity[" + chain.getFirst().getSubjectX500Principal() + "]";

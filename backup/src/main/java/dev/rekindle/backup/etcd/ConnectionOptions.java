@@ -6,14 +6,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How to reach etcd.
+ * Options for connecting to etcd.
  *
  * @param tls used for {@code https} endpoints
- * @param login empty where etcd's authentication is off, or the client certificate's name is the user
- * @param connectTimeout until a TCP connection stands
- * @param callTimeout deadline of every call but the snapshot stream and HashKV, which have their own
- * @param flowControlWindow HTTP/2 window of a stream in bytes: what the server may send ahead of the reader
- * @param guard what protects a client that connects for others
+ * @param login empty if authentication is disabled or uses the client certificate
+ * @param connectTimeout the TCP connect timeout
+ * @param callTimeout applies to all calls except the snapshot stream and HashKV
+ * @param flowControlWindow the HTTP/2 stream window in bytes
  */
 public record ConnectionOptions(
         TlsFiles tls,
@@ -24,8 +23,8 @@ public record ConnectionOptions(
         Guard guard) {
 
     /**
-     * No login, the JDK's trusted certificates, 5 s to connect, so that a lost node holds up nobody, 30 s for a call, a window of 1 MiB. The first call waits for
-     * a program that has just begun as well: seconds, on a busy machine.
+     * No login, the JDK's CAs and a 1 MiB window. Connecting gets 5 s, so that a lost node causes little delay. A call
+     * gets 30 s, because the first one includes JVM warm-up.
      */
     public static final ConnectionOptions DEFAULTS = new ConnectionOptions(
             TlsFiles.SYSTEM, Optional.empty(), Duration.ofSeconds(5), Duration.ofSeconds(30), 1 << 20, Guard.NONE);
@@ -35,25 +34,25 @@ public record ConnectionOptions(
             throw new IllegalArgumentException("timeouts must be positive");
         }
         if (flowControlWindow < 64 << 10) {
-            throw new IllegalArgumentException("a flow control window has 64 KiB or more");
+            throw new IllegalArgumentException("the flow control window must be at least 64 KiB");
         }
     }
 
-    /** Options without a guard. */
+    /** Creates options without a guard. */
     public ConnectionOptions(
             TlsFiles tls, Optional<Login> login, Duration connectTimeout, Duration callTimeout, int flowControlWindow) {
         this(tls, login, connectTimeout, callTimeout, flowControlWindow, Guard.NONE);
     }
 
     /**
-     * Limits for an etcd that somebody else names or runs.
+     * Limits for an untrusted etcd endpoint.
      *
-     * @param addresses checked at each connect, after name resolution
-     * @param serverNames the name in the certificate of each endpoint that is dialled by its address
-     * @param maxMessageBytes of one answer; etcd sets no limit on those of a range
+     * @param addresses checked on each connect, after name resolution
+     * @param serverNames the TLS server name for each endpoint that is an IP address
+     * @param maxMessageBytes the maximum response size; etcd does not limit range responses
      */
     public record Guard(Optional<AddressPolicy> addresses, Map<Endpoint, String> serverNames, int maxMessageBytes) {
-        /** For a person's own etcd. */
+        /** For a trusted etcd. */
         public static final Guard NONE = new Guard(Optional.empty(), Map.of(), 64 << 20);
 
         public Guard {
@@ -71,12 +70,12 @@ public record ConnectionOptions(
         return new ConnectionOptions(files, login, connectTimeout, callTimeout, flowControlWindow, guard);
     }
 
-    /** The same with this login. */
+    /** Returns a copy with this login. */
     public ConnectionOptions withLogin(Login user) {
         return new ConnectionOptions(tls, Optional.of(user), connectTimeout, callTimeout, flowControlWindow, guard);
     }
 
-    /** The same with these timeouts. */
+    /** Returns a copy with these timeouts. */
     public ConnectionOptions withTimeouts(Duration connect, Duration call) {
         return new ConnectionOptions(tls, login, connect, call, flowControlWindow, guard);
     }

@@ -8,21 +8,22 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A client URL of one etcd member: {@code https://10.0.0.1:2379}. Never carries user or password.
+ * A client URL of an etcd member, without credentials: {@code https://10.0.0.1:2379}.
  *
- * @param host as a resolver takes it, which is more than {@link URI} does: {@code etcd_1}, {@code etcd.example.}, {@code [fe80::1%eth0]}
+ * @param host any name that a resolver accepts, even if {@link URI} does not: {@code etcd_1}, {@code etcd.example.},
+ *     {@code [fe80::1%eth0]}
  */
 public record Endpoint(Scheme scheme, String host, int port) {
     private static final int DEFAULT_PORT = 2379;
     private static final Pattern URL = Pattern.compile(
             "(?:([A-Za-z]+)://)?(\\[[0-9A-Fa-f:.]+(?:%[A-Za-z0-9._~-]+)?]|[A-Za-z0-9._-]+)(?::([0-9]{1,5}))?/?");
 
-    /** What a zone begins with inside a URL (RFC 6874). */
+    /** The IPv6 zone separator in a URL (RFC 6874). */
     private static final String ZONE_IN_URL = "%25";
 
-    /** How the connection is made. */
+    /** The URL scheme. */
     public enum Scheme {
-        /** In the clear. */
+        /** Plaintext. */
         HTTP,
         /** TLS. */
         HTTPS
@@ -32,7 +33,7 @@ public record Endpoint(Scheme scheme, String host, int port) {
         if (host.isEmpty() || host.chars().anyMatch(c -> c <= ' ' || c == '/' || c == '@')) {
             throw new IllegalArgumentException("'" + host + "' is not a host name or address");
         }
-        // Names are the same in upper and lower case, zones of addresses are not.
+        // Host names are case-insensitive, but IPv6 zones are not.
         host = host.startsWith("[") ? host : host.toLowerCase(Locale.ROOT);
         if (port < 1 || port > 65535) {
             throw new IllegalArgumentException("port " + port + " of " + host + " is not between 1 and 65535");
@@ -40,8 +41,8 @@ public record Endpoint(Scheme scheme, String host, int port) {
     }
 
     /**
-     * Parses {@code https://host:2379}, or {@code host:2379} with the scheme to assume, as etcdctl does. IPv6 addresses stand in
-     * brackets. Throws {@link IllegalArgumentException} that names the text and the form expected.
+     * Parses {@code https://host:2379}, or {@code host:2379} with a default scheme, like etcdctl. IPv6 addresses need
+     * brackets. Throws {@link IllegalArgumentException} for invalid input.
      */
     public static Endpoint parse(String text, Scheme assumed) {
         Matcher parts = URL.matcher(text.strip().replace(ZONE_IN_URL, "%"));
@@ -54,7 +55,7 @@ public record Endpoint(Scheme scheme, String host, int port) {
                 parts.group(3) == null ? DEFAULT_PORT : Integer.parseInt(parts.group(3)));
     }
 
-    /** A URL that a member advertises; empty when it is not one of {@code http} or {@code https}. */
+    /** Parses an advertised URL. Returns empty unless it is {@code http} or {@code https}. */
     public static Optional<Endpoint> ofUrl(String url) {
         try {
             return url.contains("://") ? Optional.of(parse(url, Scheme.HTTP)) : Optional.empty();
@@ -63,7 +64,7 @@ public record Endpoint(Scheme scheme, String host, int port) {
         }
     }
 
-    /** Whether the host is a name that resolvers take and {@link URI}, and with it gRPC, does not. */
+    /** Returns whether {@link URI}, and therefore gRPC, rejects the host name. */
     boolean isForResolversOnly() {
         try {
             return new URI("http://" + host).getHost() == null;
@@ -72,12 +73,11 @@ public record Endpoint(Scheme scheme, String host, int port) {
         }
     }
 
-    /** The host as certificates name it: without the dot that ends an absolute name, and without the zone of an address. */
+    /** Returns the host as it appears in certificates: without a trailing dot or IPv6 zone. */
     String certifiedName() {
         return host.endsWith(".") ? host.substring(0, host.length() - 1) : host.replaceFirst("%[^]]*", "");
     }
 
-    /** The URL, with an IPv6 address in brackets as it was given. */
     @Override
     public String toString() {
         return scheme.name().toLowerCase(Locale.ROOT) + "://" + host.replace("%", ZONE_IN_URL) + ":" + port;

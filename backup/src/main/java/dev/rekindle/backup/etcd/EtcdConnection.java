@@ -11,10 +11,10 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One endpoint of etcd: a single channel to a single address, never balanced to another member. Connects on the first call.
+ * A channel to a single etcd endpoint, without load balancing. Connects on the first call.
  *
- * <p>Safe for use by several threads. Calls block until the answer, their deadline, or an interrupt, and fail with
- * {@link EtcdException}. With a login, the first call authenticates, and a token that etcd has forgotten is renewed once.
+ * <p>Thread-safe. Calls block until a response, the deadline or an interrupt, and fail with {@link EtcdException}. With
+ * a login, the first call authenticates, and an expired token is renewed once.
  */
 public final class EtcdConnection implements AutoCloseable {
 
@@ -74,7 +74,7 @@ public final class EtcdConnection implements AutoCloseable {
         }
     }
 
-    /** A name server knows an absolute name with its last dot, and {@code /etc/hosts} without. */
+    /** DNS resolves a name with a trailing dot, but {@code /etc/hosts} does not. */
     private static boolean resolves(String host) {
         try {
             return InetAddress.getByName(host) != null;
@@ -83,35 +83,35 @@ public final class EtcdConnection implements AutoCloseable {
         }
     }
 
-    /** The address. */
+    /** Returns the endpoint. */
     public Endpoint endpoint() {
         return endpoint;
     }
 
-    /** Keys and values. */
+    /** Returns the KV API. */
     public EtcdKv kv() {
         return new EtcdKv(calls);
     }
 
-    /** Leases. */
+    /** Returns the lease API. */
     public EtcdLeases leases() {
         return new EtcdLeases(calls);
     }
 
-    /** Members, status, hashes, alarms. */
+    /** Returns the API for members, status, hashes and alarms. */
     public EtcdMaintenance maintenance() {
         return new EtcdMaintenance(calls);
     }
 
     /**
-     * Starts to stream a snapshot of this member. The caller reads it to its end and closes it; closing before the end cancels
-     * the call, so that the member drops its read transaction.
+     * Starts a snapshot stream, which the caller closes. Closing early cancels the call and ends the member's read
+     * transaction.
      */
     public SnapshotStream snapshot(StreamLimits limits) throws EtcdException {
         return SnapshotStream.open(calls, limits);
     }
 
-    /** Closes the channel; calls under way fail. */
+    /** Closes the channel. Running calls fail. */
     @Override
     public void close() {
         channel.shutdownNow();

@@ -18,16 +18,16 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 
 /**
- * Turns gRPC statuses into what a person can act on. The texts of etcd are those of
- * {@code api/v3rpc/rpctypes/error.go}; the ones of TLS come from the JDK's provider.
+ * Translates gRPC statuses into actionable messages. It matches the texts of etcd's {@code api/v3rpc/rpctypes/error.go}
+ * and of the JDK's TLS provider.
  */
 final class EtcdErrors {
     private static final int MAX_CAUSES = 20;
-    private static final String NO_TLS = "no TLS is spoken there; use http:// or another port";
+    private static final String NO_TLS = "the server does not use TLS; use http:// or another port";
 
     private EtcdErrors() {}
 
-    /** What etcd's text or the transport's cause means, and what to do about it. */
+    /** The kind of a failure, and a message with cause and next step. */
     private record Explanation(Kind kind, String message) {}
 
     static EtcdException explain(Endpoint endpoint, String action, Throwable failure) {
@@ -39,10 +39,10 @@ final class EtcdErrors {
         return new EtcdException(explanation.kind(), endpoint, action + " failed: " + explanation.message(), failure);
     }
 
-    /** Whether one side may have found the other's certificate to be of a wrong authority. */
+    /** Returns whether a wrong CA on either side may have caused the failure. */
     static boolean isAboutAuthorities(EtcdException explained) {
         String message = String.valueOf(explained.getMessage());
-        return message.contains("client certificate") || message.contains("trusted authority");
+        return message.contains("client certificate") || message.contains("trusted CA");
     }
 
     static boolean isExpiredToken(Throwable failure) {
@@ -59,7 +59,7 @@ final class EtcdErrors {
 
     private static Optional<Explanation> byEtcdText(Status status) {
         String text = text(status);
-        // 3.4 and 3.5 send the errors of a snapshot as they are inside the server, without the prefix of the API.
+        // etcd 3.4 and 3.5 send internal snapshot errors without the API's prefix.
         if (!text.startsWith("etcdserver:") && !text.startsWith("auth:")) {
             return Optional.empty();
         }
@@ -73,12 +73,12 @@ final class EtcdErrors {
                                 text,
                                 "user name is empty",
                                 Kind.UNAUTHENTICATED,
-                                "authentication is on and no login was given; give the user and password of a user with the role root"),
+                                "authentication is enabled and no login was given; specify a user with the role root and its password"),
                         when(
                                 text,
                                 "invalid auth token",
                                 Kind.UNAUTHENTICATED,
-                                "etcd does not know this login any more; log in again"),
+                                "the auth token is no longer valid; log in again"),
                         when(
                                 text,
                                 "permission denied",
@@ -88,26 +88,26 @@ final class EtcdErrors {
                                 text,
                                 "not supported for learner",
                                 Kind.LEARNER,
-                                "this member is a learner; name a voting member"),
+                                "this member is a learner; specify a voting member"),
                         when(
                                 text,
                                 "no leader",
                                 Kind.NO_LEADER,
-                                "the member knows no leader; the cluster has no quorum or the member is cut off from it"),
+                                "the member has no leader; the cluster has no quorum or the member is partitioned from it"),
                         when(text, "leader changed", Kind.NO_LEADER, "the leader changed during the call; try again"),
                         when(
                                 text,
                                 "request timed out",
                                 Kind.TIMEOUT,
-                                "etcd answered that the request timed out; the cluster may have no quorum"),
-                        when(text, "has been compacted", Kind.COMPACTED, "the revision is compacted away"),
+                                "etcd reported that the request timed out; the cluster may have no quorum"),
+                        when(text, "has been compacted", Kind.COMPACTED, "the revision is compacted"),
                         when(text, "future revision", Kind.FUTURE_REVISION, "the member has not reached this revision"),
                         when(
                                 text,
                                 "database space exceeded",
                                 Kind.NO_SPACE,
-                                "the database quota is used up (alarm NOSPACE); compact, defragment and disarm"),
-                        when(text, "too many requests", Kind.BUSY, "the server sheds load; try again later"),
+                                "the database quota is exceeded (alarm NOSPACE); compact, defragment and disarm"),
+                        when(text, "too many requests", Kind.BUSY, "the server is overloaded; try again later"),
                         when(
                                 text,
                                 "corrupt cluster",
@@ -131,13 +131,12 @@ final class EtcdErrors {
         }
         if (find(failure, CertPathBuilderException.class).isPresent()
                 || find(failure, CertPathValidatorException.class).isPresent()) {
-            return tls(
-                    "the server's certificate is not signed by a trusted authority; give the cluster's CA (--cacert)");
+            return tls("the server's certificate is not signed by a trusted CA; specify the cluster's CA (--cacert)");
         }
         Optional<CertificateException> name = find(failure, CertificateException.class);
         if (name.isPresent()) {
-            return tls("the server's certificate is not for this name: "
-                    + name.get().getMessage() + "; use a name or address it carries");
+            return tls("the server's certificate is not valid for this name: "
+                    + name.get().getMessage() + "; use a name or address from the certificate");
         }
         if (text(status(failure)).contains("closed while performing tls negotiation")) {
             return tls(NO_TLS);
@@ -147,7 +146,7 @@ final class EtcdErrors {
             return Optional.empty();
         }
         String text = String.valueOf(ssl.get().getMessage()).toLowerCase(Locale.ROOT);
-        // A client without a certificate is told handshake_failure in TLS 1.2 (RFC 5246, 7.4.6), certificate_required
+        // A client without a certificate gets handshake_failure in TLS 1.2 (RFC 5246, 7.4.6) and certificate_required
         // in 1.3.
         if (text.contains("handshake_failure")
                 || text.contains("certificate_required")
@@ -155,7 +154,7 @@ final class EtcdErrors {
                 || text.contains("unknown_ca")
                 || text.contains("certificate_unknown")
                 || text.contains("unknown_certificate")) {
-            return tls("the server wants a client certificate that its CA signed; give one (--cert and --key)");
+            return tls("the server requires a client certificate signed by its CA; specify one (--cert and --key)");
         }
         if (text.contains("certificate_expired")) {
             return tls("the server refuses the client certificate because it has expired; renew it");
@@ -163,7 +162,7 @@ final class EtcdErrors {
         if (text.contains("not an ssl/tls record")) {
             return tls(NO_TLS);
         }
-        return tls("no TLS connection: " + ssl.get().getMessage());
+        return tls("TLS failed: " + ssl.get().getMessage());
     }
 
     private static Optional<Explanation> tls(String message) {
@@ -179,22 +178,22 @@ final class EtcdErrors {
         }
         if (find(failure, UnknownHostException.class).isPresent()) {
             return Optional.of(new Explanation(
-                    Kind.UNREACHABLE, "the name " + endpoint.host() + " does not resolve; check it and the DNS"));
+                    Kind.UNREACHABLE, "the name " + endpoint.host() + " does not resolve; check the name and DNS"));
         }
         Optional<ConnectException> refused = find(failure, ConnectException.class);
         if (refused.isPresent()) {
             String text = String.valueOf(refused.get().getMessage()).toLowerCase(Locale.ROOT);
-            String what = text.contains("timed out") ? "no connection in time" : "connection refused";
+            String what = text.contains("timed out") ? "connection timed out" : "connection refused";
             return Optional.of(new Explanation(
-                    Kind.UNREACHABLE, what + "; is etcd up, and is this its client port, reachable from here?"));
+                    Kind.UNREACHABLE, what + "; check that etcd is running and that this is a reachable client port"));
         }
         if (status.getCode() == Status.Code.UNAVAILABLE) {
             String hint = switch (endpoint.scheme()) {
-                case HTTP -> "; if this port speaks TLS, use https://";
-                case HTTPS -> "; the server may refuse the client certificate (--cert, --key), or be going down";
+                case HTTP -> "; if this port uses TLS, use https://";
+                case HTTPS -> "; the server may reject the client certificate (--cert, --key), or be shutting down";
             };
             return Optional.of(
-                    new Explanation(Kind.UNREACHABLE, "the connection broke (" + described(status) + ")" + hint));
+                    new Explanation(Kind.UNREACHABLE, "the connection was lost (" + described(status) + ")" + hint));
         }
         return Optional.empty();
     }
@@ -202,19 +201,19 @@ final class EtcdErrors {
     private static Explanation byCode(Status status) {
         if (text(status).contains("http2 exception")) {
             return new Explanation(
-                    Kind.UNEXPECTED, "what answers there does not speak etcd's protocol; is this etcd's client port?");
+                    Kind.UNEXPECTED, "the server does not use etcd's protocol; check that this is etcd's client port");
         }
         return switch (status.getCode()) {
             case DEADLINE_EXCEEDED ->
                 new Explanation(
-                        Kind.TIMEOUT, "no answer in time; the member may hang, be overloaded or have no quorum");
+                        Kind.TIMEOUT, "the request timed out; the member may be stuck, overloaded or without quorum");
             case CANCELLED -> new Explanation(Kind.CANCELLED, "cancelled");
             case PERMISSION_DENIED -> new Explanation(Kind.DENIED, described(status));
             case UNAUTHENTICATED -> new Explanation(Kind.UNAUTHENTICATED, described(status));
             case RESOURCE_EXHAUSTED -> new Explanation(Kind.BUSY, described(status));
             case UNIMPLEMENTED ->
                 new Explanation(
-                        Kind.UNEXPECTED, "the call is not known there; is this an etcd of version 3.4 or later?");
+                        Kind.UNEXPECTED, "the server does not implement this call; check that it is etcd 3.4 or later");
             case NOT_FOUND -> new Explanation(Kind.NOT_FOUND, described(status));
             case DATA_LOSS -> new Explanation(Kind.CORRUPT, described(status));
             case OK,

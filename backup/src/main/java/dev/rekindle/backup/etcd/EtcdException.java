@@ -3,45 +3,45 @@ package dev.rekindle.backup.etcd;
 import java.io.IOException;
 import java.util.Optional;
 
-/** A call to one etcd endpoint failed; the message is for people and says endpoint, cause and what to do. */
+/** A failed etcd call. The message gives the endpoint, the cause and the next step. */
 public final class EtcdException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    /** Why, as a caller must tell it apart. The names are stable. */
+    /** The category of a failure. The names are stable. */
     public enum Kind {
-        /** Nothing listens there, the name does not resolve, or the connection broke. */
+        /** The connection failed or was lost, or the name does not resolve. */
         UNREACHABLE,
-        /** The deadline passed without an answer. */
+        /** The call timed out. */
         TIMEOUT,
-        /** No TLS connection that both sides trust. */
+        /** The TLS setup or handshake failed. */
         TLS,
-        /** Wrong user or password, or none where etcd wants one. */
+        /** The login is wrong or missing. */
         UNAUTHENTICATED,
         /** The user may not do this; a snapshot needs the role root. */
         DENIED,
-        /** The member knows no leader, so the cluster has no quorum or the member is cut off. */
+        /** The member has no leader: the cluster has no quorum or the member is partitioned. */
         NO_LEADER,
         /** The endpoint is a learner, which does not serve this call. */
         LEARNER,
-        /** The revision asked for is compacted away. */
+        /** The requested revision is compacted. */
         COMPACTED,
-        /** The member has not reached the revision asked for. */
+        /** The member has not reached the requested revision. */
         FUTURE_REVISION,
         /** The NOSPACE alarm is raised: the database quota is used up. */
         NO_SPACE,
-        /** The server is overloaded and sheds calls. */
+        /** The server is overloaded. */
         BUSY,
         /** The CORRUPT alarm is raised. */
         CORRUPT,
-        /** What is named does not exist, e.g. a lease. */
+        /** The requested item, such as a lease, does not exist. */
         NOT_FOUND,
         /** The snapshot stream made no progress. */
         STALLED,
-        /** The snapshot stream ended before the bytes it had announced. */
+        /** The snapshot stream ended before its announced size. */
         TRUNCATED,
         /** The calling thread was interrupted, or the stream was closed. */
         CANCELLED,
-        /** An answer that etcd does not give: something else listens there, or its data is damaged. */
+        /** The response is invalid: the server is not etcd, or its data is damaged. */
         UNEXPECTED
     }
 
@@ -77,54 +77,54 @@ public final class EtcdException extends IOException {
         this.survivor = other.survivor;
     }
 
-    /** Endpoints that were named for one cluster lead to two. */
+    /** Reports endpoints that belong to different clusters. */
     public static EtcdException foreignCluster(Endpoint endpoint, long found, long expected) {
         return new EtcdException(
                 Kind.UNEXPECTED,
                 endpoint,
-                "belongs to cluster " + Long.toHexString(found) + ", the endpoints before it to cluster "
-                        + Long.toHexString(expected) + "; name the endpoints of one cluster");
+                "belongs to cluster " + Long.toHexString(found) + ", but the previous endpoints to cluster "
+                        + Long.toHexString(expected) + "; specify the endpoints of one cluster");
     }
 
     /**
-     * A call needed a quorum, and there is none, but members still answer.
+     * Reports lost quorum when some members still respond.
      *
-     * @param revisions which member is at which revision, as a clause
-     * @param survivor the one with the newest data
+     * @param revisions describes each member's revision
+     * @param survivor the member with the highest revision
      */
     public static EtcdException withoutQuorum(EtcdException failure, String revisions, Endpoint survivor) {
         return new EtcdException(
                 failure,
-                "the cluster has no quorum, so nobody can say which data is the newest: " + revisions,
+                "the cluster has no quorum, so the latest revision cannot be confirmed: " + revisions,
                 survivor);
     }
 
-    /** A password can be checked only by a cluster that has a quorum. */
+    /** Reports that a password login needs quorum. */
     public static EtcdException loginWithoutQuorum(EtcdException failure) {
         return new EtcdException(
                 failure.kind,
                 failure.endpoint,
-                "nobody can log in by password while there is no quorum; use the client certificate of the user root, or stop this member, copy"
+                "password login needs a quorum; use the client certificate of the user root, or stop this member, copy"
                         + " member/snap/db out of its data directory, and restore from that copy",
                 failure);
     }
 
-    /** The member whose data can still be saved; empty where it is not a quorum that is missing. */
+    /** Returns the member whose data can still be saved, if the failure is lost quorum. */
     public Optional<Endpoint> survivor() {
         return survivor;
     }
 
-    /** The same, saying one thing more. */
+    /** Returns a copy with a hint appended to the message. */
     EtcdException with(String remark) {
         return new EtcdException(this, remark);
     }
 
-    /** Why. */
+    /** Returns the category of the failure. */
     public Kind kind() {
         return kind;
     }
 
-    /** Where. */
+    /** Returns the endpoint that failed. */
     public Endpoint endpoint() {
         return endpoint;
     }

@@ -10,7 +10,7 @@ import io.etcd.jetcd.api.TxnResponse;
 import java.util.List;
 import java.util.Optional;
 
-/** Keys and values of a live etcd. Revisions are those of the store after the call. */
+/** etcd's KV API. Returned revisions are the store's revision after the call. */
 public final class EtcdKv {
     private final Calls calls;
 
@@ -23,19 +23,19 @@ public final class EtcdKv {
         return put(new KvOperation.Put(key, value, 0));
     }
 
-    /** Writes one key, bound to a lease if it names one, and returns the revision that wrote it. */
+    /** Writes one key with an optional lease and returns the revision. */
     public long put(KvOperation.Put put) throws EtcdException {
         return calls.unary("put", KVGrpc.getPutMethod(), put.message())
                 .getHeader()
                 .getRevision();
     }
 
-    /** The newest value of one key, read with quorum; empty when it does not exist. */
+    /** Reads one key linearizably. Returns empty if it does not exist. */
     public Optional<KvEntry> get(ByteString key) throws EtcdException {
         return range(RangeQuery.key(key)).entries().stream().findFirst();
     }
 
-    /** Reads a range, as the query says. */
+    /** Reads a range. */
     public RangeResult range(RangeQuery query) throws EtcdException {
         RangeResponse answer = calls.unary("range", KVGrpc.getRangeMethod(), query.message());
         List<KvEntry> entries = answer.getKvsList().stream().map(EtcdKv::entry).toList();
@@ -43,7 +43,7 @@ public final class EtcdKv {
                 entries, answer.getCount(), answer.getMore(), answer.getHeader().getRevision());
     }
 
-    /** Deletes a key, a prefix or a range, and returns how many keys went. */
+    /** Deletes a key, prefix or range and returns the number of deleted keys. */
     public long delete(KvOperation.Delete delete) throws EtcdException {
         return calls.unary("delete", KVGrpc.getDeleteRangeMethod(), delete.message())
                 .getDeleted();
@@ -78,7 +78,7 @@ public final class EtcdKv {
                         .build());
     }
 
-    /** The newest revision that a quorum has agreed on: a linearizable read of no key. */
+    /** Returns the latest committed revision, using a linearizable read. */
     public long linearizableRevision() throws EtcdException {
         return range(RangeQuery.key(ByteString.copyFromUtf8("\0")).countOnly()).revision();
     }

@@ -5,7 +5,7 @@ import io.etcd.jetcd.api.LeaseGrpc;
 import io.etcd.jetcd.api.LeaseRevokeRequest;
 import java.time.Duration;
 
-/** Leases. To grant and revoke one is a write through consensus that leaves the revision as it was: a probe that writes work. */
+/** etcd's lease API. Granting and revoking a lease tests writes through Raft without changing the revision. */
 public final class EtcdLeases {
     private final Calls calls;
 
@@ -22,7 +22,7 @@ public final class EtcdLeases {
                 .getID();
     }
 
-    /** Revokes a lease; the keys bound to it go with it. */
+    /** Revokes a lease and deletes its keys. */
     public void revoke(long id) throws EtcdException {
         calls.unary(
                 "revoke lease " + Long.toHexString(id),

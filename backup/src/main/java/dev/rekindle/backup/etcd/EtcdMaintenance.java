@@ -16,7 +16,7 @@ import java.util.List;
 
 /** Members, status, hashes and alarms of a live etcd. */
 public final class EtcdMaintenance {
-    /** Fields of {@code StatusResponse} and {@code HashKVResponse} that came with 3.6. */
+    /** Field numbers that etcd 3.6 added to {@code StatusResponse} and {@code HashKVResponse}. */
     private static final int STATUS_STORAGE_VERSION = 11;
 
     private static final int STATUS_DATABASE_QUOTA = 12;
@@ -28,7 +28,7 @@ public final class EtcdMaintenance {
         this.calls = calls;
     }
 
-    /** The members, as the endpoint knows them. */
+    /** Lists the members known to this endpoint. */
     public MemberList members() throws EtcdException {
         MemberListResponse answer =
                 calls.unary("list members", ClusterGrpc.getMemberListMethod(), MemberListRequest.getDefaultInstance());
@@ -37,7 +37,7 @@ public final class EtcdMaintenance {
         return new MemberList(answer.getHeader().getClusterId(), members);
     }
 
-    /** What the member behind the endpoint says about itself. */
+    /** Returns the status of this endpoint's member. */
     public MemberStatus status() throws EtcdException {
         StatusResponse answer =
                 calls.unary("status", MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance());
@@ -59,8 +59,7 @@ public final class EtcdMaintenance {
     }
 
     /**
-     * Hashes the member's keys at a revision (0 for its newest). It reads the whole database: minutes on a large one, within
-     * the deadline given.
+     * Hashes the member's keys at a revision (0 for the latest). This reads the whole database and can take minutes.
      */
     public HashKvAnswer hashKv(long revision, Duration deadline) throws EtcdException {
         HashKVResponse answer = calls.unary(
@@ -77,7 +76,7 @@ public final class EtcdMaintenance {
                 answer.getCompactRevision());
     }
 
-    /** All alarms of the cluster. */
+    /** Lists the cluster's alarms. */
     public List<EtcdAlarm> alarms() throws EtcdException {
         AlarmResponse answer = calls.unary(
                 "list alarms",
@@ -90,7 +89,7 @@ public final class EtcdMaintenance {
                 .toList();
     }
 
-    /** By the number in etcd's rpc.proto, because the generated enum does not know CORRUPT. */
+    /** Maps the number from etcd's rpc.proto, because the generated enum lacks CORRUPT. */
     private static EtcdAlarm.Type alarmType(int number) {
         return switch (number) {
             case 1 -> EtcdAlarm.Type.NOSPACE;

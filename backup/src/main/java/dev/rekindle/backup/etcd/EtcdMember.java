@@ -3,7 +3,7 @@ package dev.rekindle.backup.etcd;
 import java.util.List;
 
 /**
- * A member as {@code MemberList} tells it.
+ * An entry of etcd's {@code MemberList}.
  *
  * @param name empty until the member has started once
  */
@@ -22,12 +22,12 @@ public record EtcdMember(long id, String name, List<String> peerUrls, List<Strin
         clientUrls = List.copyOf(clientUrls);
     }
 
-    /** The id as etcd writes it. */
+    /** Returns the ID in hex, as etcd prints it. */
     public String hexId() {
         return Long.toHexString(id);
     }
 
-    /** Name and id, for people. */
+    /** Returns name and ID for messages. */
     public String label() {
         return (name.isEmpty() ? "(not started)" : name) + " " + hexId();
     }

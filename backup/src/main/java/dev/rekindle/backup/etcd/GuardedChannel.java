@@ -13,9 +13,9 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.Optional;
 
-/** A socket that checks the address that it is about to connect to. A name can resolve differently each time, so a check beforehand would not hold. */
+/** A socket that checks its address when it connects. An earlier check would be open to DNS rebinding. */
 final class GuardedChannel extends NioSocketChannel {
-    /** gRPC shares its own threads only with its own kind of channel. */
+    /** gRPC's shared event loop works only with its own channel type. */
     private static final EventLoopGroup THREADS =
             new MultiThreadIoEventLoopGroup(new DefaultThreadFactory("etcd-client", true), NioIoHandler.newFactory());
 

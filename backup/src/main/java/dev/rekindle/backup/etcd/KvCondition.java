@@ -3,7 +3,7 @@ package dev.rekindle.backup.etcd;
 import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.Compare;
 
-/** A key that was last written at exactly this revision; 0 means that it does not exist. */
+/** Requires a key's mod revision; 0 requires that the key does not exist. */
 public record KvCondition(ByteString key, long modRevision) {
 
     Compare message() {

@@ -8,10 +8,10 @@ import io.etcd.jetcd.api.RequestOp;
 /** A write, alone or in a transaction. */
 public sealed interface KvOperation {
 
-    /** The operation as a transaction carries it. */
+    /** Converts the operation for a transaction. */
     RequestOp request();
 
-    /** Writes a key; {@code lease} 0 binds it to none. */
+    /** Writes a key; {@code lease} is 0 for no lease. */
     record Put(ByteString key, ByteString value, long lease) implements KvOperation {
 
         PutRequest message() {
@@ -28,15 +28,15 @@ public sealed interface KvOperation {
         }
     }
 
-    /** Deletes from a key up to, and without, an end; an empty end means this key alone. */
+    /** Deletes from {@code key} to {@code end}, exclusive. An empty end deletes only the key. */
     record Delete(ByteString key, ByteString end) implements KvOperation {
 
-        /** One key. */
+        /** Deletes one key. */
         public static Delete key(ByteString key) {
             return new Delete(key, ByteString.EMPTY);
         }
 
-        /** Every key that begins so. */
+        /** Deletes all keys with a prefix. */
         public static Delete prefix(ByteString prefix) {
             return new Delete(RangeQuery.firstOf(prefix), RangeQuery.endOf(prefix));
         }

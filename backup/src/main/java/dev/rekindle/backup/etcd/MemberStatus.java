@@ -5,15 +5,14 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What a member says about itself.
+ * A member's status response.
  *
- * @param revision of its key-value store
- * @param version of the server, e.g. {@code 3.6.16}
- * @param databaseSize in bytes, as the file is long
+ * @param version the server version, e.g. {@code 3.6.16}
+ * @param databaseSize the file size in bytes
  * @param databaseSizeInUse in bytes, without free pages
- * @param leader id of the leader it follows; 0 when it knows none
- * @param errors what the server itself reports, alarms among them
- * @param storageVersion of the database; since 3.6
+ * @param leader the leader's ID, or 0 if there is none
+ * @param errors includes alarms
+ * @param storageVersion since 3.6
  * @param databaseQuota in bytes; since 3.6
  */
 public record MemberStatus(
@@ -36,7 +35,7 @@ public record MemberStatus(
         errors = List.copyOf(errors);
     }
 
-    /** Whether this member is the leader. */
+    /** Returns whether this member is the leader. */
     public boolean isLeader() {
         return leader == memberId;
     }

@@ -24,7 +24,7 @@ final class PrivateKeyPem {
     private static final Pattern BLOCK =
             Pattern.compile("-----BEGIN ([A-Z ]*PRIVATE KEY)-----(.*?)-----END \\1-----", Pattern.DOTALL);
 
-    /** Begins the headers of a key that is encrypted in the old way of openssl. */
+    /** Marks a key in OpenSSL's legacy encrypted format. */
     private static final String ENCRYPTED = "Proc-Type:";
 
     /** AlgorithmIdentifier of rsaEncryption, 1.2.840.113549.1.1.1, with its NULL parameters. */
@@ -63,14 +63,14 @@ final class PrivateKeyPem {
             case "RSA PRIVATE KEY" -> generate(file, wrap(RSA, der), List.of("RSA"));
             case "EC PRIVATE KEY" -> generate(file, wrap(tlv(SEQUENCE, EC, curve(file, der)), der), List.of("EC"));
             default ->
-                throw new InvalidKeySpecException(file + " is a key of the kind '" + block.group(1)
+                throw new InvalidKeySpecException(file + " has the unsupported key type '" + block.group(1)
                         + "'; decrypt or convert it with: openssl pkcs8 -topk8 -nocrypt");
         };
     }
 
     private static PrivateKey generate(Path file, byte[] pkcs8, List<String> algorithms)
             throws GeneralSecurityException {
-        // PKCS#8 says which algorithm a key is for, but the JDK has no factory that reads it and chooses.
+        // PKCS#8 includes the algorithm, but the JDK has no factory that selects by it.
         var refused = new InvalidKeySpecException(file + " is damaged, or not an RSA, EC or Ed25519 key");
         for (String algorithm : algorithms) {
             try {
@@ -87,7 +87,7 @@ final class PrivateKeyPem {
         return tlv(SEQUENCE, VERSION_0, algorithm, tlv(OCTET_STRING, key));
     }
 
-    /** RFC 5915: SEQUENCE { version 1, OCTET STRING, [0] curve, [1] public key }; returns what stands in [0]. */
+    /** Returns the curve from SEQUENCE { version 1, OCTET STRING, [0] curve, [1] public key } (RFC 5915). */
     private static byte[] curve(Path file, byte[] der) throws InvalidKeySpecException {
         try {
             int at = contentOffset(der, 0);
@@ -122,7 +122,7 @@ final class PrivateKeyPem {
         return length;
     }
 
-    /** How many bytes hold the length, or -1 for the short form; a key needs two at most. */
+    /** Returns the size of the length field, or -1 for the short form. A key needs at most two bytes. */
     private static int lengthBytes(byte[] der, int at) {
         int first = der[at + 1];
         if (first >= 0) {

@@ -4,56 +4,56 @@ import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.RangeRequest;
 
 /**
- * A read of one key or a range, in key order, linearizable.
+ * A linearizable read of a key or range, in key order.
  *
- * @param end first key that is not wanted; empty for one key, a single zero byte for everything from {@code key} on
- * @param revision 0 for the newest
- * @param limit 0 for all
+ * @param end exclusive; empty for one key, a zero byte for all keys from {@code key}
+ * @param revision 0 for the latest
+ * @param limit 0 for no limit
  */
 public record RangeQuery(ByteString key, ByteString end, long revision, long limit, Content content) {
     private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
 
-    /** What comes back of each key. */
+    /** What the response includes. */
     public enum Content {
         /** Keys and values. */
         ALL,
         /** Keys without values. */
         KEYS,
-        /** The count alone. */
+        /** Only the count. */
         COUNT
     }
 
-    /** One key, newest revision. */
+    /** Reads one key at the latest revision. */
     public static RangeQuery key(ByteString key) {
         return new RangeQuery(key, ByteString.EMPTY, 0, 0, Content.ALL);
     }
 
-    /** Every key that begins so; every key there is for an empty prefix. */
+    /** Reads all keys with a prefix, which may be empty. */
     public static RangeQuery prefix(ByteString prefix) {
         return new RangeQuery(firstOf(prefix), endOf(prefix), 0, 0, Content.ALL);
     }
 
-    /** The same at an older revision. */
+    /** Returns a copy that reads an older revision. */
     public RangeQuery at(long olderRevision) {
         return new RangeQuery(key, end, olderRevision, limit, content);
     }
 
-    /** The same, at most so many keys. */
+    /** Returns a copy with a key limit. */
     public RangeQuery limit(long keys) {
         return new RangeQuery(key, end, revision, keys, content);
     }
 
-    /** The same range, from a later key on: the next page. */
+    /** Returns a copy that starts at a later key, for paging. */
     public RangeQuery from(ByteString laterKey) {
         return new RangeQuery(laterKey, end, revision, limit, content);
     }
 
-    /** The same without values. */
+    /** Returns a copy that omits values. */
     public RangeQuery keysOnly() {
         return new RangeQuery(key, end, revision, limit, Content.KEYS);
     }
 
-    /** The same, only counting. */
+    /** Returns a copy that only counts. */
     public RangeQuery countOnly() {
         return new RangeQuery(key, end, revision, limit, Content.COUNT);
     }
@@ -73,7 +73,7 @@ public record RangeQuery(ByteString key, ByteString end, long revision, long lim
         return prefix.isEmpty() ? ZERO : prefix;
     }
 
-    /** The first key behind a prefix: the last byte that is not 0xff, plus one; etcd reads a zero byte as "to the end". */
+    /** Returns the range end for a prefix by incrementing its last byte below 0xff. A zero byte means no end. */
     static ByteString endOf(ByteString prefix) {
         byte[] bytes = prefix.toByteArray();
         for (int i = bytes.length - 1; i >= 0; i--) {

@@ -3,11 +3,11 @@ package dev.rekindle.backup.etcd;
 import java.util.List;
 
 /**
- * The answer to a {@link RangeQuery}.
+ * The response to a {@link RangeQuery}.
  *
- * @param count all keys in the range, whatever the limit
- * @param more whether the limit cut the answer
- * @param revision of the store when it answered
+ * @param count the number of keys in the range, regardless of the limit
+ * @param more whether the limit truncated the result
+ * @param revision the store's current revision
  */
 public record RangeResult(List<KvEntry> entries, long count, boolean more, long revision) {
 

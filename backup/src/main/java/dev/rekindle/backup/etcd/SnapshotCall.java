@@ -13,8 +13,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The call behind a {@link SnapshotStream}: messages wait in a queue that never holds more than were requested, and new ones are
- * requested by the half window, because every request is a task for the event loop.
+ * The gRPC call of a {@link SnapshotStream}, with manual flow control. Requests half a window of messages at a time,
+ * because each request is an event loop task.
  */
 final class SnapshotCall {
     private static final String ACTION = "snapshot";
@@ -53,7 +53,7 @@ final class SnapshotCall {
         return started;
     }
 
-    /** The next message, which the caller closes, or empty at the end of the stream. */
+    /** Returns the next message, which the caller closes, or empty at the end. */
     Optional<SnapshotMessage> next(Duration noProgress) throws EtcdException {
         Event event;
         try {
@@ -70,7 +70,7 @@ final class SnapshotCall {
                         Kind.STALLED,
                         calls.endpoint(),
                         "snapshot made no progress for " + noProgress.toSeconds()
-                                + " s; the member or the network hangs, take it from another member");
+                                + " s; the member or the network is stuck, try another member");
             }
             case Event.Arrived(SnapshotMessage message) -> {
                 requestMore();
@@ -85,7 +85,7 @@ final class SnapshotCall {
         };
     }
 
-    /** Ends the call if it has not ended, and gives back what nobody will read. */
+    /** Cancels the call and releases unread messages. */
     void cancel() {
         cancelled = true;
         call.cancel("the reader has closed the stream", null);

@@ -10,16 +10,16 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 
 /**
- * One {@code etcdserverpb.SnapshotResponse}. Its blob stays in the buffers that came from the network until the reader takes it
- * from there, once; protobuf's own parser would copy it twice and leave it to the collector. Whoever holds a message closes it.
+ * One {@code etcdserverpb.SnapshotResponse}. The blob stays in the network buffers until it is read; protobuf's parser
+ * would copy it twice. The owner must close the message.
  *
- * <p>Belongs to one thread at a time. The header is not read (etcd leaves it empty), nor what follows the blob.
+ * <p>Not thread-safe. Ignores the header, which etcd leaves empty, and any fields after the blob.
  */
 final class SnapshotMessage implements AutoCloseable {
     private static final int REMAINING_BYTES = 2;
     private static final int BLOB = 3;
 
-    /** Wire types of protobuf; groups (3 and 4) are in no message of etcd. */
+    /** Protobuf wire types. etcd uses no groups (3 and 4). */
     private static final int VARINT = 0;
 
     private static final int FIXED64 = 1;
@@ -28,7 +28,7 @@ final class SnapshotMessage implements AutoCloseable {
 
     private static final int MAX_VARINT_BYTES = 10;
 
-    /** Reads what the server sends; never writes. */
+    /** Only parses responses. */
     static final MethodDescriptor.Marshaller<SnapshotMessage> MARSHALLER = new MethodDescriptor.Marshaller<>() {
         @Override
         public InputStream stream(SnapshotMessage value) {
@@ -38,7 +38,7 @@ final class SnapshotMessage implements AutoCloseable {
         @Override
         public SnapshotMessage parse(InputStream in) {
             try {
-                // gRPC closes its stream after this; what is detached from it stays open.
+                // gRPC closes its stream after this call; a detached stream stays open.
                 return SnapshotMessage.read(in instanceof Detachable owned ? owned.detach() : copy(in));
             } catch (IOException e) {
                 throw new UncheckedIOException("malformed SnapshotResponse", e);
@@ -57,7 +57,7 @@ final class SnapshotMessage implements AutoCloseable {
         this.blob = blob;
     }
 
-    /** Reads up to the blob of a stream that knows its length, as gRPC's do; no length in it is trusted beyond that. */
+    /** Parses up to the blob. Checks lengths against {@code available()}, which is exact for gRPC streams. */
     static SnapshotMessage read(InputStream in) throws IOException {
         long remaining = 0;
         byte[] early = {};
@@ -74,7 +74,7 @@ final class SnapshotMessage implements AutoCloseable {
                 if (announced) {
                     return new SnapshotMessage(remaining, length, in);
                 }
-                // Zero is left out by protobuf; so a message of its end, or with its fields in another order.
+                // No remaining_bytes yet: either it is zero, which protobuf omits, or the fields are in another order.
                 early = in.readNBytes(length);
             } else {
                 skip(in, type);
@@ -84,22 +84,20 @@ final class SnapshotMessage implements AutoCloseable {
         return new SnapshotMessage(remaining, early.length, new ByteArrayInputStream(early));
     }
 
-    /** Bytes of the database after this blob; unsigned. */
+    /** Returns the unsigned number of database bytes after this blob. */
     long remainingBytes() {
         return remainingBytes;
     }
 
-    /** Bytes of the blob. */
     int length() {
         return length;
     }
 
-    /** Whether the blob has bytes that were not taken yet. */
     boolean hasRemaining() {
         return taken < length;
     }
 
-    /** Moves bytes of the blob into the target, which has an array: as many as it takes. */
+    /** Copies as much of the blob as fits into an array-backed buffer. */
     void take(ByteBuffer target) throws IOException {
         int wanted = Math.min(target.remaining(), length - taken);
         int read = blob.readNBytes(target.array(), target.arrayOffset() + target.position(), wanted);
@@ -110,13 +108,13 @@ final class SnapshotMessage implements AutoCloseable {
         taken += read;
     }
 
-    /** Gives the buffers back. */
+    /** Releases the network buffers. */
     @Override
     public void close() {
         try {
             blob.close();
         } catch (IOException e) {
-            throw new UncheckedIOException("a buffer could not be given back", e);
+            throw new UncheckedIOException("cannot release a buffer", e);
         }
     }
 
@@ -129,7 +127,7 @@ final class SnapshotMessage implements AutoCloseable {
         int next = first;
         for (int i = 0; i < MAX_VARINT_BYTES; i++) {
             if (next < 0) {
-                throw new EOFException("a number ends early");
+                throw new EOFException("truncated varint");
             }
             value |= (next & 0x7fL) << (7 * i);
             if (next < 0x80) {
@@ -137,14 +135,14 @@ final class SnapshotMessage implements AutoCloseable {
             }
             next = in.read();
         }
-        throw new IOException("a number of more than " + MAX_VARINT_BYTES + " bytes");
+        throw new IOException("a varint of more than " + MAX_VARINT_BYTES + " bytes");
     }
 
     private static int length(InputStream in) throws IOException {
         long length = varint(in, in.read());
         if (length < 0 || length > in.available()) {
             throw new EOFException(
-                    "a field of " + Long.toUnsignedString(length) + " bytes, there are " + in.available());
+                    "a field of " + Long.toUnsignedString(length) + " bytes exceeds the remaining " + in.available());
         }
         return (int) length;
     }

@@ -6,11 +6,11 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /**
- * The bytes of a member's snapshot, pulled: the member sends no more than the reader has asked for. Belongs to one thread.
+ * Streams a member's snapshot with backpressure. Not thread-safe.
  *
- * <p>Read to {@code -1}: the trailing SHA-256 comes in a message of its own after {@code remaining_bytes} has reached zero
- * (etcd {@code server/etcdserver/api/v3rpc/maintenance.go}). The end is reported only when exactly the bytes announced by the
- * first message and the 32 of the trailer have come. What the bytes are worth is not judged here.
+ * <p>Read until {@code -1}: the SHA-256 trailer arrives in a separate message after {@code remaining_bytes} reaches
+ * zero (etcd {@code server/etcdserver/api/v3rpc/maintenance.go}). The stream ends normally only after exactly the
+ * announced size plus the 32-byte trailer. It does not validate the content.
  */
 public final class SnapshotStream implements AutoCloseable {
     private static final int TRAILER_BYTES = 32;
@@ -33,7 +33,7 @@ public final class SnapshotStream implements AutoCloseable {
         try {
             return start(calls, limits);
         } catch (EtcdException e) {
-            // A token may have expired since the last call; nothing was read yet, so the call can be made again.
+            // The token may have expired since the last call. Nothing was read yet, so a retry is safe.
             if (e.kind() != Kind.UNAUTHENTICATED || !calls.canLogInAgain(cause(e))) {
                 throw e;
             }
@@ -53,20 +53,19 @@ public final class SnapshotStream implements AutoCloseable {
         }
     }
 
-    /** All bytes to come, the trailer included, as the first message announced them. */
+    /** Returns the announced size, including the trailer. */
     public long totalBytes() {
         return databaseBytes + TRAILER_BYTES;
     }
 
-    /** Bytes handed to the reader or waiting in the message at hand. */
+    /** Returns the bytes received, including the unread part of the current message. */
     public long receivedBytes() {
         return received;
     }
 
     /**
-     * Fills the target, which must have an array, as far as it goes, waiting for the member as needed. Returns the bytes put, or -1
-     * after the last one. Fails with {@code STALLED}, {@code TRUNCATED}, {@code TIMEOUT}, {@code CANCELLED} or what broke the
-     * connection.
+     * Fills an array-backed buffer, blocking as needed. Returns the number of bytes read, or -1 at the end. Fails with
+     * {@code STALLED}, {@code TRUNCATED}, {@code TIMEOUT}, {@code CANCELLED} or a connection error.
      */
     public int read(ByteBuffer target) throws EtcdException {
         int before = target.remaining();
@@ -136,14 +135,14 @@ public final class SnapshotStream implements AutoCloseable {
                         Kind.STALLED,
                         endpoint,
                         "snapshot made no progress: an empty message after " + received + " of " + databaseBytes
-                                + " bytes, as etcd sends when it cannot read its own database; check that member's disk");
+                                + " bytes, which etcd sends when it cannot read its own database; check that member's disk");
             }
             if (received + length + remaining != databaseBytes) {
                 throw unexpected("after " + (received + length) + " of " + databaseBytes
                         + " bytes the snapshot announces " + Long.toUnsignedString(remaining) + " more");
             }
         } else if (remaining != 0 || received + length > totalBytes()) {
-            throw unexpected("the snapshot goes on behind its announced end of " + totalBytes() + " bytes");
+            throw unexpected("the snapshot exceeds its announced size of " + totalBytes() + " bytes");
         }
     }
 
@@ -154,12 +153,12 @@ public final class SnapshotStream implements AutoCloseable {
                     Kind.TRUNCATED,
                     endpoint,
                     "snapshot ended early: expected " + expected + " bytes, received " + received
-                            + "; take it again, from another member if it repeats");
+                            + "; try again, and use another member if it repeats");
         }
     }
 
     private EtcdException unexpected(String what) {
-        return new EtcdException(Kind.UNEXPECTED, endpoint, what + "; this is not what etcd sends");
+        return new EtcdException(Kind.UNEXPECTED, endpoint, what + "; this is not a valid etcd response");
     }
 
     private static Throwable cause(EtcdException e) {

@@ -3,11 +3,11 @@ package dev.rekindle.backup.etcd;
 import java.time.Duration;
 
 /**
- * How long a snapshot stream may take.
+ * Limits of a snapshot stream.
  *
- * @param deadline of the whole stream: etcd keeps a read transaction open, and its database grows, for as long
- * @param noProgress the longest time without a byte
- * @param messagesAhead how many messages (32 KiB each) may wait for the reader
+ * @param deadline the total time; until the stream ends, etcd holds a read transaction and its database grows
+ * @param noProgress the idle timeout
+ * @param messagesAhead the maximum number of buffered messages (32 KiB each)
  */
 public record StreamLimits(Duration deadline, Duration noProgress, int messagesAhead) {
 

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import javax.security.auth.x500.X500Principal;
 
-/** Builds the TLS side of a channel from PEM files, with the JDK's provider. */
+/** Builds a TLS context from PEM files with the JDK's provider. */
 final class Tls {
     private static final long MAX_FILE_BYTES = 1 << 20;
 
@@ -52,8 +52,9 @@ final class Tls {
     }
 
     /**
-     * What may be wrong where one side refuses the other: the authority is none, or the client's certificate is of another one. Members may have one
-     * authority for themselves and another for clients, and a member's own certificate may be trusted alone, so this is no reason not to try.
+     * Returns a hint for a failed handshake: the CA file has no CA, or another CA signed the client certificate.
+     * Neither is an error in itself: etcd may use separate CAs for servers and clients, and a server certificate can be
+     * trusted directly.
      */
     static Optional<String> doubt(TlsFiles files) {
         if (files.authority().isEmpty()) {
@@ -63,8 +64,8 @@ final class Tls {
         try {
             List<X509Certificate> trusted = authorities(authority);
             if (trusted.stream().allMatch(one -> one.getBasicConstraints() < 0)) {
-                return Optional.of(authority + " holds "
-                        + name(trusted.getFirst().getSubjectX500Principal()) + ", which is no authority");
+                return Optional.of(authority + " contains "
+                        + name(trusted.getFirst().getSubjectX500Principal()) + ", which is not a CA");
             }
             if (files.clientCertificate().isEmpty()) {
                 return Optional.empty();
@@ -75,10 +76,10 @@ final class Tls {
             return trusted.stream().anyMatch(one -> isSigned(last, one))
                     ? Optional.empty()
                     : Optional.of("the certificate in " + client + " was signed by "
-                            + name(last.getIssuerX500Principal()) + ", and " + authority + " holds "
+                            + name(last.getIssuerX500Principal()) + ", but " + authority + " contains "
                             + name(trusted.getFirst().getSubjectX500Principal()));
         } catch (IOException | GeneralSecurityException _) {
-            return Optional.empty(); // changed since the connection was made
+            return Optional.empty(); // the files changed after the connection was opened
         }
     }
 
@@ -92,28 +93,28 @@ final class Tls {
     }
 
     private static List<X509Certificate> authorities(Path file) throws IOException, CertificateException {
-        return certificates(file, "the authority's certificates (--cacert)");
+        return certificates(file, "the CA certificates (--cacert)");
     }
 
-    /** One at least. */
+    /** Returns at least one certificate, or throws. */
     static List<X509Certificate> certificates(Path file, String what) throws IOException, CertificateException {
         byte[] content = read(file);
         List<X509Certificate> all;
         try {
             all = PemCertificates.parse(content);
         } catch (CertificateException e) {
-            throw new CertificateException(file + " is damaged or no PEM file of certificates: " + e.getMessage(), e);
+            throw new CertificateException(file + " is damaged or not a PEM certificate file: " + e.getMessage(), e);
         }
         if (all.isEmpty()) {
-            throw new CertificateException(file + " holds " + found(TypedText.decode(content)) + " and not " + what
-                    + "; a PEM file with BEGIN CERTIFICATE is expected");
+            throw new CertificateException(file + " contains " + found(TypedText.decode(content)) + " instead of "
+                    + what + "; a PEM file with BEGIN CERTIFICATE is expected");
         }
         return all;
     }
 
-    /** For people: {@code CN=etcd-ca}. */
+    /** Returns a display name such as {@code CN=etcd-ca}. */
     static String name(X500Principal who) {
-        return who.getName().isEmpty() ? "a nameless authority" : who.getName();
+        return who.getName().isEmpty() ? "an unnamed CA" : who.getName();
     }
 
     private static String found(String text) {
@@ -124,15 +125,15 @@ final class Tls {
             return "a private key";
         }
         if (text.contains("CERTIFICATE REQUEST-----")) {
-            return "a request for a certificate";
+            return "a certificate signing request";
         }
         return text.contains("PUBLIC KEY-----") ? "a public key" : "something else";
     }
 
-    /** The whole file, if it can be one of keys or certificates. */
+    /** Reads a PEM file, with a size limit. */
     static byte[] read(Path file) throws IOException {
         if (Files.size(file) > MAX_FILE_BYTES) {
-            throw new IOException(file + " is larger than 1 MiB, which no PEM file of keys or certificates is");
+            throw new IOException(file + " is larger than 1 MiB, too large for a PEM key or certificate file");
         }
         return Files.readAllBytes(file);
     }

@@ -4,13 +4,12 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The PEM files of a TLS connection, as etcdctl's {@code --cacert}, {@code --cert} and {@code --key}.
+ * The PEM files of a TLS connection, like etcdctl's {@code --cacert}, {@code --cert} and {@code --key}.
  *
- * @param authority the certificates to trust; the JDK's own when empty
+ * @param authority the trusted CAs; empty for the JDK's
  * @param clientCertificate the client's chain, leaf first
- * @param clientKey its private key: PKCS#8, PKCS#1 (RSA) or SEC 1 (EC), not encrypted
- * @param serverName the name the server's certificate must carry, where it differs from the endpoint's host
- * @param trust whom to believe
+ * @param clientKey an unencrypted PKCS#8, PKCS#1 (RSA) or SEC 1 (EC) key
+ * @param serverName the name in the server's certificate, if it differs from the endpoint's host
  */
 public record TlsFiles(
         Optional<Path> authority,
@@ -19,11 +18,11 @@ public record TlsFiles(
         Optional<String> serverName,
         Trust trust) {
 
-    /** Whom to believe that it is the member. */
+    /** Whether the server's certificate is verified. */
     public enum Trust {
-        /** Whoever has a certificate of the authority for that name. */
+        /** Verifies the chain and the host name. */
         CERTIFIED,
-        /** Whoever answers, as with etcdctl's {@code --insecure-skip-tls-verify}. */
+        /** Accepts any certificate, like etcdctl's {@code --insecure-skip-tls-verify}. */
         ANYONE
     }
 
@@ -38,7 +37,7 @@ public record TlsFiles(
         }
     }
 
-    /** With certificates that are checked. */
+    /** Creates settings that verify the server's certificate. */
     public TlsFiles(
             Optional<Path> authority,
             Optional<Path> clientCertificate,
@@ -47,12 +46,12 @@ public record TlsFiles(
         this(authority, clientCertificate, clientKey, serverName, Trust.CERTIFIED);
     }
 
-    /** The same, believing whoever answers. */
+    /** Returns a copy that skips certificate verification. */
     public TlsFiles trustingAnyone() {
         return new TlsFiles(authority, clientCertificate, clientKey, serverName, Trust.ANYONE);
     }
 
-    /** The same without a client certificate. */
+    /** Returns settings with a CA and no client certificate. */
     public static TlsFiles trusting(Path authority) {
         return new TlsFiles(Optional.of(authority), Optional.empty(), Optional.empty(), Optional.empty());
     }

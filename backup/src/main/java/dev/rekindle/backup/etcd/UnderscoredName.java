@@ -17,11 +17,11 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import javax.net.ssl.X509TrustManager;
 
 /**
- * Trusts the certificate of a member whose name has an underscore, as Go and so etcdctl do. Java finds no such name in a certificate, and leaves the whole
- * question to a trust manager of this kind: the chain is checked as usual, and the name here.
+ * Verifies certificates for host names with an underscore, which Go and etcdctl accept but Java does not. The JDK
+ * checks the chain, and this class checks the name.
  */
 final class UnderscoredName extends X509ExtendedTrustManager {
-    /** The type of a DNS name among a certificate's names (RFC 5280, 4.2.1.6). */
+    /** The subject alternative name type dNSName (RFC 5280, 4.2.1.6). */
     private static final Integer DNS = 2;
 
     private final X509TrustManager chains;
@@ -32,7 +32,7 @@ final class UnderscoredName extends X509ExtendedTrustManager {
         this.host = host;
     }
 
-    /** Trusts these authorities, or Java's where there are none. */
+    /** Trusts the given CAs, or the JDK's if empty. */
     static UnderscoredName of(String host, Optional<List<X509Certificate>> authorities)
             throws IOException, GeneralSecurityException {
         KeyStore trusted = null;
@@ -49,7 +49,7 @@ final class UnderscoredName extends X509ExtendedTrustManager {
                 .filter(X509TrustManager.class::isInstance)
                 .map(manager -> new UnderscoredName((X509TrustManager) manager, host))
                 .findFirst()
-                .orElseThrow(() -> new IllegalStateException("every Java checks certificates"));
+                .orElseThrow(() -> new IllegalStateException("no X.509 trust manager is available"));
     }
 
     @Override
@@ -67,7 +67,7 @@ final class UnderscoredName extends X509ExtendedTrustManager {
         return names.stream().map(name -> String.valueOf(name.get(1))).collect(Collectors.joining(", "));
     }
 
-    /** A star stands for the first label. */
+    /** A wildcard matches the first label. */
     private boolean covers(String name) {
         int dot = host.indexOf('.');
         return name.equalsIgnoreCase(host)
@@ -86,7 +86,7 @@ final class UnderscoredName extends X509ExtendedTrustManager {
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        throw new CertificateException("no server");
+        throw new CertificateException("client certificates are not supported");
     }
 
     @Override

@@ -5,14 +5,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Cluster ids that restores are known to have made. Every restore gives an etcd a new id, so without this an etcd that was restored looks like another one.
+ * The cluster IDs that known restores created. Every restore changes the ID, so a restored etcd would otherwise look
+ * like a different cluster.
  *
- * @param inService those whose restore stands: the same etcd as before, under another id
- * @param rolledBack those whose restore was taken back: what was backed up of them is no state of the etcd that serves
+ * @param inService IDs of completed restores: the same etcd under a new ID
+ * @param rolledBack IDs of rolled-back restores, whose backups are not part of the running etcd's history
  */
 public record RestoredClusters(Set<String> inService, Set<String> rolledBack) {
 
-    /** Nothing is known, as where only the store is left. */
+    /** No restores are known, for example when only the store is left. */
     public static final RestoredClusters NONE_KNOWN = new RestoredClusters(Set.of(), Set.of());
 
     public RestoredClusters {
@@ -20,18 +21,19 @@ public record RestoredClusters(Set<String> inService, Set<String> rolledBack) {
         rolledBack = Set.copyOf(rolledBack);
     }
 
-    /** Whether it was taken of a restored etcd that never came into service, or did not stay there. */
+    /** Returns whether the backup is from a restore that was rolled back. */
     public boolean isRolledBack(Taken one) {
         return rolledBack.contains(one.clusterId());
     }
 
-    /** Without the backups of restores that were rolled back. */
+    /** Excludes backups from restores that were rolled back. */
     public List<Taken> served(List<Taken> taken) {
         return taken.stream().filter(one -> !isRolledBack(one)).toList();
     }
 
     /**
-     * That of the newest backup, unless a restore has made its cluster: then a person has chosen the earlier state, and only what was backed up since counts.
+     * Returns the revision regression of the newest backup, if any. If a restore created its cluster, the user chose
+     * the earlier state, so only backups since that restore count.
      */
     public Optional<Setback> setback(List<Taken> newestFirst) {
         List<Taken> taken = served(newestFirst);
@@ -42,7 +44,7 @@ public record RestoredClusters(Set<String> inService, Set<String> rolledBack) {
                 .toList());
     }
 
-    /** Those whose cluster ids may tell two etcds apart. */
+    /** Returns the backups of clusters that no known restore created. Only their IDs can distinguish two clusters. */
     public List<Taken> founded(List<Taken> taken) {
         return served(taken).stream()
                 .filter(one -> !inService.contains(one.clusterId()))

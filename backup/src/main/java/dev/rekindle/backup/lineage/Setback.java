@@ -5,22 +5,24 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A newest backup that knows less than an older one. Revisions never go back, so etcd was restored to an earlier state, or has begun anew on an empty disk. Its
- * id tells nothing: where its members are fixed, as those of a static pod, an empty one has the id that it had before, and a restored one has another.
+ * The newest backup has a lower revision than an older one, so etcd was restored to an earlier state or restarted on an
+ * empty disk. The cluster ID does not show this: with fixed members, as in a static pod, an empty etcd keeps its ID and
+ * a restored one gets a new ID.
  *
- * @param newest which a restore of the latest would take
- * @param before the last one that knows more
+ * @param newest the backup that a restore of the latest would use
+ * @param before the last backup with a higher revision
  */
 public record Setback(Taken newest, Taken before) {
 
-    /** That of the newest backup, if it had one. */
+    /** Returns the regression of the newest backup, if any. */
     public static Optional<Setback> among(List<Taken> newestFirst) {
         return lastBefore(newestFirst).stream().findFirst().map(before -> new Setback(newestFirst.getFirst(), before));
     }
 
     /**
-     * The last backup before each time that etcd went back, newest first, as far as no later one has caught up with it. The highest revision of all would not do:
-     * a restore raises revisions, so that of an etcd which is long gone may be higher than that of the last good state.
+     * Returns the last backup before each regression, newest first, unless a later backup has reached its revision. The
+     * highest revision alone is not enough: restores bump revisions, so a long-deleted etcd may have a higher one than
+     * the last good state.
      */
     public static List<Taken> lastBefore(List<Taken> newestFirst) {
         var last = new ArrayList<Taken>();
@@ -37,10 +39,10 @@ public record Setback(Taken newest, Taken before) {
         return last;
     }
 
-    /** Both, as a clause for people. */
+    /** Describes both backups for users. */
     public String explanation() {
-        return newest.name() + " is at revision " + newest.revision() + ", and " + before.name()
-                + ", which is older, at " + before.revision()
-                + ": in between etcd has begun anew, or was restored to an earlier state, or a clock was wrong";
+        return newest.name() + " is at revision " + newest.revision() + ", but " + before.name()
+                + ", which is older, is at " + before.revision()
+                + ": in between, etcd restarted empty or was restored to an earlier state, or a clock was wrong";
     }
 }

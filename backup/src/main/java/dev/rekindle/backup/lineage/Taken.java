@@ -3,12 +3,10 @@ package dev.rekindle.backup.lineage;
 import java.time.Instant;
 
 /**
- * One backup that a restore would trust.
+ * The lineage facts of a verified backup.
  *
- * @param name for people, and of no other backup
- * @param clusterId of the etcd cluster, as its manifest has it
- * @param revision of the snapshot
- * @param began what was complete before this moment is older for sure
- * @param complete when it was
+ * @param name a unique display name
+ * @param began backups that completed before this time are certainly older
+ * @param complete the completion time
  */
 public record Taken(String name, String clusterId, long revision, Instant began, Instant complete) {}

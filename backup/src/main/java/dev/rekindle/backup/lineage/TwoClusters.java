@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Two etcd clusters whose backups have one name, where the newest is of one today and of the other tomorrow. A cluster that was
- * restored has another id than before, and goes on where the old one ended; so ids that follow each other are one cluster's, and ids that take turns
- * are two, as a rule: one that was restored and then founded anew, or taken back to before the restore, has its first id again.
+ * Two etcd clusters that back up to the same place, so that the newest backup alternates between them. Consecutive IDs
+ * count as one cluster, because a restore changes the ID. Alternating IDs usually mean two, although a restored cluster
+ * regains its first ID when it is recreated or rolled back.
  *
  * @param newest the newest backup of one
  * @param other the newest backup of the other
@@ -17,8 +17,8 @@ import java.util.Optional;
 public record TwoClusters(Taken newest, Taken other) {
 
     /**
-     * The newest backup's cluster and another, where these two take turns. Turns that ended before the newest one began say nothing of which is the latest: they are
-     * those of an etcd that was restored more than once, as a rule.
+     * Returns the newest backup's cluster and one that alternates with it. Alternations that ended before that cluster
+     * appeared are ignored; they usually come from repeated restores.
      */
     public static Optional<TwoClusters> ofNewest(List<Taken> newestFirst) {
         if (newestFirst.isEmpty()) {
@@ -33,7 +33,7 @@ public record TwoClusters(Taken newest, Taken other) {
                 : Optional.empty();
     }
 
-    /** The newest two that take turns. */
+    /** Returns the two clusters that alternated most recently. */
     public static Optional<TwoClusters> among(List<Taken> newestFirst) {
         Map<String, Taken> newestOf = new HashMap<>();
         String current = "";
@@ -47,7 +47,7 @@ public record TwoClusters(Taken newest, Taken other) {
         return Optional.empty();
     }
 
-    /** The newest backup of each turn: those after which another cluster's follows, and the newest of all. */
+    /** Returns the newest backup of each run of consecutive backups with the same cluster ID. */
     public static List<Taken> lastOfEachTurn(List<Taken> newestFirst) {
         var last = new ArrayList<Taken>();
         for (Taken one : newestFirst) {
@@ -58,12 +58,12 @@ public record TwoClusters(Taken newest, Taken other) {
         return last;
     }
 
-    /** Both, as a clause for people. */
+    /** Describes both clusters for users. */
     public String explanation() {
-        return "two etcd clusters take turns: " + named(newest) + " and " + named(other);
+        return "backups of two etcd clusters alternate: " + named(newest) + " and " + named(other);
     }
 
     private static String named(Taken one) {
-        return one.name() + " is of cluster " + one.clusterId();
+        return one.name() + " is from cluster " + one.clusterId();
     }
 }

@@ -1,4 +1,4 @@
-/** Whether the newest backup is the one that people mean, told by what several know of each other; from a store, or from resources. */
+/** Compares revisions and cluster IDs to detect when the newest backup may not be the one that the user wants. */
 @NullMarked
 package dev.rekindle.backup.lineage;
 

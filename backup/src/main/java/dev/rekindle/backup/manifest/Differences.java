@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Collects in what a snapshot is not what its manifest says. */
+/** Collects the differences between a snapshot and its manifest. */
 final class Differences {
     private final List<Difference> found = new ArrayList<>();
 

@@ -32,7 +32,7 @@ final class Ed25519Pem {
         try {
             return requireCurve(file, KeyFactory.getInstance(ALGORITHM).generatePrivate(new PKCS8EncodedKeySpec(der)));
         } catch (GeneralSecurityException e) {
-            throw new ManifestException(file + " holds a private key that is damaged or not Ed25519", e);
+            throw new ManifestException(file + " contains a private key that is damaged or not Ed25519", e);
         }
     }
 
@@ -41,7 +41,7 @@ final class Ed25519Pem {
         try {
             return requireCurve(file, KeyFactory.getInstance(ALGORITHM).generatePublic(new X509EncodedKeySpec(der)));
         } catch (GeneralSecurityException e) {
-            throw new ManifestException(file + " holds a public key that is damaged or not Ed25519", e);
+            throw new ManifestException(file + " contains a public key that is damaged or not Ed25519", e);
         }
     }
 
@@ -51,7 +51,7 @@ final class Ed25519Pem {
             byte[] digest = MessageDigest.getInstance("SHA-256").digest(key.getEncoded());
             return HexFormat.of().formatHex(digest).substring(0, ManifestSignature.KEY_ID_DIGITS);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 
@@ -59,7 +59,7 @@ final class Ed25519Pem {
         if (key instanceof EdECKey ed && ed.getParams().getName().equals(NamedParameterSpec.ED25519.getName())) {
             return key;
         }
-        throw new ManifestException(file + " holds a key that is not Ed25519");
+        throw new ManifestException(file + " contains a key that is not Ed25519");
     }
 
     private static byte[] block(Path file, String kind, String howToMake) throws IOException {
@@ -83,13 +83,13 @@ final class Ed25519Pem {
         }
     }
 
-    /** The likeliest mistakes are the other half of the pair, and the key of a recipient, which encrypts and does not sign. */
+    /** Recognizes the common mistakes: the wrong half of the pair, or an encryption key. */
     private static String hint(String text, String kind, String howToMake) {
         if (text.stripLeading().startsWith("{")) {
-            return "it looks like a recipient's key, which encrypts; signatures have keys of their own (rekindle key generate --signing)";
+            return "it looks like a recipient's encryption key; signatures use separate keys (rekindle key generate --signing)";
         }
         return kind.equals("PUBLIC KEY") && text.contains("BEGIN PRIVATE KEY")
-                ? "it is the private half: name the public one, and keep this one with who makes the backups"
-                : "make a pair with rekindle key generate --signing, or unencrypted with " + howToMake;
+                ? "it is the private key: specify the public key, and keep this one where backups are signed"
+                : "create a pair with rekindle key generate --signing, or an unencrypted key with " + howToMake;
     }
 }

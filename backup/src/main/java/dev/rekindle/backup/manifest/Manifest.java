@@ -11,13 +11,13 @@ import java.util.OptionalLong;
 import java.util.regex.Pattern;
 
 /**
- * Everything that is known about one stored snapshot.
+ * Describes one stored snapshot.
  *
- * <p>Ids and hashes are lower-case hex, as etcd prints ids; times are RFC 3339 in UTC; sizes are bytes. Fields that a later
- * version adds are optional and ignored by this one, so the format changes only when a reader must not go on.
+ * <p>IDs and hashes are lower-case hex, times are RFC 3339 in UTC, and sizes are bytes. New fields are optional and
+ * older readers ignore them. The format number changes only if older readers must reject the manifest.
  *
  * @param format {@link #FORMAT}, or {@link #ENCODED_FORMAT} with an encoding
- * @param encoding how the object differs from the snapshot; empty where it is the snapshot itself
+ * @param encoding empty for a plain snapshot
  */
 public record Manifest(
         int format,
@@ -29,25 +29,26 @@ public record Manifest(
         Times time,
         Tool tool) {
 
-    /** The format of an object that is the snapshot itself. */
+    /** The format of a plain snapshot. */
     public static final int FORMAT = 1;
 
-    /** The format of an encoded object: who knows only format 1 would take it for a damaged snapshot, and must not go on. */
+    /** The format of an encoded object, which a format 1 reader would mistake for a damaged snapshot. */
     public static final int ENCODED_FORMAT = 2;
 
     private static final Pattern HEX = Pattern.compile("[0-9a-f]{1,64}");
 
     /**
-     * The object as it lies in its store.
+     * The stored object.
      *
-     * @param version as the store told it; of a file it does not survive a copy to another volume
-     * @param sha256 of all its bytes, 64 hex digits
-     * @param checksum as the store keeps it, e.g. {@code crc32c:e3069283}
+     * @param version from the store; a file's version changes when it is copied
+     * @param sha256 the digest of the stored bytes, 64 hex digits
+     * @param checksum the store's checksum, e.g. {@code crc32c:e3069283}
      */
     public record StoredBytes(String key, String version, long size, String sha256, Optional<String> checksum) {
         public StoredBytes {
             if (size < 1 || sha256.length() != 64) {
-                throw new IllegalArgumentException("object.size is positive and object.sha256 has 64 hex digits");
+                throw new IllegalArgumentException(
+                        "object.size must be positive and object.sha256 must have 64 hex digits");
             }
             requireHex("object.sha256", sha256);
         }
@@ -58,14 +59,14 @@ public record Manifest(
     }
 
     /**
-     * What the snapshot says about itself, as the scan proved it.
+     * The snapshot's content, as verified by the scan.
      *
-     * @param revision of the last row; 0 in an empty keyspace
-     * @param bootRevision that etcd starts with
+     * @param revision the revision of the last row; 0 in an empty keyspace
+     * @param bootRevision the revision at which etcd starts
      * @param statusHash the hash of {@code etcdutl snapshot status}, 8 hex digits
-     * @param totalKeys entries of all buckets, as etcd 3.4 and 3.5 count
-     * @param liveKeys keys that a client can read; older releases counted one more of an etcd that was restored with a raised revision
-     * @param memberClusterId id of a cluster bootstrapped from exactly the stored members
+     * @param totalKeys the entries of all buckets, as etcd 3.4 and 3.5 count them
+     * @param liveKeys the keys that a client can read; older releases counted one too many after a revision bump
+     * @param memberClusterId the ID of a cluster bootstrapped from exactly the stored members
      */
     public record Content(
             long revision,
@@ -90,20 +91,20 @@ public record Manifest(
             alarms = List.copyOf(alarms);
         }
 
-        /** At which its keys are hashed: an etcd that never held one is at 1, of which no row tells. */
+        /** Returns the revision for HashKV. An etcd that never had a key is at revision 1, which has no row. */
         public long hashedRevision() {
             return Math.max(1, revision);
         }
     }
 
-    /** etcd's HashKV; {@code compactRevision} is -1 where nothing was ever compacted. */
+    /** etcd's HashKV; {@code compactRevision} is -1 if never compacted. */
     public record Hash(String hash, long revision, long compactRevision) {
         public Hash {
             requireHex("hashKv.hash", hash);
         }
     }
 
-    /** A member as the snapshot holds it. */
+    /** A member recorded in the snapshot. */
     public record StoredMember(String id, String name, List<String> peerUrls, boolean learner) {
         public StoredMember {
             requireHex("snapshot.members.id", id);
@@ -112,11 +113,11 @@ public record Manifest(
     }
 
     /**
-     * Where the snapshot came from, as the live cluster told it.
+     * The live cluster and member that served the snapshot.
      *
-     * @param linearizableRevision that the cluster had agreed on before the snapshot was taken
-     * @param comparison how the members stand to the snapshot: {@code agreed}, {@code others-differ}, {@code not-compared}
-     * @param withoutQuorum true where the cluster had lost its quorum, so that nobody could confirm that this data is the newest; else absent
+     * @param linearizableRevision the cluster's committed revision before the snapshot
+     * @param comparison {@code agreed}, {@code others-differ} or {@code not-compared}
+     * @param withoutQuorum true if the cluster had no quorum, so the data may be stale; otherwise absent
      */
     public record Source(
             String clusterId,
@@ -134,7 +135,7 @@ public record Manifest(
             members = List.copyOf(members);
         }
 
-        /** As a quorum has confirmed it. */
+        /** Creates a source that had quorum. */
         public Source(
                 String clusterId,
                 String memberId,
@@ -156,7 +157,7 @@ public record Manifest(
                     members);
         }
 
-        /** Whether it is the data of a survivor, which may lack what others had. */
+        /** Returns whether the snapshot was taken without quorum and may lack data that other members had. */
         public boolean isOfSurvivor() {
             return withoutQuorum.orElse(false);
         }
@@ -181,7 +182,7 @@ public record Manifest(
         }
     }
 
-    /** Who asked for it; all absent for a snapshot saved to a file. */
+    /** The resource that requested the backup. All fields are absent for a snapshot saved to a file. */
     public record Subject(
             Optional<String> name,
             Optional<String> namespace,
@@ -189,7 +190,7 @@ public record Manifest(
             Optional<String> cluster,
             Optional<String> clusterUid) {
 
-        /** Nobody in particular. */
+        /** No requesting resource. */
         public static final Subject NONE =
                 new Subject(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 
@@ -198,7 +199,7 @@ public record Manifest(
         }
     }
 
-    /** When; the duration is of the stream, the proof and the store together, in milliseconds. */
+    /** The backup's timing. The duration covers streaming, verifying and storing. */
     public record Times(Instant started, Instant finished, long durationMillis) {
         public Times {
             if (finished.isBefore(started)) {
@@ -207,10 +208,10 @@ public record Manifest(
         }
     }
 
-    /** What wrote it. */
+    /** The program that wrote the backup. */
     public record Tool(String name, String version) {}
 
-    /** One thing in which a snapshot is not what its manifest says. */
+    /** A field in which a snapshot differs from its manifest. */
     public record Difference(String field, String expected, String found) {
         @Override
         public String toString() {
@@ -229,21 +230,21 @@ public record Manifest(
         }
     }
 
-    /** What is known of an object that is the snapshot itself. */
+    /** Creates the manifest of a plain snapshot. */
     public Manifest(
             int format, StoredBytes object, Content snapshot, Source source, Subject backup, Times time, Tool tool) {
         this(format, object, Optional.empty(), snapshot, source, backup, time, tool);
     }
 
-    /** Length and digest of the snapshot itself, whatever was done to it before it was stored. */
+    /** Returns size and digest of the decoded snapshot. */
     public StoredEncoding.Plain plain() {
         return encoding.map(StoredEncoding::plain)
                 .orElseGet(() -> new StoredEncoding.Plain(object.size(), object.sha256()));
     }
 
     /**
-     * Compares a proved snapshot, decoded where the object is encoded, with this manifest. Empty when it is the one that was stored. HashKV is compared where
-     * both sides have it; live keys are not, since older releases counted one too many of some.
+     * Compares the scan of the decoded snapshot with this manifest and returns the differences. HashKV is compared if
+     * both have it. Live keys are not, because older releases sometimes counted one too many.
      */
     public List<Difference> verify(SnapshotReport report) {
         var differences = new Differences();

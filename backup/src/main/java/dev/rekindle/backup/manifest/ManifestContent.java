@@ -13,14 +13,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** How what was proved and seen is written down in a manifest. */
+/** Converts scan and comparison results into manifest fields. */
 public final class ManifestContent {
     private ManifestContent() {}
 
     /**
-     * The part about the snapshot.
+     * Builds the snapshot section.
      *
-     * @param hashKv of the snapshot at its own compact revision, where it is known by now
+     * @param hashKv the hash at the snapshot's own compact revision, if known
      */
     public static Manifest.Content content(SnapshotReport report, Optional<HashKv> hashKv) {
         return new Manifest.Content(
@@ -42,12 +42,12 @@ public final class ManifestContent {
                 report.leases());
     }
 
-    /** The members of the live cluster and how each compared. */
+    /** Returns the live members with their comparison results. */
     public static List<Manifest.SeenMember> members(CrossMemberResult comparison) {
         return comparison.members().stream().map(ManifestContent::member).toList();
     }
 
-    /** The manifest of a copy: the same backup, whose object has another key, version and checksum of the store. */
+    /** Returns the manifest for a copy, with the new key, version and store checksum. */
     public static Manifest moved(Manifest manifest, StoredObject copy) {
         var object = new Manifest.StoredBytes(
                 copy.key().value(),
@@ -66,7 +66,7 @@ public final class ManifestContent {
                 manifest.tool());
     }
 
-    /** A finding or verdict as the manifest spells it: {@code OTHERS_DIFFER} becomes {@code others-differ}. */
+    /** Formats an enum for the manifest: {@code OTHERS_DIFFER} becomes {@code others-differ}. */
     public static String spelled(Enum<?> value) {
         return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

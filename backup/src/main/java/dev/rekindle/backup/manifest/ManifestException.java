@@ -2,7 +2,7 @@ package dev.rekindle.backup.manifest;
 
 import java.io.IOException;
 
-/** A manifest that cannot be read, or that is not one; the message names the field and what is wrong with it. */
+/** An unreadable or invalid manifest. The message names the field and the problem. */
 public final class ManifestException extends IOException {
     private static final long serialVersionUID = 1L;
 

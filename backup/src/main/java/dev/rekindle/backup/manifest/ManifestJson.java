@@ -22,11 +22,11 @@ import java.nio.file.Path;
 import java.util.stream.Collectors;
 
 /**
- * The JSON of a manifest. Writing the same manifest gives the same bytes: fields in the order of the records, two spaces, line
- * feeds, absent fields left out, one line feed at the end.
+ * Reads and writes manifest JSON. The output is canonical: fields in declaration order, two-space indent, line feeds,
+ * no absent fields, and a final line feed.
  */
 public final class ManifestJson {
-    /** A manifest of a thousand members has less; what is larger is something else. */
+    /** The size limit, enough for a thousand members. */
     public static final int MAX_BYTES = 1 << 20;
 
     private static final ObjectMapper JSON = JsonMapper.builder()
@@ -48,7 +48,7 @@ public final class ManifestJson {
 
     private ManifestJson() {}
 
-    /** The canonical bytes, UTF-8. */
+    /** Returns the canonical UTF-8 bytes. */
     public static byte[] write(Manifest manifest) {
         try {
             return (JSON.writeValueAsString(manifest) + "\n").getBytes(StandardCharsets.UTF_8);
@@ -57,7 +57,7 @@ public final class ManifestJson {
         }
     }
 
-    /** Reads a manifest of this or any later version of the same format; {@code name} says where it is from, for the message. */
+    /** Parses a manifest and ignores unknown fields. {@code name} identifies its source in error messages. */
     public static Manifest read(byte[] bytes, String name) throws ManifestException {
         if (bytes.length > MAX_BYTES) {
             throw new ManifestException(name + " is larger than 1 MiB and so not a manifest");
@@ -65,7 +65,7 @@ public final class ManifestJson {
         try {
             Manifest manifest = JSON.readValue(bytes, Manifest.class);
             if (manifest == null) {
-                throw new ManifestException(name + " is not a manifest: it holds null");
+                throw new ManifestException(name + " is not a manifest: it contains null");
             }
             return manifest;
         } catch (JsonMappingException e) {
@@ -86,7 +86,7 @@ public final class ManifestJson {
         }
     }
 
-    /** What our own checks said, or Jackson's first line without the class names that follow it. */
+    /** Returns the validation message, or Jackson's first line without class names. */
     private static String reason(JsonMappingException e) {
         Throwable cause = e.getCause();
         if (cause instanceof IllegalArgumentException && cause.getMessage() != null) {

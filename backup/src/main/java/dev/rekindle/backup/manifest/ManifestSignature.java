@@ -11,12 +11,11 @@ import java.util.Base64;
 import java.util.regex.Pattern;
 
 /**
- * A detached Ed25519 signature (RFC 8032, 64 bytes) over the bytes of a manifest exactly as they are stored: what
- * {@link ManifestJson#write} gave. It is never taken over JSON that was parsed and written again, so there is nothing for two
- * parsers to read differently, and any tool can check it, such as {@code openssl pkeyutl -verify -rawin}.
+ * A detached Ed25519 signature (RFC 8032, 64 bytes) over the stored bytes of a manifest, from {@link
+ * ManifestJson#write}. The JSON is never reserialized, so parser differences do not matter and {@code openssl pkeyutl
+ * -verify -rawin} can check it.
  *
- * @param keyId the first 16 hex digits of the SHA-256 of the public key (SubjectPublicKeyInfo, DER); it helps to find the key and
- *     proves nothing
+ * @param keyId the first 16 hex digits of the SHA-256 of the public key (SubjectPublicKeyInfo, DER); only a lookup hint
  * @param base64 the signature
  */
 public record ManifestSignature(String keyId, String base64) {
@@ -35,14 +34,14 @@ public record ManifestSignature(String keyId, String base64) {
 
     public ManifestSignature {
         if (!KEY_ID.matcher(keyId).matches()) {
-            throw new IllegalArgumentException("keyId has " + KEY_ID_DIGITS + " lower-case hex digits");
+            throw new IllegalArgumentException("keyId must have " + KEY_ID_DIGITS + " lower-case hex digits");
         }
         if (Base64.getDecoder().decode(base64).length != SIGNATURE_BYTES) {
-            throw new IllegalArgumentException("an Ed25519 signature has " + SIGNATURE_BYTES + " bytes");
+            throw new IllegalArgumentException("an Ed25519 signature must have " + SIGNATURE_BYTES + " bytes");
         }
     }
 
-    /** The file that lies beside the manifest: one line of JSON. */
+    /** Serializes the signature file as one line of JSON. */
     public byte[] write() {
         ObjectNode json = JSON.createObjectNode()
                 .put("format", FORMAT)
@@ -52,7 +51,7 @@ public record ManifestSignature(String keyId, String base64) {
         return (json + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Reads such a file; {@code name} says where it is from, for the message. */
+    /** Parses a signature file. {@code name} identifies its source in error messages. */
     public static ManifestSignature read(byte[] bytes, String name) throws ManifestException {
         if (bytes.length > MAX_BYTES) {
             throw new ManifestException(name + " is larger than " + MAX_BYTES + " bytes and so not a signature");

@@ -12,7 +12,7 @@ import java.security.interfaces.EdECPrivateKey;
 import java.security.spec.NamedParameterSpec;
 import java.util.Base64;
 
-/** Signs manifests with one Ed25519 key. Safe for use by several threads. */
+/** Signs manifests with one Ed25519 key. Thread-safe. */
 public final class ManifestSigner {
     private static final String ALGORITHM = "Ed25519";
 
@@ -25,8 +25,8 @@ public final class ManifestSigner {
     }
 
     /**
-     * A signer with the private key of a PEM file (PKCS#8, unencrypted, {@code BEGIN PRIVATE KEY}). Fails with
-     * {@link ManifestException} when the file holds no such key, {@link IOException} when it cannot be read.
+     * Loads an unencrypted PKCS#8 PEM key ({@code BEGIN PRIVATE KEY}). Fails with {@link ManifestException} if the file
+     * has no such key, or {@link IOException} if it cannot be read.
      */
     public static ManifestSigner of(Path privateKeyPem) throws IOException {
         PrivateKey key = Ed25519Pem.privateKey(privateKeyPem);
@@ -35,15 +35,15 @@ public final class ManifestSigner {
             var signer = new ManifestSigner(key, Ed25519Pem.keyId(belonging));
             byte[] probe = {'p', 'r', 'o', 'b', 'e'};
             if (!ManifestVerifier.holds(belonging, probe, signer.signatureOf(probe))) {
-                throw new ManifestException(privateKeyPem + " holds a key whose public half could not be derived");
+                throw new ManifestException(privateKeyPem + " contains a key whose public key could not be derived");
             }
             return signer;
         } catch (GeneralSecurityException e) {
-            throw new ManifestException(privateKeyPem + " holds a private key that cannot sign", e);
+            throw new ManifestException(privateKeyPem + " contains a private key that cannot sign", e);
         }
     }
 
-    /** The {@link ManifestSignature#keyId() id} of the key. */
+    /** Returns the {@link ManifestSignature#keyId() ID} of the key. */
     public String keyId() {
         return keyId;
     }
@@ -53,7 +53,7 @@ public final class ManifestSigner {
         try {
             return new ManifestSignature(keyId, Base64.getEncoder().encodeToString(signatureOf(manifest)));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("a key that could sign no longer can", e);
+            throw new IllegalStateException("signing failed with a validated key", e);
         }
     }
 
@@ -65,8 +65,8 @@ public final class ManifestSigner {
     }
 
     /**
-     * The JDK derives a public key only where it generates a pair, so it is handed the private half as its "random" bytes (RFC
-     * 8032 §5.1.5: the private key is 32 random bytes). {@link #of} proves that the halves belong together.
+     * Derives the public key. The JDK does that only when it generates a pair, so the private key is supplied as the
+     * random seed (RFC 8032 §5.1.5). {@link #of} verifies the result.
      */
     private static PublicKey publicKeyOf(EdECPrivateKey key) throws GeneralSecurityException {
         byte[] secret = key.getBytes().orElseThrow(() -> new GeneralSecurityException("the key is not extractable"));
@@ -80,7 +80,7 @@ public final class ManifestSigner {
         return "signer with key " + keyId;
     }
 
-    /** Bytes that are known. */
+    /** Returns fixed bytes instead of random ones. */
     private static final class Given extends SecureRandom {
         private static final long serialVersionUID = 1L;
         private final byte[] bytes;

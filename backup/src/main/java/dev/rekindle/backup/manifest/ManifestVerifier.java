@@ -15,16 +15,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** Checks the signatures of manifests against the public keys that are trusted. Safe for use by several threads. */
+/** Verifies manifest signatures against trusted public keys. Thread-safe. */
 public final class ManifestVerifier {
     private final Map<String, PublicKey> keys;
     private final Demand demand;
 
-    /** What a manifest without a signature is. */
+    /** How unsigned manifests are handled. */
     public enum Demand {
-        /** Refused. Anyone who can write to the store can also remove a signature, so only this one protects. */
+        /** Rejected. Only this mode is secure, because anyone who can write to the store can delete a signature. */
         REQUIRED,
-        /** Accepted, and called unsigned: for a store whose older backups were not signed. */
+        /** Accepted and reported as unsigned, for stores with older unsigned backups. */
         IF_PRESENT
     }
 
@@ -34,13 +34,13 @@ public final class ManifestVerifier {
     }
 
     /**
-     * A verifier that trusts the public keys of these PEM files (SubjectPublicKeyInfo, {@code BEGIN PUBLIC KEY}), one in each;
-     * several while a key is being replaced. Fails with {@link ManifestException} when a file holds no such key,
-     * {@link IOException} when it cannot be read.
+     * Loads one public key from each PEM file (SubjectPublicKeyInfo, {@code BEGIN PUBLIC KEY}); several keys allow
+     * rotation. Fails with {@link ManifestException} if a file has no such key, or {@link IOException} if it cannot be
+     * read.
      */
     public static ManifestVerifier of(Collection<Path> publicKeyPems, Demand demand) throws IOException {
         if (publicKeyPems.isEmpty()) {
-            throw new IllegalArgumentException("name at least one public key to check signatures with");
+            throw new IllegalArgumentException("specify at least one public key to verify signatures");
         }
         var keys = new HashMap<String, PublicKey>();
         for (Path file : publicKeyPems) {
@@ -51,11 +51,11 @@ public final class ManifestVerifier {
     }
 
     /**
-     * Checks a manifest.
+     * Checks a manifest's signature.
      *
-     * @param manifest its bytes as stored
-     * @param signature the bytes of the signature file beside it, if there is one
-     * @param name of the manifest, for the reason
+     * @param manifest the stored bytes
+     * @param signature the content of the signature file, if any
+     * @param name identifies the manifest in messages
      */
     public SignatureCheck check(byte[] manifest, Optional<byte[]> signature, String name) {
         if (signature.isEmpty()) {
@@ -77,10 +77,10 @@ public final class ManifestVerifier {
         return holds(key, manifest, claimed.bytes())
                 ? new Signed(claimed.keyId())
                 : new BadSignature(name + " was altered after key " + claimed.keyId()
-                        + " signed it, or that key never did; do not trust it");
+                        + " signed it, or the signature is forged; do not trust it");
     }
 
-    /** Checks a manifest and fails with {@link ManifestException} unless its signature permits it. */
+    /** Checks a manifest and throws {@link ManifestException} for a bad signature. */
     public SignatureCheck require(byte[] manifest, Optional<byte[]> signature, String name) throws ManifestException {
         SignatureCheck check = check(manifest, signature, name);
         if (check instanceof BadSignature bad) {
@@ -98,7 +98,7 @@ public final class ManifestVerifier {
         } catch (SignatureException e) {
             return false;
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java since 15 has Ed25519", e);
+            throw new IllegalStateException("Ed25519 is not available", e);
         }
     }
 }

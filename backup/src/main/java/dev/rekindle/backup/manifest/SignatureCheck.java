@@ -1,29 +1,29 @@
 package dev.rekindle.backup.manifest;
 
-/** What is known of the signature of a manifest. */
+/** The result of checking a manifest's signature. */
 public sealed interface SignatureCheck {
 
-    /** Nobody gave a key to check it with. */
+    /** No verification key was given. */
     record NotChecked() implements SignatureCheck {}
 
     /**
-     * The manifest is what the holder of this key signed.
+     * The signature is valid.
      *
      * @param by {@link ManifestSignature#keyId() id} of the key
      */
     record Signed(String by) implements SignatureCheck {}
 
-    /** There is no signature, and none is demanded. */
+    /** There is no signature, and none is required. */
     record Unsigned() implements SignatureCheck {}
 
     /**
      * The manifest must not be trusted.
      *
-     * @param reason for people: an unknown key, an altered manifest, a signature that is missing although one is demanded
+     * @param reason for users: an unknown key, an altered manifest or a missing required signature
      */
     record BadSignature(String reason) implements SignatureCheck {}
 
-    /** Whether nothing speaks against trusting the manifest. */
+    /** Returns whether the manifest may be used. */
     default boolean permits() {
         return switch (this) {
             case NotChecked _, Signed _, Unsigned _ -> true;

@@ -6,16 +6,16 @@ import java.security.KeyPairGenerator;
 import java.util.Base64;
 
 /**
- * A fresh Ed25519 pair for signatures, as the PEM files that {@link ManifestSigner} and {@link ManifestVerifier} read. Prints as its id only.
+ * An Ed25519 key pair in the PEM format of {@link ManifestSigner} and {@link ManifestVerifier}. {@code toString} shows
+ * only the ID.
  *
- * @param id {@link ManifestSignature#keyId()} of what it signs
- * @param privatePem a secret: whoever has it can sign manifests
- * @param publicPem for everybody who is to check them
+ * @param id the {@link ManifestSignature#keyId()}
+ * @param privatePem the secret signing key
  */
 public record SigningKeys(String id, String privatePem, String publicPem) {
     private static final int LINE = 64;
 
-    /** Makes a pair. */
+    /** Generates a key pair. */
     public static SigningKeys generate() {
         try {
             KeyPair pair = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
@@ -24,7 +24,7 @@ public record SigningKeys(String id, String privatePem, String publicPem) {
                     pem("PRIVATE KEY", pair.getPrivate().getEncoded()),
                     pem("PUBLIC KEY", pair.getPublic().getEncoded()));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java since 15 has Ed25519", e);
+            throw new IllegalStateException("Ed25519 is not available", e);
         }
     }
 

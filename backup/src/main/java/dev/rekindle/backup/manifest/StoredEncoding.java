@@ -5,14 +5,13 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * How a stored object differs from the snapshot in it. First compressed, then encrypted, whichever of them is there.
+ * The encoding of a stored object. Compression is applied before encryption.
  *
- * @param compression {@value #GZIP}, where it is compressed
- * @param plain the snapshot itself
+ * @param compression {@value #GZIP}, if compressed
  */
 public record StoredEncoding(Optional<String> compression, Optional<Encryption> encryption, Plain plain) {
 
-    /** RFC 1952, members one behind the other. */
+    /** Concatenated gzip members (RFC 1952). */
     public static final String GZIP = "gzip";
 
     /** Tink's AES-GCM-HKDF streaming AEAD with the parameters of this name. */
@@ -23,16 +22,16 @@ public record StoredEncoding(Optional<String> compression, Optional<Encryption> 
     public StoredEncoding {
         requireKnown("encoding.compression", GZIP, compression);
         if (compression.isEmpty() && encryption.isEmpty()) {
-            throw new IllegalArgumentException("encoding says neither compression nor encryption");
+            throw new IllegalArgumentException("encoding has neither compression nor encryption");
         }
     }
 
     /**
-     * What it takes to decrypt the object, but for a private key.
+     * The decryption parameters, except for the private key.
      *
      * @param scheme always {@value #SCHEME}
-     * @param associatedData that cipher text and wrapped keys are bound to, as text
-     * @param recipients any one of whom can decrypt it
+     * @param associatedData the text to which ciphertext and wrapped keys are bound
+     * @param recipients each can decrypt the object alone
      */
     public record Encryption(String scheme, String associatedData, List<Recipient> recipients) {
         public Encryption {
@@ -53,7 +52,7 @@ public record StoredEncoding(Optional<String> compression, Optional<Encryption> 
     public record Recipient(String keyId, String wrappedKey) {}
 
     /**
-     * The snapshot that comes out.
+     * The decoded snapshot.
      *
      * @param size in bytes
      * @param sha256 64 hex digits
@@ -62,7 +61,7 @@ public record StoredEncoding(Optional<String> compression, Optional<Encryption> 
         public Plain {
             if (size < 1 || !SHA256.matcher(sha256).matches()) {
                 throw new IllegalArgumentException(
-                        "encoding.plain.size is positive and encoding.plain.sha256 has 64 lower-case hex digits");
+                        "encoding.plain.size must be positive and encoding.plain.sha256 must have 64 lower-case hex digits");
             }
         }
     }

@@ -1,6 +1,6 @@
 /**
- * What is known about a stored snapshot, written down beside it: the manifest binds the meaning of an object (which cluster,
- * when, which revision), not just its bytes. One JSON document, {@code docs/reference/manifest.schema.json}.
+ * The manifest, a JSON document stored next to a snapshot. It records the digest and the identity of the backup:
+ * cluster, time and revision. See {@code docs/reference/manifest.schema.json}.
  */
 @NullMarked
 package dev.rekindle.backup.manifest;

@@ -13,23 +13,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What came of asking several endpoints for their status, in the order in which they were asked. */
+/** The status responses of several endpoints, in request order. */
 record Answers(Map<Endpoint, Answer> byEndpoint) {
 
-    /** What one endpoint answered. */
+    /** The result for one endpoint. */
     sealed interface Answer {
         record Status(EtcdConnection connection, MemberStatus status) implements Answer {}
 
         record Failure(EtcdException cause) implements Answer {}
     }
 
-    /** A question that any member of a cluster answers alike. */
+    /** A call that gives the same result on every member. */
     @FunctionalInterface
     interface Question<A> {
         A ask(EtcdConnection connection) throws EtcdException;
     }
 
-    /** Those that answered. */
+    /** Returns the successful responses. */
     List<Answer.Status> statuses() {
         return byEndpoint.values().stream()
                 .filter(Answer.Status.class::isInstance)
@@ -37,7 +37,7 @@ record Answers(Map<Endpoint, Answer> byEndpoint) {
                 .toList();
     }
 
-    /** The members that answered, as far as they tell of themselves. */
+    /** Builds a member list from the status responses alone. */
     MemberList members() {
         List<EtcdMember> members = statuses().stream()
                 .map(answer -> new EtcdMember(
@@ -64,8 +64,8 @@ record Answers(Map<Endpoint, Answer> byEndpoint) {
     }
 
     /**
-     * The answer of the first member that has one. Otherwise throws the first failure, with the others kept beside it; one that
-     * answers but refuses says more than one that is not there.
+     * Returns the first successful result. Otherwise throws the first failure with the others suppressed. Errors of
+     * reachable members come first, because they are more informative.
      */
     <A> A anyOf(Question<A> question) throws EtcdException {
         var failures = new ArrayList<EtcdException>();
@@ -86,22 +86,26 @@ record Answers(Map<Endpoint, Answer> byEndpoint) {
         throw first;
     }
 
-    /** The member as it answered, or why it did not; as {@code ADVERTISED} when none of these endpoints is its own. */
+    /**
+     * Returns the member's status or failure. Its origin is {@code ADVERTISED} if it responded on none of these
+     * endpoints.
+     */
     MemberView view(EtcdMember member) {
         for (Answer.Status answer : statuses()) {
             if (answer.status().memberId() == member.id()) {
                 return new MemberView(member, Origin.NAMED, new Observation.Seen(answer.status()));
             }
         }
-        String unknown =
-                member.name().isEmpty() ? "it has not started yet" : "none of the named endpoints is this member's";
+        String unknown = member.name().isEmpty()
+                ? "it has not started yet"
+                : "none of the specified endpoints belongs to this member";
         return new MemberView(
                 member,
                 Origin.ADVERTISED,
                 new Observation.Unreachable(failureOf(member).orElse(unknown)));
     }
 
-    /** Why an endpoint that is one of the member's client URLs did not answer. */
+    /** Returns the error from one of the member's client URLs, if any. */
     Optional<String> failureOf(EtcdMember member) {
         List<Endpoint> urls = endpoints(member);
         return byEndpoint.entrySet().stream()
@@ -112,7 +116,7 @@ record Answers(Map<Endpoint, Answer> byEndpoint) {
                 .findFirst();
     }
 
-    /** A member's client URLs; Unix sockets and other schemes lead nowhere from here and are passed over. */
+    /** Returns a member's client URLs, without Unix sockets and other unsupported schemes. */
     static List<Endpoint> endpoints(EtcdMember member) {
         return member.clientUrls().stream()
                 .map(Endpoint::ofUrl)

@@ -19,11 +19,11 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Connections to the members of one cluster, and what they say about themselves. Members are told apart by the id they answer
- * with, so two endpoints of one member count once. Belongs to one thread.
+ * Connects to the members of a cluster and collects their status. Two endpoints with the same member ID count once. Not
+ * thread-safe.
  */
 public final class ClusterSurvey implements AutoCloseable {
-    /** A follower is a little behind for as long as the leader is ahead; only one that stays behind lags. */
+    /** Followers are often briefly behind. One counts as lagging only after this time. */
     private static final Duration CATCH_UP = Duration.ofSeconds(2);
 
     private static final Duration ASK_AGAIN = Duration.ofMillis(50);
@@ -37,7 +37,7 @@ public final class ClusterSurvey implements AutoCloseable {
     /** Prepares a survey; nothing is sent until {@link #look()}. */
     public ClusterSurvey(List<Endpoint> named, ConnectionOptions options, MemberDiscovery discovery) {
         if (named.isEmpty()) {
-            throw new IllegalArgumentException("no endpoint was named");
+            throw new IllegalArgumentException("no endpoint was specified");
         }
         this.named = List.copyOf(new LinkedHashSet<>(named));
         this.options = options;
@@ -45,8 +45,8 @@ public final class ClusterSurvey implements AutoCloseable {
     }
 
     /**
-     * Asks every member. Fails with {@link EtcdException} when no named endpoint answers, when they belong to different clusters,
-     * or when no quorum confirms a revision; a single member that does not answer is part of the view.
+     * Queries every member. Fails with {@link EtcdException} if no specified endpoint responds, they belong to
+     * different clusters, or there is no quorum. A single unreachable member is part of the result.
      */
     public ClusterView look() throws EtcdException {
         Answers answers = ask(named);
@@ -70,8 +70,8 @@ public final class ClusterSurvey implements AutoCloseable {
     }
 
     /**
-     * Asks the only endpoint that is named, and no quorum. Such a member still streams its data, though nobody confirms that it has the newest, and it
-     * cannot say which alarms there are.
+     * Queries the single specified endpoint without quorum. The member can still stream a snapshot, but its data may be
+     * stale and it cannot list alarms.
      */
     public ClusterView lookAtSurvivor() throws EtcdException {
         Answers answers = ask(named);
@@ -85,7 +85,7 @@ public final class ClusterSurvey implements AutoCloseable {
                 list.clusterId(), 0, list.members().stream().map(answers::view).toList(), List.of());
     }
 
-    /** The connection to a member that the last look has seen. */
+    /** Returns the connection to a member that has responded. */
     public Optional<EtcdConnection> connection(long memberId) {
         return Optional.ofNullable(byMember.get(memberId));
     }
@@ -97,7 +97,10 @@ public final class ClusterSurvey implements AutoCloseable {
         byMember.clear();
     }
 
-    /** A grpc-proxy that advertises itself names itself in place of the members, without any id: then those that answered are all that is known. */
+    /**
+     * Lists the members. A self-advertising grpc-proxy lists only itself, without an ID; the status responses are used
+     * then.
+     */
     private static MemberList members(Answers answers) throws EtcdException {
         MemberList list = answers.anyOf(connection -> connection.maintenance().members());
         return list.members().stream().anyMatch(member -> member.id() != 0) ? list : answers.members();

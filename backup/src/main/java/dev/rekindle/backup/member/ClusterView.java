@@ -4,10 +4,9 @@ import dev.rekindle.backup.etcd.EtcdAlarm;
 import java.util.List;
 
 /**
- * A cluster at one moment.
+ * The observed state of a cluster.
  *
- * @param clusterId as etcd reports it
- * @param linearizableRevision that a quorum had agreed on before the members were asked: whoever is below it lags
+ * @param linearizableRevision the committed revision; a member below it is lagging
  */
 public record ClusterView(long clusterId, long linearizableRevision, List<MemberView> members, List<EtcdAlarm> alarms) {
 
@@ -16,7 +15,7 @@ public record ClusterView(long clusterId, long linearizableRevision, List<Member
         alarms = List.copyOf(alarms);
     }
 
-    /** The id as etcd writes it. */
+    /** Returns the ID in hex, as etcd prints it. */
     public String hexId() {
         return Long.toHexString(clusterId);
     }

@@ -9,21 +9,20 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * What a backup needs while etcd has the alarm CORRUPT for member id 0: the members' data differ, and etcd does not know whose is damaged. 3.4.23 and
- * 3.5.7 began to raise it like this; 3.6 does so only where no majority agrees, and else names the member ({@code corrupt.go}). A member that an alarm
- * names is rejected by {@link MemberChoice}.
+ * Handles a CORRUPT alarm for member ID 0, which means that etcd cannot identify the damaged member. etcd raises it
+ * since 3.4.23 and 3.5.7; 3.6 does so only if no majority agrees ({@code corrupt.go}). {@link MemberChoice} handles
+ * alarms that name a member.
  *
- * <p>A snapshot is good if more than half of the voting members hold its data: etcd 3.6 tells the damaged members in the same way. One other member
- * that agrees is not enough, since of five members two may have the same wrong data.
+ * <p>A snapshot is accepted if a majority of voters has the same data, which is also the rule of etcd 3.6. One matching
+ * member is not enough: two of five may share the same corruption.
  */
 public final class CorruptAlarm {
-    private static final String RAISED =
-            "etcd has raised the alarm CORRUPT: the data of some member is damaged, and etcd does not know of which; ";
+    private static final String RAISED = "etcd has raised the alarm CORRUPT and cannot identify the damaged member; ";
 
     private CorruptAlarm() {}
 
     /**
-     * Why no backup can be made, as far as that is known before a snapshot is taken.
+     * Returns why the alarm prevents a backup, if that is clear before the snapshot.
      *
      * @param compares whether the members will be compared
      */
@@ -33,17 +32,17 @@ public final class CorruptAlarm {
         }
         if (voters(cluster) == 1) {
             return Optional.of(RAISED
-                    + "this etcd has only one member, so nobody can confirm its data; restore an earlier backup, or, if you know that the"
-                    + " data is right, clear the alarm with 'etcdctl alarm disarm' and back up again");
+                    + "this etcd has only one member, so its data cannot be confirmed; restore an earlier backup, or, if you know that the"
+                    + " data is correct, clear the alarm with 'etcdctl alarm disarm' and back up again");
         }
         return compares
                 ? Optional.empty()
                 : Optional.of(RAISED + "a backup needs members that agree, so do not skip their comparison");
     }
 
-    /** Why the snapshot of this member must not be published after the members were compared. */
+    /** Returns why the alarm prevents publishing, given the result of the comparison. */
     public static Optional<String> objection(ClusterView cluster, EtcdMember source, CrossMemberResult result) {
-        // The snapshot speaks for its source.
+        // The source counts as agreeing with its snapshot.
         long agreeing = 1
                 + result.members().stream()
                         .filter(member -> member.verdict() == Verdict.EQUAL

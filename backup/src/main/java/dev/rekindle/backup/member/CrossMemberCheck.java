@@ -14,12 +14,12 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Compares a snapshot with every member by HashKV: a bit that flipped in one member's database has a valid trailer in every
- * snapshot of it, and only the other members know better.
+ * Compares a snapshot with every member by HashKV. A snapshot of a corrupt database still has a valid trailer, so only
+ * the other members reveal the corruption.
  *
- * <p>Hashes compare only at equal compact revisions. A member that was compacted since, or that answers from a cache with an
- * earlier compaction (etcd 3.5.5 and later, {@code mvcc/hash.go}), is compared with the snapshot hashed from that same
- * revision; where that cannot be computed, its verdict is unknown, never "differs".
+ * <p>Hashes are comparable only at equal compact revisions. A member may have compacted since, or return a cached hash
+ * of an earlier compaction (etcd 3.5.5 and later, {@code mvcc/hash.go}). The snapshot is then hashed at that compact
+ * revision. If that is impossible, the verdict is unknown, never "differs".
  */
 public final class CrossMemberCheck {
     private static final long NEVER = -1;
@@ -27,13 +27,13 @@ public final class CrossMemberCheck {
     private final long sourceId;
     private final SnapshotHashes snapshot;
 
-    /** A check of the snapshot that was taken from this member. */
+    /** Creates a check for a snapshot from the given member. */
     public CrossMemberCheck(long sourceId, SnapshotHashes snapshot) {
         this.sourceId = sourceId;
         this.snapshot = snapshot;
     }
 
-    /** Judges the replies; fails only when the snapshot's own file cannot be read. */
+    /** Evaluates the responses. Fails only if the snapshot file cannot be read. */
     public CrossMemberResult judge(List<MemberHash> replies) throws IOException {
         Optional<Reply.Hashed> source = replies.stream()
                 .filter(reply -> reply.member().id() == sourceId)
@@ -77,7 +77,7 @@ public final class CrossMemberCheck {
         return againstSource(member, hashed, source);
     }
 
-    /** Two members that hash by the same old rule from the same compaction still compare with each other. */
+    /** Compares with the source's response instead, if both use the same hash rule and compact revision. */
     private MemberVerdict againstSource(MemberHash member, Reply.Hashed hashed, Optional<Reply.Hashed> source) {
         String reason = "hashed from compact revision " + hashed.answer().compactRevision() + " by etcd "
                 + hashed.status().version() + ", which this snapshot cannot be compared at";
@@ -99,7 +99,7 @@ public final class CrossMemberCheck {
                         "hash " + hex(hashed.answer().hash()) + ", the source answers " + hex(expected));
     }
 
-    /** The snapshot speaks for its source unless the source contradicts it; a majority decides about the rest. */
+    /** Decides by majority. The source counts as agreeing unless its hash differs. */
     private Finding finding(List<MemberVerdict> verdicts) {
         long equal = count(verdicts, Verdict.EQUAL);
         long differing = count(verdicts, Verdict.DIFFERS);
@@ -129,8 +129,8 @@ public final class CrossMemberCheck {
     }
 
     /**
-     * Since 3.4.34, 3.5.16 and 3.6 a tombstone at the compact revision is not hashed (etcd changelogs, "HashKV"). Older servers hash it while a compaction
-     * is unfinished and no key is live, so that their answers then differ from ours without anything being wrong.
+     * Since 3.4.34, 3.5.16 and 3.6, a tombstone at the compact revision is not hashed (etcd changelogs, "HashKV").
+     * Older servers hash it if a compaction is unfinished and no key is live, which causes a harmless mismatch.
      */
     private static boolean hashesTombstonesAsWeDo(MemberStatus status) {
         String[] parts = status.version().split("[.-]", -1);

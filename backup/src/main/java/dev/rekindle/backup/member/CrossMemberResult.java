@@ -5,24 +5,24 @@ import dev.rekindle.snapshot.HashKv;
 import java.util.List;
 import java.util.Optional;
 
-/** Whether the members of a cluster agree with a snapshot, and who does not. */
+/** The result of comparing a snapshot with the members. */
 public record CrossMemberResult(Finding finding, List<MemberVerdict> members) {
 
-    /** What follows for the snapshot. */
+    /** The overall result. */
     public enum Finding {
         /** Every member that could be compared agrees. */
         AGREED,
-        /** A minority differs, and the source is not among it: the snapshot is good, the others need repair. */
+        /** A minority without the source differs. The snapshot is valid; those members need repair. */
         OTHERS_DIFFER,
-        /** The source is the one that differs, or its own data changed on the way. The snapshot is not good. */
+        /** The source differs, or its data changed in transit. The snapshot is invalid. */
         SOURCE_DIFFERS,
-        /** As many differ as agree: nobody can say who is right. */
+        /** As many members differ as agree, so there is no majority. */
         UNDECIDED,
-        /** No member's answer could be compared. */
+        /** No member's hash could be compared. */
         NOT_COMPARED
     }
 
-    /** How one member stands to the snapshot. */
+    /** Whether a member matches the snapshot. */
     public enum Verdict {
         EQUAL,
         DIFFERS,
@@ -30,11 +30,10 @@ public record CrossMemberResult(Finding finding, List<MemberVerdict> members) {
     }
 
     /**
-     * One member.
+     * The result for one member.
      *
-     * @param version of its etcd; absent when it did not answer
-     * @param hash it answered, with the compact revision it hashed from
-     * @param reason for {@code UNKNOWN} and {@code DIFFERS}; empty for {@code EQUAL}
+     * @param version the etcd version; empty if the member did not respond
+     * @param reason empty for {@code EQUAL}
      */
     public record MemberVerdict(
             EtcdMember member, Verdict verdict, Optional<String> version, Optional<HashKv> hash, String reason) {}
@@ -43,7 +42,7 @@ public record CrossMemberResult(Finding finding, List<MemberVerdict> members) {
         members = List.copyOf(members);
     }
 
-    /** Whether the snapshot may be published. */
+    /** Returns whether the snapshot may be published. */
     public boolean permits() {
         return switch (finding) {
             case AGREED, OTHERS_DIFFER, NOT_COMPARED -> true;
@@ -51,7 +50,7 @@ public record CrossMemberResult(Finding finding, List<MemberVerdict> members) {
         };
     }
 
-    /** The members that differ, for a message: names and ids. */
+    /** Lists the differing members for a message. */
     public String differing() {
         return members.stream()
                 .filter(member -> member.verdict() == Verdict.DIFFERS)

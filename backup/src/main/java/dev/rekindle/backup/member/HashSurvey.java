@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** Asks every member of a cluster for its HashKV at one revision. Each reads its whole database for the answer. */
+/** Requests every member's HashKV at one revision. Each member reads its whole database. */
 public final class HashSurvey {
-    /** How long a follower may take to reach a revision that the source had already. */
+    /** How long a follower may take to reach the snapshot's revision. */
     private static final Duration CATCH_UP = Duration.ofSeconds(5);
 
     private static final Duration ASK_AGAIN = Duration.ofMillis(100);
@@ -21,13 +21,13 @@ public final class HashSurvey {
     private final ClusterSurvey connections;
     private final Duration timeout;
 
-    /** A survey over the connections of a cluster; {@code timeout} is for each member's hash. */
+    /** Creates a survey. {@code timeout} applies to each member. */
     public HashSurvey(ClusterSurvey connections, Duration timeout) {
         this.connections = connections;
         this.timeout = timeout;
     }
 
-    /** One reply for each member, learners and absent ones included. */
+    /** Returns a result for each member, including learners and unreachable ones. */
     public List<MemberHash> ask(ClusterView cluster, long revision) {
         return InParallel.map(cluster.members(), view -> askOne(view, revision)).values().stream()
                 .toList();

@@ -9,11 +9,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Function;
 
-/** Asks several members at once; every question has a deadline of its own. */
+/** Calls several members concurrently. Each call has its own deadline. */
 final class InParallel {
     private InParallel() {}
 
-    /** The answers in the order of the questions. An interrupt reaches every question, and its answer says so. */
+    /** Returns the results in input order. An interrupt is forwarded to every call and shows in its result. */
     static <Q, A> Map<Q, A> map(Collection<Q> questions, Function<Q, A> ask) {
         var answers = new LinkedHashMap<Q, A>();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -29,7 +29,7 @@ final class InParallel {
                         interrupted = true;
                         threads.shutdownNow();
                     } catch (ExecutionException e) {
-                        throw new IllegalStateException("a question to a member failed unexpectedly", e.getCause());
+                        throw new IllegalStateException("a call to a member failed unexpectedly", e.getCause());
                     }
                 }
             }

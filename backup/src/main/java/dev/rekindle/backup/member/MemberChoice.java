@@ -11,17 +11,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Which member to take a snapshot from, and why none of the others. etcd serves snapshots from learners, from members without a
- * leader and from members that lag, so nobody else refuses these.
+ * Selects the source member of a snapshot. etcd itself also serves snapshots from learners, leaderless members and
+ * lagging members, so they are rejected here.
  *
- * @param chosen a named voter that follows a leader and is up to date; a follower before the leader, to spare the leader
+ * @param chosen a specified, up-to-date voter with a leader; followers are preferred, to reduce the leader's load
  */
 public record MemberChoice(Optional<Candidate> chosen, List<Rejection> rejected) {
 
-    /** A member that may be asked for a snapshot. */
+    /** An eligible member. */
     public record Candidate(EtcdMember member, MemberStatus status) {}
 
-    /** A member that may not, and why; for people. */
+    /** An ineligible member, with a reason for users. */
     public record Rejection(EtcdMember member, String reason) {}
 
     public MemberChoice {
@@ -29,7 +29,7 @@ public record MemberChoice(Optional<Candidate> chosen, List<Rejection> rejected)
     }
 
     /**
-     * Chooses.
+     * Selects a member.
      *
      * @param suspects members that failed an earlier attempt, by id, with the reason
      */
@@ -52,7 +52,7 @@ public record MemberChoice(Optional<Candidate> chosen, List<Rejection> rejected)
     }
 
     /**
-     * The member that was named because no quorum answers, whatever it is otherwise; nobody else can be asked.
+     * Selects the responding member of a cluster without quorum, without eligibility checks.
      *
      * @param suspects as for {@link #of}
      */
@@ -66,7 +66,7 @@ public record MemberChoice(Optional<Candidate> chosen, List<Rejection> rejected)
         return new MemberChoice(Optional.empty(), List.of());
     }
 
-    /** The rejected members and why, in one line for an error message. */
+    /** Lists the rejected members and their reasons in one line. */
     public String explanation() {
         return rejected.stream()
                 .map(rejection -> rejection.member().label() + ": " + rejection.reason())
@@ -84,7 +84,7 @@ public record MemberChoice(Optional<Candidate> chosen, List<Rejection> rejected)
             return Optional.of("it is a learner");
         }
         if (status.leader() == 0) {
-            return Optional.of("it knows no leader");
+            return Optional.of("it has no leader");
         }
         if (cluster.alarms().contains(new EtcdAlarm(id, EtcdAlarm.Type.CORRUPT))) {
             return Optional.of("it has the alarm CORRUPT");
@@ -94,12 +94,12 @@ public record MemberChoice(Optional<Candidate> chosen, List<Rejection> rejected)
                     "it lags: revision " + status.revision() + ", the cluster has " + cluster.linearizableRevision());
         }
         if (view.origin() == MemberView.Origin.ADVERTISED) {
-            return Optional.of("no endpoint was named for it");
+            return Optional.of("no endpoint was specified for it");
         }
         return Optional.empty();
     }
 
-    /** Followers first, then the one that has applied most; the id makes the choice repeatable. */
+    /** Prefers followers, then the highest applied index. The ID breaks ties. */
     private static Comparator<Candidate> preference() {
         return Comparator.comparing((Candidate candidate) -> candidate.status().isLeader())
                 .thenComparing(Comparator.comparingLong(

@@ -1,8 +1,8 @@
 package dev.rekindle.backup.member;
 
-/** Whether members are asked for status and hash that the caller has named no endpoint of. */
+/** Whether members without a specified endpoint are queried for status and hash. */
 public enum MemberDiscovery {
-    /** Only endpoints that were named are ever connected to. */
+    /** Connects only to the specified endpoints. */
     NAMED_ONLY,
     /** The client URLs that members advertise are tried as well, with the same TLS files and login. */
     ADVERTISED

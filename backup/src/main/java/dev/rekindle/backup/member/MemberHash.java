@@ -4,15 +4,15 @@ import dev.rekindle.backup.etcd.EtcdMember;
 import dev.rekindle.backup.etcd.HashKvAnswer;
 import dev.rekindle.backup.etcd.MemberStatus;
 
-/** A member and what it answered when it was asked to hash its keys. */
+/** A member and the result of its HashKV call. */
 public record MemberHash(EtcdMember member, Reply reply) {
 
-    /** What came of asking. */
+    /** The result of the call. */
     public sealed interface Reply {
-        /** It hashed. */
+        /** The member returned a hash. */
         record Hashed(MemberStatus status, HashKvAnswer answer) implements Reply {}
 
-        /** It did not; {@code reason} is for people. */
+        /** The member returned no hash; {@code reason} is for users. */
         record Silent(String reason) implements Reply {}
     }
 }

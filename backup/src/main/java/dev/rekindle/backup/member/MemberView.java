@@ -3,27 +3,27 @@ package dev.rekindle.backup.member;
 import dev.rekindle.backup.etcd.EtcdMember;
 import dev.rekindle.backup.etcd.MemberStatus;
 
-/** One member of the cluster as it was seen: what the member list says, and what the member itself says. */
+/** A member list entry with the member's own status. */
 public record MemberView(EtcdMember member, Origin origin, Observation observation) {
 
-    /** How its address is known. */
+    /** The source of the member's address. */
     public enum Origin {
-        /** The caller named an endpoint that leads to it. */
+        /** The caller specified its endpoint. */
         NAMED,
-        /** Only the member list tells its client URLs; it is asked for its hash and never for a snapshot. */
+        /** The address is from the member list. The member is compared but never serves the snapshot. */
         ADVERTISED
     }
 
-    /** What came of asking. */
+    /** The result of the status call. */
     public sealed interface Observation {
-        /** It answered. */
+        /** The member responded. */
         record Seen(MemberStatus status) implements Observation {}
 
-        /** It did not; {@code reason} is for people. */
+        /** The call failed; {@code reason} is for users. */
         record Unreachable(String reason) implements Observation {}
     }
 
-    /** The same member after it was asked again. */
+    /** Returns a copy with a newer observation. */
     public MemberView with(Observation newer) {
         return new MemberView(member, origin, newer);
     }

@@ -8,18 +8,18 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** What to say of a cluster that has lost its quorum: which members still hold data that can be saved, and which of them has the newest. */
+/** Builds the error for lost quorum, which lists the surviving members by revision. */
 final class NoQuorum {
     private NoQuorum() {}
 
-    /** The failure of a call that needs a quorum; as it was, where that is not what is missing. */
+    /** Adds the survivors to a failure caused by lost quorum. Returns other failures unchanged. */
     static EtcdException told(EtcdException failure, Answers answers, MemberList list) {
         List<Answer.Status> survivors = answers.statuses().stream()
                 .sorted(Comparator.comparingLong(
                                 (Answer.Status answer) -> answer.status().revision())
                         .reversed())
                 .toList();
-        // A learner says so before it looks for a leader.
+        // A learner rejects the call before it checks for a leader.
         boolean onlyLearners = failure.kind() == EtcdException.Kind.LEARNER
                 && survivors.stream().allMatch(answer -> answer.status().leader() == 0);
         if (!(isWhy(failure) || onlyLearners) || survivors.isEmpty()) {
@@ -33,7 +33,7 @@ final class NoQuorum {
                 failure, revisions, survivors.getFirst().connection().endpoint());
     }
 
-    /** Whether a call failed as calls do that wait for a quorum. */
+    /** Returns whether lost quorum may have caused the failure. */
     static boolean isWhy(EtcdException failure) {
         return failure.kind() == EtcdException.Kind.NO_LEADER || failure.kind() == EtcdException.Kind.TIMEOUT;
     }

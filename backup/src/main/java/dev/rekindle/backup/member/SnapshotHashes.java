@@ -4,17 +4,17 @@ import dev.rekindle.snapshot.HashKv;
 import java.io.IOException;
 import java.util.Optional;
 
-/** HashKV of a snapshot at its own revision, as if compacted at one revision or another. */
+/** Computes the HashKV of a snapshot at its own revision for a given compact revision. */
 @FunctionalInterface
 public interface SnapshotHashes {
 
     /**
-     * The hash with this compact revision (-1 for none), or empty when it cannot be known: rows were not collected and there is
-     * no local file, or the snapshot is compacted further than that. Never a wrong one.
+     * Returns the hash at a compact revision (-1 for none). Returns empty if the rows were not collected and there is
+     * no local file, or if the snapshot is compacted further.
      */
     Optional<HashKv> compactedAt(long compactRevision) throws IOException;
 
-    /** Whether it has any key that a client can read. */
+    /** Returns whether the snapshot has a key that a client can read. */
     default boolean hasLiveKeys() {
         return true;
     }

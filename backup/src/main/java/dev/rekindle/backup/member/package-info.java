@@ -1,7 +1,7 @@
 /**
- * Which member a backup may be taken from, and whether the members agree with what was taken: the questions are asked by
- * {@link dev.rekindle.backup.member.ClusterSurvey}, the verdicts ({@link dev.rekindle.backup.member.MemberChoice},
- * {@link dev.rekindle.backup.member.CrossMemberCheck}) are pure functions of the answers.
+ * Selects the source member and compares its snapshot with the others. {@link dev.rekindle.backup.member.ClusterSurvey}
+ * queries the members. {@link dev.rekindle.backup.member.MemberChoice} and {@link
+ * dev.rekindle.backup.member.CrossMemberCheck} are pure functions of the responses.
  */
 @NullMarked
 package dev.rekindle.backup.member;

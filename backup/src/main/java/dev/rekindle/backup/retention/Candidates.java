@@ -7,24 +7,22 @@ import java.time.Instant;
 import java.util.Set;
 
 /**
- * What one pass found removable, for the pass after it. A backup is known by its manifest, which is what a removal that was cut
- * off leaves behind.
- *
- * @param plannedAt by the clock of the pass
+ * The backups that one retention pass marked for deletion by the next. They are identified by manifest, because an
+ * interrupted deletion leaves only that.
  */
 public record Candidates(Instant plannedAt, Set<Mark> marks) {
 
-    /** No pass was made before. */
+    /** There was no previous pass. */
     public static final Candidates NONE = new Candidates(Instant.EPOCH, Set.of());
 
-    /** One version of a manifest; another version at its key is another backup. */
+    /** One version of a manifest. Another version at the same key is a different backup. */
     public record Mark(ObjectKey manifest, ObjectVersion version) {}
 
     public Candidates {
         marks = Set.copyOf(marks);
     }
 
-    /** Whether the pass found this very backup removable. */
+    /** Returns whether the pass marked this backup. */
     public boolean contains(CatalogueEntry entry) {
         return entry.manifest()
                 .map(manifest -> marks.contains(new Mark(manifest.key(), manifest.version())))

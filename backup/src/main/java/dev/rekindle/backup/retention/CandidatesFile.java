@@ -21,8 +21,8 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Keeps the candidates of a pass for the next one, for callers without a memory of their own: a small JSON file that is replaced
- * as a whole. It lists keys and versions only. Losing it costs one more pass.
+ * Persists the candidates between passes in a small JSON file, which is replaced atomically. It contains only keys and
+ * versions. Losing it delays deletion by one pass.
  */
 public final class CandidatesFile {
     private static final JsonMapper JSON = JsonMapper.builder()
@@ -32,17 +32,17 @@ public final class CandidatesFile {
 
     private final Path file;
 
-    /** Candidates in this file, which need not be there yet. */
+    /** Uses this file, which may not exist yet. */
     public CandidatesFile(Path file) {
         this.file = file;
     }
 
-    /** The candidates of the pass before; {@link Candidates#NONE} without a file. A file that holds something else is an error. */
+    /** Reads the previous candidates, or {@link Candidates#NONE} if the file is missing. Fails if it is invalid. */
     public Candidates read() throws IOException {
         try {
             JsonNode json = JSON.readTree(Files.readAllBytes(file));
             if (json.path("format").asInt() != FORMAT) {
-                throw new IOException(file + " is not a list of candidates of this version; remove it to begin anew");
+                throw new IOException(file + " is not a list of candidates of this version; delete it to start over");
             }
             Set<Mark> marks = new HashSet<>();
             json.path("candidates")
@@ -53,7 +53,7 @@ public final class CandidatesFile {
         } catch (NoSuchFileException e) {
             return Candidates.NONE;
         } catch (JsonProcessingException | IllegalArgumentException | DateTimeParseException e) {
-            throw new IOException(file + " is not a list of candidates; remove it to begin anew", e);
+            throw new IOException(file + " is not a list of candidates; delete it to start over", e);
         }
     }
 

@@ -19,8 +19,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Plans over backups whose objects were written after their manifests, as all are whose directory was copied to another disk. The digest decides whether
- * such an object is the one that its manifest describes. Only what would go, and what stays in its place, is read for that.
+ * Plans retention for backups whose objects were rewritten after their manifests, as when a directory is copied to
+ * another disk. Verifies their digests, but only for backups to delete and those that the deletions depend on.
  */
 public final class CopiedBackups {
     private static final int BUFFER_BYTES = 1 << 20;
@@ -28,10 +28,9 @@ public final class CopiedBackups {
     private CopiedBackups() {}
 
     /**
-     * Plans until every removal relies on objects that are known.
+     * Replans until all deletions depend only on verified objects.
      *
-     * @param planner makes a plan of entries
-     * @throws IOException when the store fails
+     * @throws IOException if the store fails
      */
     public static RetentionPlan plan(
             ObjectStore store,
@@ -53,7 +52,7 @@ public final class CopiedBackups {
             for (CatalogueEntry entry : unknown) {
                 read.put(
                         entry.key(),
-                        isDescribed(store, entry) ? entry : entry.suspect("its SHA-256 is not its manifest's"));
+                        isDescribed(store, entry) ? entry : entry.suspect("its SHA-256 does not match its manifest"));
             }
         }
     }

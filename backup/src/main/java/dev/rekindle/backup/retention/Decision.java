@@ -2,43 +2,43 @@ package dev.rekindle.backup.retention;
 
 import java.util.List;
 
-/** What is to happen with one catalogue entry; every reason is a clause for people. */
+/** The retention decision for one catalogue entry. Reasons are shown to users. */
 public sealed interface Decision {
 
-    /** It stays because it is wanted. */
+    /** The policy keeps the entry. */
     record Keep(List<String> reasons) implements Decision {
         public Keep {
             reasons = List.copyOf(reasons);
             if (reasons.isEmpty()) {
-                throw new IllegalArgumentException("whatever is kept is kept for a reason");
+                throw new IllegalArgumentException("a kept entry needs a reason");
             }
         }
     }
 
-    /** It goes in this run. */
+    /** This run deletes the entry. */
     record Delete(String reason) implements Decision {}
 
-    /** It goes in the next run, if that one comes to the same result. */
+    /** The next run deletes the entry if it reaches the same result. */
     record Candidate(String reason) implements Decision {}
 
     /**
-     * Nobody wants it, or nobody can tell, and it is not removed now.
+     * No rule keeps the entry, but a guard or its unclear state prevents deletion.
      *
-     * @param isForAge whether it only has to become older
+     * @param isForAge whether only the minimum age prevents it
      */
     record Hold(String reason, boolean isForAge) implements Decision {
-        /** For any other reason than its age. */
+        /** Creates a hold that is not due to age. */
         public Hold(String reason) {
             this(reason, false);
         }
     }
 
-    /** All reasons as one sentence for people. */
+    /** Joins the reasons into one message. */
     default String explanation() {
         return switch (this) {
             case Keep(List<String> reasons) -> String.join("; ", reasons);
             case Delete(String reason) -> reason;
-            case Candidate(String reason) -> reason + "; the next run removes it if it finds the same";
+            case Candidate(String reason) -> reason + "; the next run deletes it if nothing changes";
             case Hold hold -> hold.reason();
         };
     }

@@ -19,7 +19,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
-/** What a policy says of the backups of one directory. A removable one is still a matter of passes and of the limit of a run. */
+/**
+ * Applies a policy to the backups of one directory. {@link Removals} then applies confirmation and the per-run limit.
+ */
 final class DirectoryPlan {
     private final RetentionPolicy policy;
     private final Instant now;
@@ -32,20 +34,18 @@ final class DirectoryPlan {
     private final List<Taken> taken;
     private final Optional<TwoClusters> twoClusters;
 
-    /** What becomes of an entry. */
     sealed interface Verdict {
-        /** Decided here. */
+        /** The entry is not deleted. */
         record Stays(Decision decision) implements Verdict {}
 
-        /** It may go. */
+        /** The entry may be deleted. */
         record Removable(String reason) implements Verdict {}
     }
 
     /**
-     * A plan for entries that lie side by side.
+     * Plans one directory.
      *
-     * @param skew why no clock can be trusted, if so
-     * @param restored which cluster ids restores are known to have made
+     * @param skew the reason if the clocks cannot be trusted
      */
     DirectoryPlan(
             RetentionPolicy policy,
@@ -68,7 +68,6 @@ final class DirectoryPlan {
         keepVerified();
     }
 
-    /** What becomes of an entry of this directory. */
     Verdict verdict(CatalogueEntry entry) {
         if (entry.verified()) {
             List<String> reasons = keep.getOrDefault(entry.key(), List.of());
@@ -79,14 +78,17 @@ final class DirectoryPlan {
         return switch (entry.state()) {
             case BackupState.ManifestWithoutObject _ ->
                 hadNothingBeenLost.reasons(entry).isEmpty()
-                        ? guarded(entry, "the rest of a removal: its object is gone, and nothing would keep it")
-                        : hold("its object is gone, and this policy would have kept it: find out who removed it; the"
-                                + " manifest stays as the trace");
+                        ? guarded(
+                                entry,
+                                "left by an interrupted deletion: its object is missing, and no rule would keep it")
+                        : hold(
+                                "its object is missing, although this policy would have kept it: find out who deleted it; the"
+                                        + " manifest is kept as evidence");
             case BackupState.OfADrill _ ->
-                new Verdict.Stays(new Decision.Keep(
-                        List.of("of a drill: never touched; remove its directory by hand once that drill has ended")));
+                new Verdict.Stays(new Decision.Keep(List.of(
+                        "belongs to a drill: never deleted; delete its directory manually after the drill has ended")));
             case BackupState.Foreign _ ->
-                new Verdict.Stays(new Decision.Keep(List.of("not named as a backup: never touched")));
+                new Verdict.Stays(new Decision.Keep(List.of("not named as a backup: never deleted")));
             case BackupState.Complete _,
                     BackupState.Suspect _,
                     BackupState.ObjectWithoutManifest _,
@@ -94,11 +96,11 @@ final class DirectoryPlan {
                     BackupState.ManifestOfAnother _,
                     BackupState.SignatureWithoutManifest _ ->
                 hold(entry.explanation()
-                        + ": never removed by retention; rekindle verify --deep tells whether it can be restored");
+                        + ": never deleted by retention; rekindle verify --deep checks whether it can be restored");
         };
     }
 
-    /** The newest of the verified backups that stay: what every removal here relies on. */
+    /** Returns the newest kept backups, which must still exist before anything is deleted. */
     List<CatalogueEntry> mainstays() {
         return verified.stream()
                 .filter(entry -> keep.containsKey(entry.key()))
@@ -106,13 +108,13 @@ final class DirectoryPlan {
                 .toList();
     }
 
-    /** What a person should know about this directory as a whole. */
+    /** Returns warnings about the whole directory. */
     List<String> notes() {
         var notes = new ArrayList<String>();
         frozen.ifPresent(notes::add);
         twoClusters.ifPresent(both -> notes.add(both.explanation()
-                + ", so the last backup of each turn stays; give each cluster a directory of its own. If it is one that was restored and has begun anew, nothing is"
-                + " wrong"));
+                + ", so the last backup before each switch is kept; give each cluster its own directory. Ignore this if"
+                + " one cluster was restored and then recreated"));
         OptionalLong most = policy.limits().maxTotalSize();
         long kept = verified.stream()
                 .filter(entry -> keep.containsKey(entry.key()))
@@ -120,7 +122,7 @@ final class DirectoryPlan {
                 .sum();
         if (most.isPresent() && kept > most.getAsLong()) {
             notes.add("the rules keep " + kept + " bytes, more than maxTotalSize (" + most.getAsLong()
-                    + "): keep fewer, or allow more");
+                    + "): keep fewer backups, or raise the limit");
         }
         return notes;
     }
@@ -149,13 +151,13 @@ final class DirectoryPlan {
         others.stream()
                 .limit(Math.max(0, missing))
                 .forEach(entry ->
-                        keepBecause(entry.key(), "one of the " + minimum + " verified backups that always stay"));
+                        keepBecause(entry.key(), "one of the " + minimum + " verified backups that are always kept"));
         keepBefore(taken);
         if (twoClusters.isPresent()) {
             TwoClusters.lastOfEachTurn(taken)
                     .forEach(last -> keepBecause(
                             new ObjectKey(last.name()),
-                            "the last of cluster " + last.clusterId() + " before another's, as two take turns here"));
+                            "the last backup of cluster " + last.clusterId() + " before a switch to another cluster"));
             taken.stream()
                     .collect(Collectors.groupingBy(Taken::clusterId))
                     .values()
@@ -167,7 +169,7 @@ final class DirectoryPlan {
         Setback.lastBefore(backups)
                 .forEach(before -> keepBecause(
                         new ObjectKey(before.name()),
-                        "the last of before etcd had begun anew, or was restored to an earlier state"));
+                        "the last backup before etcd restarted empty or was restored to an earlier state"));
     }
 
     private void keepBecause(ObjectKey key, String reason) {
@@ -177,17 +179,17 @@ final class DirectoryPlan {
         }
     }
 
-    /** A clock was wrong: the one that dated the backup, the store's, or ours. Then no age means anything. */
+    /** Detects a backup dated in the future. Some clock is then wrong, so no age is reliable. */
     private Optional<String> datedInTheFuture() {
         Instant latest = now.plus(policy.guards().clockSkewLimit());
         return newestFirst.stream()
                 .filter(entry -> isBackup(entry) && latestTime(entry).isAfter(latest))
                 .findFirst()
-                .map(entry -> "nothing is removed: " + entry.key() + " is dated " + latestTime(entry) + ", and now is "
-                        + now + "; set the clocks right, or remove that backup by hand");
+                .map(entry -> "nothing is deleted: " + entry.key() + " is dated " + latestTime(entry)
+                        + ", but the current time is " + now + "; correct the clocks, or delete that backup manually");
     }
 
-    /** On a tie the doubt wins. */
+    /** Detects an unverified backup that is at least as new as the newest verified one. */
     private Optional<String> newestUnverified() {
         Optional<CatalogueEntry> newest = verified.stream().findFirst();
         return newestFirst.stream()
@@ -195,18 +197,18 @@ final class DirectoryPlan {
                 .filter(entry ->
                         newest.isEmpty() || !entry.time().isBefore(newest.get().time()))
                 .findFirst()
-                .map(entry -> "nothing is removed while the newest backup is not a verified one: " + entry.key() + " ("
+                .map(entry -> "nothing is deleted while the newest backup is not verified: " + entry.key() + " ("
                         + entry.explanation() + ")");
     }
 
-    /** By every clock that dated it: a copy of an old backup is young in its new store. */
+    /** Returns the latest of all timestamps, so that a fresh copy of an old backup counts as new. */
     private static Instant latestTime(CatalogueEntry entry) {
         return entry.parts().map(StoredObject::lastModified).reduce(entry.time(), (a, b) -> a.isAfter(b) ? a : b);
     }
 
     private static boolean isBackup(CatalogueEntry entry) {
         return switch (entry.state()) {
-            // Without the time that every name of ours has it is another tool's, which may write here for ever.
+            // A name without a timestamp is from another tool, which could otherwise block retention forever.
             case BackupState.ObjectWithoutManifest _ ->
                 BackupKeys.stamp(entry.key()).isPresent();
             case BackupState.Complete _,

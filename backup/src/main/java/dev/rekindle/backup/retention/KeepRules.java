@@ -17,13 +17,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.ToLongFunction;
 
-/** Which of some backups, newest first, the rules keep, and why. */
+/** Applies the keep rules to backups that are sorted newest first. */
 final class KeepRules {
     private static final DateTimeFormatter HOUR = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:00 xxx", Locale.ROOT);
     private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("uuuu-MM-dd", Locale.ROOT);
     private static final DateTimeFormatter MONTH = DateTimeFormatter.ofPattern("uuuu-MM", Locale.ROOT);
 
-    /** As ISO 8601 names weeks: they begin on Monday, and the first has four days of its year. */
+    /** ISO 8601 weeks start on Monday, and the first has at least four days in its year. */
     private static final DateTimeFormatter WEEK = new DateTimeFormatterBuilder()
             .appendValue(IsoFields.WEEK_BASED_YEAR)
             .appendLiteral("-W")
@@ -42,7 +42,7 @@ final class KeepRules {
         this.newestFirst = newestFirst;
     }
 
-    /** The reasons by key; what has none is not kept. */
+    /** Returns the reasons to keep each backup. Backups that no rule keeps are absent. */
     static Map<ObjectKey, List<String>> reasons(Keep rules, List<CatalogueEntry> newestFirst) {
         var keeping = new KeepRules(rules, newestFirst);
         keeping.last();
@@ -65,7 +65,7 @@ final class KeepRules {
         newestFirst.stream().limit(rules.last()).forEach(entry -> add(entry, "one of the last " + rules.last()));
     }
 
-    /** A period has a number of its own; an hour that a change of the clock repeats has two. */
+    /** Keeps the newest backup of each period. An hour that daylight saving time repeats counts twice. */
     private void newestOf(String period, int count, DateTimeFormatter name, ToLongFunction<ZonedDateTime> number) {
         var seen = new HashSet<Long>();
         for (CatalogueEntry entry : newestFirst) {

@@ -1,14 +1,14 @@
 package dev.rekindle.backup.retention;
 
-/** How often a backup must be found removable before it is removed. */
+/** How many passes must select a backup before it is deleted. */
 public sealed interface Passes {
 
     /**
-     * Twice in a row: now, and in the pass before. What one pass saw wrongly (a listing that lags, another run at the same time, a
-     * policy mistyped) then removes nothing.
+     * Two consecutive passes. One wrong pass (a stale listing, a concurrent run, a typo in the policy) then deletes
+     * nothing.
      */
     record Second(Candidates previous) implements Passes {}
 
-    /** Once: somebody has looked at the plan and said yes. */
+    /** One pass, because the user has confirmed the plan. */
     record Only() implements Passes {}
 }

@@ -24,13 +24,12 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Carries out the deletions of a plan, oldest first. A plan is as old as the listing it was made from, so each object is looked
- * at again right before it goes: its head, its manifest, and the newest verified backups that its removal relies on. Whatever
- * differs from what the plan saw is left alone. Deletes name a version, so that nothing written meanwhile can be hit.
+ * Executes the deletions of a plan, oldest first. The plan may be stale, so each backup, its manifest and the backups
+ * that must remain are checked again first. Anything that changed is skipped. Deletes specify a version, so they cannot
+ * hit a newer object.
  *
- * <p>The object goes first, then the signature, the manifest last. A crash in between leaves a manifest without an object, which
- * the catalogue names, no restore can use, and the next prune removes; the other way round would leave an object that looks
- * like anybody's.
+ * <p>The order is object, signature, manifest. A crash then leaves a manifest without an object, which no restore can
+ * use and the next prune deletes. The reverse order would leave an object that looks foreign.
  */
 public final class Prune {
     private final ObjectStore store;
@@ -38,9 +37,9 @@ public final class Prune {
     private final Consumer<Pruned> listener;
 
     /**
-     * A prune of this store.
+     * Creates a pruner for a store.
      *
-     * @param listener hears of each backup as soon as its outcome is known
+     * @param listener receives each outcome as soon as it is known
      */
     public Prune(ObjectStore store, Consumer<Pruned> listener) {
         this.store = store;
@@ -49,9 +48,9 @@ public final class Prune {
     }
 
     /**
-     * Carries the plan out. One backup that cannot be removed never stands in the way of the others.
+     * Executes the plan. A failed deletion does not stop the others.
      *
-     * @throws ObjectStoreException {@code INTERRUPTED} only; what was done by then stays done
+     * @throws ObjectStoreException only {@code INTERRUPTED}; completed deletions are not undone
      */
     public PruneReport run(RetentionPlan plan) throws ObjectStoreException {
         var pruned = new ArrayList<Pruned>();
@@ -99,37 +98,37 @@ public final class Prune {
                 .toList();
     }
 
-    /** Why a directory's removals must not go on: the backups that make the others superfluous are not there any more. */
+    /** Returns why deletions in a directory must stop, if a backup that must remain is missing or changed. */
     private Optional<String> missing(List<CatalogueEntry> mainstays) throws IOException {
         if (mainstays.isEmpty()) {
-            return Optional.of("no verified backup would be left beside it");
+            return Optional.of("no verified backup would remain in its directory");
         }
         for (CatalogueEntry mainstay : mainstays) {
             for (StoredObject part : mainstay.parts().toList()) {
                 if (!store.stands(part)) {
-                    return Optional.of(part.key() + ", which is to stay, is no longer what the plan saw; plan again");
+                    return Optional.of(part.key() + ", which must be kept, has changed since the plan; plan again");
                 }
             }
         }
         return Optional.empty();
     }
 
-    /** What is no longer as the plan saw it. */
+    /** Returns how the entry has changed since the plan, if at all. */
     private Optional<String> change(CatalogueEntry entry) throws IOException {
         for (StoredObject part : entry.parts().toList()) {
             if (!store.stands(part)) {
-                return Optional.of(part.key() + " is no longer what the plan saw; plan again");
+                return Optional.of(part.key() + " has changed since the plan; plan again");
             }
         }
         Optional<StoredObject> manifest = entry.manifest();
         Optional<Manifest> expected = entry.state().readManifest();
         if (manifest.isEmpty() || expected.isEmpty()) {
-            return Optional.of(entry.key() + " has no manifest that says it is a backup");
+            return Optional.of(entry.key() + " has no manifest that identifies it as a backup");
         }
         boolean same = manifests.read(manifest.get(), Optional.empty()) instanceof Reading.Parsed found
                 && found.manifest().equals(expected.get());
         if (!same) {
-            return Optional.of(manifest.get().key() + " no longer says what the plan read; plan again");
+            return Optional.of(manifest.get().key() + " has different content than at planning; plan again");
         }
         return entry.state() instanceof BackupState.ManifestWithoutObject
                 ? reappeared(manifest.get().key())
@@ -139,13 +138,13 @@ public final class Prune {
     private Optional<String> reappeared(ObjectKey manifest) throws ObjectStoreException {
         for (ObjectKey object : BackupKeys.objectsOf(manifest)) {
             if (store.head(object).isPresent()) {
-                return Optional.of(object + " is there again; plan again");
+                return Optional.of(object + " has reappeared; plan again");
             }
         }
         return Optional.empty();
     }
 
-    /** Gone already is as good as deleted: another run was faster, or a store retried and lost its own answer. */
+    /** Treats a missing object as deleted: another run was faster, or a retry followed a lost response. */
     private void delete(StoredObject object) throws ObjectStoreException {
         try {
             store.delete(object.key(), object.version());

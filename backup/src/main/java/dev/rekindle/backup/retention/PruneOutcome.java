@@ -1,17 +1,17 @@
 package dev.rekindle.backup.retention;
 
-/** What became of one deletion of a plan; every reason is a sentence for people. */
+/** The outcome of one planned deletion. Reasons are shown to users. */
 public sealed interface PruneOutcome {
 
-    /** Object, signature and manifest are gone, those that were there. */
+    /** Object, signature and manifest are deleted. */
     record Deleted() implements PruneOutcome {}
 
-    /** Not touched: it, or a backup that its removal relies on, is no longer what the plan saw. */
+    /** Skipped, because this backup or one that must remain has changed since the plan. */
     record Changed(String reason) implements PruneOutcome {}
 
-    /** Not removed, because the store does not permit it: a lock, a legal hold, missing rights. The next run tries again. */
+    /** The store denied the deletion because of a lock, a legal hold or missing permissions. The next run retries. */
     record Refused(String reason) implements PruneOutcome {}
 
-    /** The store failed; what is left of the backup, if anything, the catalogue names and the next run removes. */
+    /** The store failed. The catalogue reports any remaining parts, and the next run deletes them. */
     record Failed(String reason) implements PruneOutcome {}
 }

@@ -3,17 +3,17 @@ package dev.rekindle.backup.retention;
 import dev.rekindle.backup.catalogue.CatalogueEntry;
 import java.util.List;
 
-/** What a prune did, in its order: oldest first. */
+/** The outcomes of a prune, oldest backup first. */
 public record PruneReport(List<Pruned> pruned) {
 
-    /** One backup that was to go. */
+    /** One planned deletion and its outcome. */
     public record Pruned(CatalogueEntry entry, PruneOutcome outcome) {}
 
     public PruneReport {
         pruned = List.copyOf(pruned);
     }
 
-    /** Bytes that are free now. */
+    /** Returns the total size of the deleted backups. */
     public long freedBytes() {
         return pruned.stream()
                 .filter(each -> each.outcome() instanceof PruneOutcome.Deleted)
@@ -21,7 +21,7 @@ public record PruneReport(List<Pruned> pruned) {
                 .sum();
     }
 
-    /** Whether everything that was to go is gone. */
+    /** Returns whether all planned deletions succeeded. */
     public boolean complete() {
         return pruned.stream().allMatch(each -> each.outcome() instanceof PruneOutcome.Deleted);
     }

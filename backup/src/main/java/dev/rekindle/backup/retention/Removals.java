@@ -13,11 +13,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Which of the removable backups go now: those that the pass before found removable, too, the oldest first, as many as a run may.
+ * Selects the deletions of this run: backups that the previous pass also marked, oldest first, up to the limit.
  *
- * @param going in this run
- * @param waiting for a later one, because this one is full
- * @param candidates for the next pass
+ * @param going deleted in this run
+ * @param waiting deferred because of the limit
+ * @param candidates marked for the next pass
  */
 record Removals(Set<ObjectKey> going, Set<ObjectKey> waiting, int mostPerRun, Candidates candidates) {
 
@@ -30,7 +30,7 @@ record Removals(Set<ObjectKey> going, Set<ObjectKey> waiting, int mostPerRun, Ca
             case Passes.Only() -> removable;
             case Passes.Second(Candidates previous) ->
                 previous.plannedAt().isAfter(now)
-                        ? List.of() // the clock was set back: what that pass took for old may not be
+                        ? List.of() // the clock was set back, so that pass's ages are unreliable
                         : removable.stream().filter(previous::contains).toList();
         };
         int most = guards.maxDeletesPerRun();
@@ -53,7 +53,7 @@ record Removals(Set<ObjectKey> going, Set<ObjectKey> waiting, int mostPerRun, Ca
             case Verdict.Removable(String reason) when going.contains(key) -> new Decision.Delete(reason);
             case Verdict.Removable(String reason)
             when waiting.contains(key) ->
-                new Decision.Hold("a run removes " + mostPerRun + " at most, the oldest first; " + reason);
+                new Decision.Hold("a run deletes at most " + mostPerRun + ", oldest first; " + reason);
             case Verdict.Removable(String reason) -> new Decision.Candidate(reason);
         };
     }

@@ -16,19 +16,24 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * What is to happen with every entry of a catalogue, and why. A plan is a pure function of what it is made from: the same
- * entries in any order give the same plan, and a plan made again after it was carried out removes nothing more of what it kept.
+ * The retention decision for every catalogue entry. A plan is a pure function of its inputs, regardless of their order.
+ * Planning again after a prune deletes nothing that was kept.
  *
- * <p>Whatever the policy says, a plan never removes: the newest verified backup of a directory, and the last of before where etcd has begun anew since; anything
- * younger than {@code minAge} by any clock that dated it; what has no readable manifest that is its own; anything while the newest backup of the directory is not
- * verified, or while clocks differ; the last backup of each turn where two clusters take turns; any, when fewer than {@code minVerified} would be left; more than
- * {@code maxDeletesPerRun}.
+ * <p>Regardless of the policy, a plan never deletes:
  *
- * @param plannedAt by the caller's clock
+ * <ul>
+ *   <li>the newest verified backup of a directory, or the last one before a revision regression;
+ *   <li>anything younger than {@code minAge} by any of its timestamps;
+ *   <li>anything without a readable, matching manifest;
+ *   <li>anything while the directory's newest backup is unverified, or while clocks differ;
+ *   <li>the last backup before each switch, if two clusters alternate;
+ *   <li>so many that fewer than {@code minVerified} remain, or more than {@code maxDeletesPerRun}.
+ * </ul>
+ *
  * @param decisions newest first
- * @param candidates for the next pass: all that may go, whether or not this run removes it
- * @param mainstays what the removals rely on, by directory: its newest verified backups
- * @param notes what a person should know of the whole, such as why nothing is removed
+ * @param candidates all deletable backups, for the next pass
+ * @param mainstays the newest verified backups of each directory, which must exist before any deletion
+ * @param notes warnings for the user, such as why nothing is deleted
  */
 public record RetentionPlan(
         Instant plannedAt,
@@ -37,7 +42,7 @@ public record RetentionPlan(
         Map<String, List<CatalogueEntry>> mainstays,
         List<String> notes) {
 
-    /** An entry and what is to happen with it. */
+    /** An entry and its decision. */
     public record Decided(CatalogueEntry entry, Decision decision) {}
 
     public RetentionPlan {
@@ -47,7 +52,7 @@ public record RetentionPlan(
     }
 
     /**
-     * Plans where nobody knows of restores.
+     * Creates a plan without information about restores.
      *
      * @see #of(RetentionPolicy, Collection, Instant, Optional, Passes, RestoredClusters)
      */
@@ -61,12 +66,11 @@ public record RetentionPlan(
     }
 
     /**
-     * Plans.
+     * Creates a plan.
      *
-     * @param entries of one catalogue; a caller that owns some of the backups only (a schedule) passes those
-     * @param storeClockSkew by how much the store's clock is ahead of ours, from {@code StoreProbe}; empty where it shows none
-     * @param passes whether a backup must have been found removable in the pass before
-     * @param restored which cluster ids restores are known to have made
+     * @param entries from one catalogue; a schedule passes only its own backups
+     * @param storeClockSkew how far the store's clock is ahead, from {@code StoreProbe}; empty if unknown
+     * @param passes whether the previous pass must have marked a backup
      */
     public static RetentionPlan of(
             RetentionPolicy policy,
@@ -106,21 +110,21 @@ public record RetentionPlan(
                 List.copyOf(notes));
     }
 
-    /** What goes in this run, oldest first. */
+    /** Returns the deletions of this run, oldest first. */
     public List<Decided> deletions() {
         return decisions.reversed().stream()
                 .filter(decided -> decided.decision() instanceof Decision.Delete)
                 .toList();
     }
 
-    /** An entry and what its directory says of it. */
+    /** An entry and the verdict of its directory's plan. */
     record Judged(CatalogueEntry entry, Verdict verdict) {}
 
     private static Optional<String> skew(RetentionPolicy policy, Optional<Duration> storeClockSkew) {
         Duration limit = policy.guards().clockSkewLimit();
         return storeClockSkew
                 .filter(skew -> skew.abs().compareTo(limit) > 0)
-                .map(skew -> "nothing is removed: the clocks of the store and of this machine differ by "
-                        + skew.abs().toSeconds() + " s, more than " + limit.toSeconds() + " s; set them right");
+                .map(skew -> "nothing is deleted: the clocks of the store and of this machine differ by "
+                        + skew.abs().toSeconds() + " s, more than " + limit.toSeconds() + " s; synchronize them");
     }
 }

@@ -7,25 +7,24 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Which backups are to be kept. It holds for every directory of a store by itself (so for each cluster), and counts verified
- * backups only: what is broken neither takes the place of a good one nor is removed.
+ * Defines which backups to keep. It applies to each directory (each cluster) separately and counts only verified
+ * backups. A broken backup neither displaces a good one nor is deleted.
  *
- * <p>A backup is kept when <em>any</em> rule of {@link Keep} keeps it, or when it lies within <em>all</em> {@link Limits}
- * that are set. So a rule is a promise that no limit breaks, and a limit says how long what no rule keeps may stay. Rules alone:
- * what none of them keeps goes at once. Limits alone: what lies within stays. Neither: everything stays. The
- * {@link Guards} stand above all that and only ever keep more.
+ * <p>A backup is kept if <em>any</em> {@link Keep} rule keeps it, or if it is within <em>all</em> configured {@link
+ * Limits}. Limits therefore never override a rule. With only rules, all other backups are deleted. With neither rules
+ * nor limits, everything is kept. {@link Guards} apply last and only keep more.
  */
 public record RetentionPolicy(Keep keep, Limits limits, Guards guards) {
 
-    /** Removes nothing. */
+    /** Keeps everything. */
     public static final RetentionPolicy EVERYTHING = new RetentionPolicy(Keep.NONE, Limits.NONE, Guards.DEFAULTS);
 
     /**
-     * Rules that keep, each by itself: one backup may be kept by several. Of each hour, day, ISO week (from Monday) or month that
-     * has a backup, the newest one is kept, for so many of the latest of them; periods without a backup do not count.
+     * Independent keep rules; 0 disables a rule. Each keeps the newest backup of the last N hours, days, ISO weeks or
+     * months that have a backup.
      *
-     * @param last so many of the newest; 0 here and below is no rule
-     * @param zone in which hours, days, weeks and months begin
+     * @param last the number of newest backups to keep
+     * @param zone the time zone of the periods
      */
     public record Keep(int last, int hourly, int daily, int weekly, int monthly, ZoneId zone) {
 
@@ -34,11 +33,11 @@ public record RetentionPolicy(Keep keep, Limits limits, Guards guards) {
 
         public Keep {
             if (last < 0 || hourly < 0 || daily < 0 || weekly < 0 || monthly < 0) {
-                throw new IllegalArgumentException("a number of backups to keep is 0 (no such rule) or more");
+                throw new IllegalArgumentException("the number of backups to keep must be 0 (rule disabled) or more");
             }
         }
 
-        /** Only the newest ones. */
+        /** Keeps only the newest backups. */
         public static Keep last(int count) {
             return new Keep(count, 0, 0, 0, 0, ZoneOffset.UTC);
         }
@@ -49,11 +48,11 @@ public record RetentionPolicy(Keep keep, Limits limits, Guards guards) {
     }
 
     /**
-     * How much may stay that no rule keeps.
+     * Limits for backups that no rule keeps.
      *
-     * @param maxAge since the backup began
-     * @param maxTotalSize in bytes, of all verified backups of a directory with their manifests; the oldest that no rule
-     *     keeps go first, until it is met
+     * @param maxAge measured from the start of the backup
+     * @param maxTotalSize the bytes of a directory's verified backups, including manifests; the oldest are deleted
+     *     first
      */
     public record Limits(Optional<Duration> maxAge, OptionalLong maxTotalSize) {
 
@@ -62,10 +61,10 @@ public record RetentionPolicy(Keep keep, Limits limits, Guards guards) {
 
         public Limits {
             if (maxAge.isPresent() && !maxAge.get().isPositive()) {
-                throw new IllegalArgumentException("maxAge is positive");
+                throw new IllegalArgumentException("maxAge must be positive");
             }
             if (maxTotalSize.isPresent() && maxTotalSize.getAsLong() < 1) {
-                throw new IllegalArgumentException("maxTotalSize is 1 byte or more");
+                throw new IllegalArgumentException("maxTotalSize must be at least 1 byte");
             }
         }
 
@@ -75,42 +74,43 @@ public record RetentionPolicy(Keep keep, Limits limits, Guards guards) {
     }
 
     /**
-     * What no policy may do.
+     * Safety limits that override the rules.
      *
-     * @param minVerified so many of the newest verified backups stay, whatever the rules say; at least 1
-     * @param minAge nothing is removed that began, or came into this store, less long ago
-     * @param clockSkewLimit when clocks differ by more, nothing is removed
-     * @param maxDeletesPerRun so many backups at most are removed by one run over the store, the oldest first; at least 1
+     * @param minVerified the number of verified backups that are always kept; at least 1
+     * @param minAge protects backups that started or arrived in this store more recently
+     * @param clockSkewLimit nothing is deleted if clocks differ by more
+     * @param maxDeletesPerRun the limit for the whole store, oldest first; at least 1
      */
     public record Guards(int minVerified, Duration minAge, Duration clockSkewLimit, int maxDeletesPerRun) {
 
-        /** One verified backup, 24 hours, 5 minutes, 25 removals. */
+        /** One verified backup, 24 hours, 5 minutes, 25 deletions. */
         public static final Guards DEFAULTS = new Guards(1, Duration.ofHours(24), Duration.ofMinutes(5), 25);
 
         public Guards {
             if (minVerified < 1) {
-                throw new IllegalArgumentException("minVerified is 1 or more: the last good backup is never removed");
+                throw new IllegalArgumentException(
+                        "minVerified must be at least 1: the last good backup is never deleted");
             }
             if (minAge.isNegative() || clockSkewLimit.isNegative()) {
-                throw new IllegalArgumentException("minAge and clockSkewLimit are not negative");
+                throw new IllegalArgumentException("minAge and clockSkewLimit must not be negative");
             }
             if (maxDeletesPerRun < 1) {
-                throw new IllegalArgumentException("maxDeletesPerRun is 1 or more");
+                throw new IllegalArgumentException("maxDeletesPerRun must be at least 1");
             }
         }
     }
 
-    /** The same with these rules. */
+    /** Returns a copy with these rules. */
     public RetentionPolicy with(Keep rules) {
         return new RetentionPolicy(rules, limits, guards);
     }
 
-    /** The same with these limits. */
+    /** Returns a copy with these limits. */
     public RetentionPolicy with(Limits bounds) {
         return new RetentionPolicy(keep, bounds, guards);
     }
 
-    /** The same with these guards. */
+    /** Returns a copy with these guards. */
     public RetentionPolicy with(Guards safeguards) {
         return new RetentionPolicy(keep, limits, safeguards);
     }

@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Which of some backups the rules and limits of a policy want, before any guard. */
+/** Applies a policy's rules and limits, without its guards. */
 final class Wanted {
     private final RetentionPolicy policy;
     private final List<CatalogueEntry> newestFirst;
@@ -28,7 +28,7 @@ final class Wanted {
     static Wanted of(RetentionPolicy policy, List<CatalogueEntry> newestFirst, Instant now) {
         var wanted = new Wanted(policy, newestFirst, now);
         if (policy.removesNothing()) {
-            newestFirst.forEach(entry -> wanted.kept.put(entry.key(), List.of("the policy removes nothing")));
+            newestFirst.forEach(entry -> wanted.kept.put(entry.key(), List.of("the policy keeps everything")));
         } else if (policy.limits().isEmpty()) {
             newestFirst.forEach(entry -> wanted.reject(entry, "no rule keeps it"));
         } else {
@@ -37,17 +37,17 @@ final class Wanted {
         return wanted;
     }
 
-    /** Why it is wanted; empty when it is not. */
+    /** Returns the reasons to keep the entry, if any. */
     List<String> reasons(CatalogueEntry entry) {
         return kept.getOrDefault(entry.key(), List.of());
     }
 
-    /** Why it is not wanted. */
+    /** Returns the reason to delete the entry. */
     String objection(CatalogueEntry entry) {
         return unwanted.getOrDefault(entry.key(), "");
     }
 
-    /** The oldest that no rule keeps is the first to be too old, and the first to be too much. */
+    /** Applies the age and size limits, oldest backup first. */
     private void applyLimits() {
         Limits limits = policy.limits();
         long total = newestFirst.stream().mapToLong(Wanted::bytes).sum();
@@ -78,14 +78,14 @@ final class Wanted {
         }
     }
 
-    /** What is gone counts as if it was there, where that is asked for. */
+    /** Counts a missing object at the size in its manifest. */
     private static long bytes(CatalogueEntry entry) {
         return entry.state() instanceof BackupState.ManifestWithoutObject(var manifest)
                 ? entry.bytes() + manifest.object().size()
                 : entry.bytes();
     }
 
-    /** {@code 30 days}, {@code 24 h}, {@code 90 s}. */
+    /** Formats a duration: {@code 30 days}, {@code 24 h}, {@code 90 s}. */
     static String spelled(Duration duration) {
         long hours = duration.toHours();
         if (!duration.equals(Duration.ofHours(hours)) || hours == 0) {

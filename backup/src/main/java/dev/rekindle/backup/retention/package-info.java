@@ -1,6 +1,6 @@
 /**
- * Which backups may go, and their removal. {@link dev.rekindle.backup.retention.RetentionPlan} decides, a pure function of what
- * was found; {@link dev.rekindle.backup.retention.Prune} carries it out, looking again at each object before it goes.
+ * Backup retention. {@link dev.rekindle.backup.retention.RetentionPlan} is a pure function of the catalogue. {@link
+ * dev.rekindle.backup.retention.Prune} executes it and rechecks each object before deleting it.
  */
 @NullMarked
 package dev.rekindle.backup.retention;

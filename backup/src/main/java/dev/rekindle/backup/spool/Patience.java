@@ -1,8 +1,8 @@
 package dev.rekindle.backup.spool;
 
 /**
- * How long a writer may still wait for a store: waiting uses it up, every byte that was taken gives back the time that it takes at the floor. It is
- * never more than the grace. Belongs to one thread.
+ * Detects a slow store with a wait budget. Waiting spends it, and each accepted byte refunds its transfer time at the
+ * minimum rate, up to the grace period. Not thread-safe.
  */
 final class Patience {
     private static final long NANOS_PER_SECOND = 1_000_000_000;
@@ -11,19 +11,19 @@ final class Patience {
     private final long floor;
     private long left;
 
-    /** With so many nanoseconds of grace, and a floor in bytes a second. */
+    /** {@code grace} is in nanoseconds and {@code floor} in bytes per second. */
     Patience(long grace, long floor) {
         this.grace = grace;
         this.floor = floor;
         this.left = grace;
     }
 
-    /** Nanoseconds; zero or less when it is at an end. */
+    /** Returns the remaining nanoseconds; zero or less means that the store is slow. */
     long left() {
         return left;
     }
 
-    /** The writer has waited for so many nanoseconds, after which so many bytes were taken. */
+    /** Records a wait and the bytes accepted after it. */
     void waited(long nanos, long bytes) {
         left = Math.min(grace, left - nanos + Math.round((double) bytes * NANOS_PER_SECOND / floor));
     }

@@ -4,25 +4,26 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Where bytes wait for a store that is too slow, and what too slow means.
+ * Configures the disk buffer for a slow store.
  *
- * @param directory on a disk with room for one whole backup; the file in it has no name, so that nothing is left of it whatever happens
- * @param floor bytes a second; a store that stays below it for two seconds is spooled to the end of the backup
+ * @param directory needs space for one backup; the file is unlinked at once, so a crash leaves nothing
+ * @param floor the minimum rate in bytes per second; after two seconds below it, the rest of the backup is spooled
  */
 public record Spool(Path directory, long floor) {
-    /** 20 MB/s: what a store on the other side of a slow line does not reach, and every other does. */
+    /** 20 MB/s. Only a store behind a slow link stays below it. */
     public static final long USUAL_FLOOR = 20_000_000;
 
-    /** Refuses what is no directory that can be written to, and a floor that is not positive, with a message for people. */
+    /** Requires a writable directory and a positive rate. */
     public Spool {
         if (floor < 1) {
-            throw new IllegalArgumentException("the floor is " + floor + " bytes a second; it has to be positive");
+            throw new IllegalArgumentException(
+                    "the minimum rate is " + floor + " bytes per second; it must be positive");
         }
         if (!Files.isDirectory(directory)) {
-            throw new IllegalArgumentException(directory + " is not a directory that exists");
+            throw new IllegalArgumentException(directory + " is not an existing directory");
         }
         if (!Files.isWritable(directory)) {
-            throw new IllegalArgumentException(directory + " cannot be written to");
+            throw new IllegalArgumentException(directory + " is not writable");
         }
     }
 }

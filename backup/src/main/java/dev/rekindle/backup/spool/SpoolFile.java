@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** Bytes in a file without a name: one thread appends, another reads what was appended, in the same order. */
+/** A FIFO in an unlinked file: one thread appends and another reads. */
 final class SpoolFile implements Closeable {
     private final FileChannel channel;
     private long read;
@@ -18,7 +18,7 @@ final class SpoolFile implements Closeable {
         this.channel = channel;
     }
 
-    /** In that directory; only its owner could read it, while it had a name. */
+    /** Creates an owner-only file and unlinks it. */
     static SpoolFile in(Path directory) throws IOException {
         Path path = Files.createTempFile(directory, ".rekindle-", ".spool");
         try {
@@ -28,12 +28,11 @@ final class SpoolFile implements Closeable {
         }
     }
 
-    /** Bytes appended so far. */
     long written() {
         return written;
     }
 
-    /** Takes all remaining bytes, or none of them: after a failure the buffer is as it was. */
+    /** Appends all remaining bytes. On failure the buffer is unchanged. */
     void append(ByteBuffer bytes) throws IOException {
         ByteBuffer view = bytes.duplicate();
         long position = written;
@@ -44,7 +43,7 @@ final class SpoolFile implements Closeable {
         written = position;
     }
 
-    /** Reads the next bytes, which must have been appended: as many as there are, and as fit. */
+    /** Reads as many of the appended bytes as fit. */
     void read(ByteBuffer target) throws IOException {
         long available = written - read;
         target.limit((int) Math.min(target.limit(), target.position() + available));

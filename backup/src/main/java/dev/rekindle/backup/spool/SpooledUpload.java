@@ -19,9 +19,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * An upload whose writer does not wait for a slow store. Bytes go to the store on a thread of its own, from a few buffers in memory; once the store
- * has stayed below the floor for longer than the grace, all further ones go to a file first. A full disk is no failure: the writer then waits for
- * the store, as it would without a spool.
+ * An upload that does not block on a slow store. A background thread sends from a few memory buffers. If the store
+ * stays below the minimum rate for the grace period, further bytes pass through a file. If the disk is full, the writer
+ * waits for the store instead of failing.
  */
 public final class SpooledUpload implements Upload {
     private static final int BUFFERS = 16;
@@ -42,26 +42,26 @@ public final class SpooledUpload implements Upload {
     private final AtomicLong sent = new AtomicLong();
     private long taken;
 
-    /** Hears how far the store is, while {@link #complete()} waits for it and on that thread. */
+    /** Receives upload progress on the thread that waits in {@link #complete()}. */
     @FunctionalInterface
     public interface Progress {
-        /** So many bytes were handed to the store, of so many. */
+        /** Reports the bytes written to the store and the total. */
         void sent(long bytes, long total);
     }
 
-    /** What comes next for the store. */
+    /** An item in the sender's queue. */
     private sealed interface Piece {
         record InMemory(ByteBuffer bytes) implements Piece {}
 
         record OnDisk(SpoolFile file, int length) implements Piece {}
 
-        /** Everything before it has been handed over. */
+        /** Signals that all earlier items were sent. */
         record Mark(CountDownLatch reached) implements Piece {}
 
         record End() implements Piece {}
     }
 
-    /** In front of an upload, which is then this one's to complete or abort. */
+    /** Wraps an upload and takes ownership of it. */
     public SpooledUpload(Upload store, Spool spool, Progress progress) {
         this.store = store;
         this.spool = spool;
@@ -73,7 +73,7 @@ public final class SpooledUpload implements Upload {
         this.sender = Thread.ofPlatform().name("backup-spool").daemon().start(this::send);
     }
 
-    /** Bytes that were spooled so far; zero while the store keeps up. May be asked on any thread. */
+    /** Returns the bytes spooled so far; zero while the store keeps up. Thread-safe. */
     public long spooled() {
         return file.map(SpoolFile::written).orElse(0L);
     }
@@ -118,7 +118,7 @@ public final class SpooledUpload implements Upload {
         pieces.add(new Piece.InMemory(target.clear().put(piece).flip()));
     }
 
-    /** Empty when the patience is at an end, and spooling may help. */
+    /** Waits for a free buffer. Returns empty if the store is slow and spooling is possible. */
     private Optional<ByteBuffer> freeBuffer(int bytes) throws InterruptedException {
         if (fileFailed) {
             return Optional.of(free.take());
@@ -129,7 +129,7 @@ public final class SpooledUpload implements Upload {
         return Optional.ofNullable(buffer);
     }
 
-    /** Begins to spool; false where the disk does not let it. */
+    /** Starts spooling. Returns false if the file cannot be created. */
     private boolean begin() {
         try {
             file = Optional.of(SpoolFile.in(spool.directory()));
@@ -155,7 +155,7 @@ public final class SpooledUpload implements Upload {
         pieces.add(new Piece.OnDisk(spooled, length));
     }
 
-    /** Waits until the store was handed everything so far. */
+    /** Waits until all queued bytes are written to the store. */
     private void drain() throws InterruptedException, ObjectStoreException {
         var reached = new CountDownLatch(1);
         pieces.add(new Piece.Mark(reached));
@@ -175,7 +175,7 @@ public final class SpooledUpload implements Upload {
             Thread.currentThread().interrupt();
             return Optional.empty();
         } catch (ObjectStoreException e) {
-            // Comes again from complete().
+            // complete() throws it again.
             return Optional.empty();
         }
     }
@@ -207,7 +207,7 @@ public final class SpooledUpload implements Upload {
         store.close();
     }
 
-    /** The sender's thread ends, whatever it is doing, and the file with it. */
+    /** Stops the sender thread and closes the file. */
     private void stop() {
         failure.compareAndSet(Optional.empty(), Optional.of(new IllegalStateException("the upload was closed")));
         pieces.add(new Piece.End());
@@ -232,7 +232,7 @@ public final class SpooledUpload implements Upload {
                 file.get().close();
             }
         } catch (IOException nothingToLose) {
-            // It has no name, and everything in it was handed over or is not wanted any more.
+            // The file is unlinked and its content is no longer needed.
         }
         file = Optional.empty();
     }
@@ -262,7 +262,7 @@ public final class SpooledUpload implements Upload {
         }
     }
 
-    /** Nothing more is handed over after a failure, but everything is still taken, so that nobody waits for ever. */
+    /** Writes to the store. Discards the bytes after a failure, so that the writer never blocks forever. */
     private void hand(ByteBuffer bytes) {
         if (failure.get().isPresent()) {
             return;
@@ -286,7 +286,7 @@ public final class SpooledUpload implements Upload {
                 case Exception e ->
                     throw new ObjectStoreException(
                             Kind.UNAVAILABLE,
-                            "what was spooled in " + spool.directory() + " could not be read again: " + e.getMessage()
+                            "the spool file in " + spool.directory() + " could not be read: " + e.getMessage()
                                     + "; check that disk, or back up without a spool",
                             e);
             }

@@ -1,7 +1,4 @@
-/**
- * What lets go of etcd before a slow store has taken everything: bytes that a store takes too slowly wait in a local file, and etcd's read
- * transaction ends when the last of them lies there.
- */
+/** Buffers a snapshot on local disk if the store is slow, so that etcd's read transaction can end before the upload. */
 @NullMarked
 package dev.rekindle.backup.spool;
 

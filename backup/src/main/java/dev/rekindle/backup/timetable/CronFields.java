@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The five fields of cron, from what people write for cron and its relatives: names of days and months, {@code ?} for {@code *}. Whatever can be read in
- * two ways is refused, and the five fields that are probably meant are named.
+ * Normalizes a cron expression to five numeric fields. Accepts day and month names, and {@code ?} for {@code *}.
+ * Rejects ambiguous forms and suggests the likely five-field equivalent.
  */
 final class CronFields {
     private static final int COUNT = 5;
@@ -40,17 +40,17 @@ final class CronFields {
     private static final Pattern ITEM =
             Pattern.compile("(?:\\*|([0-9]{1,4})(?:-([0-9]{1,4}))?|(?=/))(?:/([0-9]{1,4}))?");
 
-    /** One day, not a week from Sunday to Sunday. */
+    /** Means only Sunday, not the whole week. */
     private static final Pattern SUNDAY_TO_SUNDAY = Pattern.compile("(?i)sun(?:day)?-(?:sun(?:day)?|7)(?![0-9])");
 
     private static final Pattern YEAR = Pattern.compile("[12][0-9]{3}.*");
 
-    /** A number of a day that is not a part of a longer one, nor a step. */
+    /** A weekday number that is neither part of a longer number nor a step. */
     private static final Pattern DAY_NUMBER = Pattern.compile("(?<![0-9/])[1-7](?![0-9])");
 
     private CronFields() {}
 
-    /** The fields with numbers alone. Throws {@link IllegalArgumentException} that says which field is wrong. */
+    /** Returns the numeric fields. Throws {@link IllegalArgumentException} that names an invalid field. */
     static String plain(String schedule) {
         List<String> fields = List.of(schedule.strip().split("\\s+"));
         if (fields.size() != COUNT) {
@@ -84,7 +84,7 @@ final class CronFields {
         return WORD.matcher(field).replaceAll(word -> numbered(word, names));
     }
 
-    /** A name may be cut short after three letters. The week ends with Sunday where a range does. */
+    /** Converts a name of at least three letters. Sunday is 7 at the end of a range. */
     private static String numbered(MatchResult word, List<String> names) {
         String name = word.group(2).toUpperCase(Locale.ROOT);
         for (int i = 0; i < names.size(); i++) {
@@ -107,7 +107,7 @@ final class CronFields {
     }
 
     private static String ofWrongCount(List<String> fields) {
-        String count = "it has " + fields.size() + (fields.size() == 1 ? " field" : " fields") + ", and cron has five";
+        String count = "it has " + fields.size() + (fields.size() == 1 ? " field" : " fields") + ", but cron has five";
         if (fields.size() == COUNT + 1 || fields.size() == COUNT + 2) {
             String meant = meant(fields);
             try {
@@ -121,8 +121,8 @@ final class CronFields {
     }
 
     /**
-     * Without the seconds that Quartz and Spring put first, and the year that Quartz and Amazon put last. Those that write {@code ?} count days from
-     * Sunday, which is 1.
+     * Drops the seconds field of Quartz and Spring, and the year field of Quartz and Amazon. Dialects that use {@code
+     * ?} number Sunday as 1.
      */
     private static String meant(List<String> fields) {
         boolean yearLast = fields.size() == COUNT + 1

@@ -15,19 +15,20 @@ import java.time.zone.ZoneRules;
 import java.util.Optional;
 
 /**
- * The moments that five fields of cron name in a time zone. cron-utils knows which local times match; which moments these are is decided here, since clocks
- * are put forward and back:
+ * Computes the run times of a cron expression in a time zone. cron-utils matches local times, and this class handles
+ * daylight saving time:
  *
  * <ul>
- *   <li>A schedule that names hours has one run for each. One whose time is left out that day comes when the clocks change; one whose time comes twice
- *       comes the first time.
- *   <li>A schedule of every hour ({@code *}) goes by the time that passes: nothing for an hour that is left out, and both of one that comes twice.
+ *   <li>A schedule with specific hours runs once for each. A skipped time runs at the transition; a repeated time runs
+ *       at its first occurrence.
+ *   <li>A schedule for every hour ({@code *}) follows elapsed time: it does not run in a skipped hour, and runs twice
+ *       in a repeated one.
  * </ul>
  */
 final class CronMoments implements Moments {
     private static final CronParser PARSER = new CronParser(CronDefinitionBuilder.instanceDefinitionFor(CronType.UNIX));
 
-    /** Clocks change twice a year in most zones, and up to four times in some; a 29 February is eight years away at most, or never. */
+    /** Bounds the search: a zone has up to four transitions a year, and 29 February is at most eight years away. */
     private static final int MOST_CHANGES = 64;
 
     private final ExecutionTime times;
@@ -40,14 +41,14 @@ final class CronMoments implements Moments {
         this.rules = rules;
     }
 
-    /** Of fields that have numbers alone. */
+    /** Parses five numeric fields. */
     static CronMoments of(String fields, ZoneRules rules) {
         Cron cron = PARSER.parse(fields).validate();
         boolean everyHour = cron.retrieve(CronFieldName.HOUR).getExpression() instanceof Always;
         return new CronMoments(ExecutionTime.forCron(cron), everyHour, rules);
     }
 
-    /** Whether there is such a day in any year. */
+    /** Returns whether the date exists in any year. */
     boolean everComes() {
         return local(LocalDateTime.ofEpochSecond(0, 0, ZoneOffset.UTC)).isPresent();
     }
@@ -79,17 +80,19 @@ final class CronMoments implements Moments {
         return Optional.empty();
     }
 
-    /** From which local time on a schedule is looked at after a change: where an hour comes twice, its second time is only for schedules of every hour. */
+    /**
+     * Returns the local time at which the search resumes after a transition. Only hourly schedules use a repeated hour.
+     */
     private LocalDateTime firstOf(ZoneOffsetTransition change) {
         return change.isOverlap() && !everyHour ? change.getDateTimeBefore() : change.getDateTimeAfter();
     }
 
     private static LocalDateTime later(LocalDateTime from, LocalDateTime first) {
-        // The search is for what comes after; the first itself has not been had yet.
+        // The search is exclusive, so start just before the first time.
         return from.isBefore(first) ? first.minusNanos(1) : from;
     }
 
-    /** The next local time that matches, as if clocks were never changed: those of UTC are not. */
+    /** Returns the next matching local time. UTC avoids transitions. */
     private Optional<LocalDateTime> local(LocalDateTime after) {
         return times.nextExecution(after.atZone(ZoneOffset.UTC)).map(found -> found.toLocalDateTime());
     }

@@ -3,9 +3,9 @@ package dev.rekindle.backup.timetable;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Moments that follow one another without end. */
+/** A sequence of run times. */
 @FunctionalInterface
 interface Moments {
-    /** The first one after this; empty where there is none in this and the next years. */
+    /** Returns the next run time, or empty if there is none in the coming years. */
     Optional<Instant> next(Instant after);
 }

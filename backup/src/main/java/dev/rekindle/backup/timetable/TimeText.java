@@ -5,20 +5,20 @@ import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** How long something takes, as people write it: {@code 500ms}, {@code 90s}, {@code 1h30m}, {@code 1.5h}, {@code 2d}, {@code 0}. */
+/** Parses durations: {@code 500ms}, {@code 90s}, {@code 1h30m}, {@code 1.5h}, {@code 2d}, {@code 0}. */
 public final class TimeText {
     private static final Pattern PART = Pattern.compile("([0-9]{1,9}(?:\\.[0-9]{1,9})?)(ms|s|m|h|d|w)");
     private static final Pattern WHOLE = Pattern.compile("(?:" + PART.pattern() + "){1,6}");
 
     private TimeText() {}
 
-    /** Reads it. Throws {@link IllegalArgumentException} that shows the text and the form expected. */
+    /** Parses a duration. Throws {@link IllegalArgumentException} for invalid input. */
     public static Duration parse(String text) {
         if (text.equals("0")) {
             return Duration.ZERO;
         }
         if (!WHOLE.matcher(text).matches()) {
-            throw new IllegalArgumentException("'" + text + "' is not a time such as 90s, 10m or 2h");
+            throw new IllegalArgumentException("'" + text + "' is not a duration such as 90s, 10m or 2h");
         }
         Duration sum = Duration.ZERO;
         Matcher parts = PART.matcher(text);

@@ -10,10 +10,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The moments that a schedule names: the five fields of cron, a word for them such as {@code @hourly}, or {@code @every 20m}.
+ * The run times of a schedule: five cron fields, a macro such as {@code @hourly}, or {@code @every 20m}.
  *
- * <p>Intervals are counted from 1970-01-01T00:00:00Z, and not from when something was started: so the moments are the same after a restart and on every
- * machine, and {@code @every 20m} is at 0, 20 and 40 minutes past each hour.
+ * <p>Intervals count from the Unix epoch, so the times are the same after a restart and on every machine: {@code @every
+ * 20m} runs at minutes 0, 20 and 40.
  */
 public final class Timetable {
     private static final Map<String, String> WORDS = Map.of(
@@ -25,7 +25,7 @@ public final class Timetable {
             "@midnight", "0 0 * * *",
             "@hourly", "0 * * * *");
 
-    /** As in a crontab, and as Go's library for cron reads it in a schedule. */
+    /** The time zone prefix of crontab and of Go's cron library. */
     private static final Pattern ZONED = Pattern.compile("(?:CRON_)?TZ=(\\S+)\\s+(.*)");
 
     private static final Pattern INTERVAL = Pattern.compile("@every\\s+(\\S+)");
@@ -39,21 +39,20 @@ public final class Timetable {
     }
 
     /**
-     * Reads a schedule.
+     * Parses a schedule.
      *
-     * @param schedule as people write it; one that begins with {@code TZ=} or {@code CRON_TZ=} has a time zone of its own
-     * @param timeZone of all others
-     * @throws IllegalArgumentException with a sentence that begins with {@code schedule}, where it cannot be understood or never comes
+     * @param timeZone used unless the schedule starts with {@code TZ=} or {@code CRON_TZ=}
+     * @throws IllegalArgumentException if it is invalid or never runs; the message starts with {@code schedule}
      */
     public static Timetable of(String schedule, ZoneId timeZone) {
         Optional<Moments> found;
         try {
             found = moments(schedule.strip(), timeZone);
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("schedule '" + schedule + "' is not understood: " + e.getMessage(), e);
+            throw new IllegalArgumentException("schedule '" + schedule + "' is invalid: " + e.getMessage(), e);
         }
         return new Timetable(found.orElseThrow(() -> new IllegalArgumentException(
-                "schedule '" + schedule + "' never comes: there is no such day in any year")));
+                "schedule '" + schedule + "' never runs: there is no such day in any year")));
     }
 
     private static Optional<Moments> moments(String schedule, ZoneId timeZone) {
@@ -66,7 +65,7 @@ public final class Timetable {
             return Optional.of(every(TimeText.parse(interval.group(1))));
         }
         if (schedule.startsWith("@") && !WORDS.containsKey(schedule)) {
-            throw new IllegalArgumentException("known are @every 20m, @hourly, @daily, @weekly, @monthly and @yearly");
+            throw new IllegalArgumentException("use @every 20m, @hourly, @daily, @weekly, @monthly or @yearly");
         }
         CronMoments cron =
                 CronMoments.of(CronFields.plain(WORDS.getOrDefault(schedule, schedule)), timeZone.getRules());
@@ -83,19 +82,19 @@ public final class Timetable {
 
     private static Moments every(Duration interval) {
         if (interval.compareTo(SHORTEST_INTERVAL) < 0) {
-            throw new IllegalArgumentException("an interval has a minute at least");
+            throw new IllegalArgumentException("an interval must be at least one minute");
         }
         long seconds = interval.toSeconds();
         return after ->
                 Optional.of(Instant.ofEpochSecond((Math.floorDiv(after.getEpochSecond(), seconds) + 1) * seconds));
     }
 
-    /** The first moment after this one; empty where there is none in this and the next years. */
+    /** Returns the next run time, or empty if there is none in the coming years. */
     public Optional<Instant> next(Instant after) {
         return moments.next(after);
     }
 
-    /** The newest moment after the one and up to the other. */
+    /** Returns the latest run time in the interval ({@code after}, {@code upTo}]. */
     public Optional<Instant> newest(Instant after, Instant upTo) {
         Optional<Instant> found = Optional.empty();
         Duration back = SHORTEST_LOOK_BACK;

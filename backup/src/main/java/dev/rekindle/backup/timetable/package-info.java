@@ -1,4 +1,4 @@
-/** When a backup is due: what a schedule in cron's words means in a time zone whose clocks are changed. */
+/** Computes when backups are due from a cron schedule and a time zone. */
 @NullMarked
 package dev.rekindle.backup.timetable;
 

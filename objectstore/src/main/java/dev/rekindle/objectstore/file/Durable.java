@@ -5,7 +5,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** What survives a power cut: a name is durable only when its directory was synced after it appeared. */
+/** Syncs directories: a new file name survives a power failure only after that. */
 final class Durable {
     private Durable() {}
 

@@ -13,7 +13,7 @@ import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.Locale;
 
-/** Turns what the operating system says into what a person can act on. */
+/** Translates file system errors into actionable messages. */
 final class FileErrors {
     private FileErrors() {}
 
@@ -28,7 +28,7 @@ final class FileErrors {
 
     static ObjectStoreException alreadyExists(ObjectKey key, Path file) {
         return new ObjectStoreException(
-                Kind.ALREADY_EXISTS, file + " exists and is never replaced; choose another name");
+                Kind.ALREADY_EXISTS, file + " already exists and is never replaced; choose another name");
     }
 
     private static Kind kind(IOException e, String reason) {

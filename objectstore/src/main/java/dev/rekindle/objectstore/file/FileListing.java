@@ -17,15 +17,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Walks a directory in the byte order of keys, as a bucket would list them, and stops when the page is full. Symbolic links,
- * and reserved names are passed over.
- */
+/** Lists one page of a directory tree in byte order of keys, like a bucket. Skips symbolic links and reserved names. */
 final class FileListing {
-    /** Made by mkfs in the root of ext file systems, readable by root alone. */
+    /** mkfs creates it in the root of ext file systems; only root can read it. */
     private static final String LOST_AND_FOUND = "lost+found/";
 
-    /** Looks at one file; empty when it vanished or is not a plain file. */
+    /** Describes a file; empty if it was deleted or is not a regular file. */
     interface Describe {
         Optional<StoredObject> describe(ObjectKey key, Path file) throws IOException;
     }
@@ -57,7 +54,7 @@ final class FileListing {
                 page, unnameable, Optional.of(new PageToken(page.getLast().key().value())));
     }
 
-    /** One object more than a page is collected, to know whether another page follows. */
+    /** Collects one extra object to detect whether another page follows. */
     private void walk(Path directory, String prefix) throws IOException {
         for (String name : children(directory)) {
             if (found.size() > pageSize) {
@@ -86,7 +83,7 @@ final class FileListing {
         }
     }
 
-    /** Names in key order; a directory counts with its slash, because {@code a.db} comes before {@code a/x}. */
+    /** Returns names in key order. Directories include their slash, because {@code a.db} sorts before {@code a/x}. */
     private static List<String> children(Path directory) throws IOException {
         var names = new ArrayList<String>();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {

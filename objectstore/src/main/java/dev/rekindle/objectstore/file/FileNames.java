@@ -18,9 +18,9 @@ import java.util.HexFormat;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** How keys become paths, and which names in a directory are ours. */
+/** Maps keys to paths and names temporary files. */
 final class FileNames {
-    /** Begins the names of uploads under way; no key may have a segment that begins so. */
+    /** The name prefix of uploads in progress. No key segment may start with it. */
     static final String RESERVED = ".rekindle-";
 
     private static final String UPLOAD = RESERVED + "upload-";
@@ -28,7 +28,7 @@ final class FileNames {
     private static final String LOCK = ".lock";
     private static final int MAX_SEGMENT_BYTES = 255;
 
-    /** Tells this process's uploads from those of others; a process never sweeps its own. */
+    /** Identifies the uploads of this process, which it never sweeps. */
     private static final String PROCESS = randomHex();
 
     private FileNames() {}
@@ -37,7 +37,7 @@ final class FileNames {
         for (String segment : key.value().split("/", -1)) {
             if (segment.startsWith(RESERVED)) {
                 throw new IllegalArgumentException("object key " + KeySyntax.quoted(key.value())
-                        + " uses a name that begins with the reserved " + RESERVED);
+                        + " has a segment that starts with the reserved prefix " + RESERVED);
             }
             if (segment.getBytes(StandardCharsets.UTF_8).length > MAX_SEGMENT_BYTES) {
                 throw new IllegalArgumentException("object key " + KeySyntax.quoted(key.value())
@@ -50,7 +50,7 @@ final class FileNames {
             throw new ObjectStoreException(
                     Kind.UNSUPPORTED,
                     "key " + KeySyntax.quoted(key.value())
-                            + " has characters that this locale cannot put into a file name;" + " set LANG=C.UTF-8",
+                            + " has characters that this locale cannot encode in a file name;" + " set LANG=C.UTF-8",
                     e);
         }
     }
@@ -67,7 +67,7 @@ final class FileNames {
         return file.toString().endsWith(PART + LOCK);
     }
 
-    /** Whether it is an upload of another process, or the lock of one. */
+    /** Returns whether the file is an upload or upload lock of another process. */
     static boolean isForeignUpload(Path file) {
         String name = String.valueOf(file.getFileName());
         return name.startsWith(UPLOAD) && (name.endsWith(PART) || isLock(file)) && !name.startsWith(UPLOAD + PROCESS);
@@ -84,7 +84,7 @@ final class FileNames {
         } catch (FileAlreadyExistsException e) {
             if (!Files.isDirectory(directory)) {
                 throw new ObjectStoreException(
-                        Kind.UNSUPPORTED, directory + " is a file, and the key needs a directory of that name", e);
+                        Kind.UNSUPPORTED, directory + " is a file, but the key needs a directory of that name", e);
             }
         }
     }

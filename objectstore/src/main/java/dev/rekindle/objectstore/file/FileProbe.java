@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Tries a directory with a file of its own. */
+/** Probes a directory with a temporary file. */
 final class FileProbe {
     private static final byte[] CANARY = new byte[4096];
 
@@ -61,20 +61,20 @@ final class FileProbe {
     private void tryOut(StoredObject stored) {
         attempt(
                 Check.HEAD,
-                "size and version are told",
+                "size and version are reported",
                 () -> store.head(stored.key()).orElseThrow());
         attempt(Check.READ, "a range can be read", () -> read(stored));
         attempt(Check.LIST, "the file is listed", () -> store.list(prefix));
         try (Upload second = store.create(stored.key(), Metadata.NONE, 1)) {
-            found(Check.CREATE_ONLY, Verdict.BAD, "a taken name was not refused: " + second.key());
+            found(Check.CREATE_ONLY, Verdict.BAD, "a write to an existing name was not rejected: " + second.key());
         } catch (ObjectStoreException e) {
             boolean refused = e.kind() == Kind.ALREADY_EXISTS;
             found(
                     Check.CREATE_ONLY,
                     refused ? Verdict.GOOD : Verdict.BAD,
-                    refused ? "a taken name is refused" : String.valueOf(e.getMessage()));
+                    refused ? "a write to an existing name is rejected" : String.valueOf(e.getMessage()));
         }
-        attempt(Check.DELETE, "exactly this file was deleted", () -> {
+        attempt(Check.DELETE, "the probe file was deleted", () -> {
             store.delete(stored.key(), stored.version());
             return stored;
         });
@@ -87,7 +87,9 @@ final class FileProbe {
         }
     }
 
-    /** Snapshots have mode 0600; a directory that others can write to still lets them replace what is in it. */
+    /**
+     * Checks the directory mode. Snapshots have mode 0600, but anyone who can write to the directory can replace them.
+     */
     private Finding publicAccess() throws ObjectStoreException {
         Path directory = store.root();
         try {
@@ -96,10 +98,10 @@ final class FileProbe {
                     ? new Finding(
                             Check.PUBLIC_ACCESS,
                             Verdict.WARNING,
-                            "everybody may write to " + directory + "; take that right away (chmod o-w)")
+                            "all users can write to " + directory + "; remove that permission (chmod o-w)")
                     : new Finding(Check.PUBLIC_ACCESS, Verdict.GOOD, "only owner and group may write");
         } catch (IOException e) {
-            throw FileErrors.explain("look at", directory, e);
+            throw FileErrors.explain("inspect", directory, e);
         }
     }
 

@@ -9,7 +9,7 @@ import java.nio.channels.ReadableByteChannel;
 import java.nio.channels.SeekableByteChannel;
 import java.nio.file.Path;
 
-/** Reads a part of one open file and fails when the file ends before the part does. */
+/** Reads a range of an open file and fails if the file ends early. */
 final class FileRange implements ReadableByteChannel {
     private final Path file;
     private final SeekableByteChannel channel;
@@ -36,7 +36,7 @@ final class FileRange implements ReadableByteChannel {
             int read = channel.read(target);
             if (read < 0) {
                 throw new ObjectStoreException(
-                        Kind.CHANGED, file + " ended " + remaining + " bytes early; it was cut while it was read");
+                        Kind.CHANGED, file + " ended " + remaining + " bytes early; it was truncated during the read");
             }
             remaining -= read;
             return read;

@@ -32,12 +32,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A directory, usually a mounted volume, in which every object is a plain file under its key.
+ * Stores each object as a plain file in a directory, usually a mounted volume.
  *
- * <p>Nothing but the objects is kept: no sidecar and no index, so {@code ls}, {@code cp} and stock {@code etcdutl} see exactly
- * what was stored. The price: metadata is dropped and {@link #head} has no checksum; who needs one reads the file back. A
- * version is what tells one file from another (inode, time of the last write, size) and does not survive a copy to another
- * volume. Files have mode 0600 and directories 0700, because a snapshot holds every secret of its cluster.
+ * <p>There is no sidecar file or index, so {@code ls}, {@code cp} and {@code etcdutl} work on the files. As a result,
+ * metadata is dropped and {@link #head} returns no checksum; read the file back to get one. A version consists of
+ * inode, modification time and size, so a copy has another version. Files have mode 0600 and directories 0700, because
+ * a snapshot contains every secret of its cluster.
  */
 public final class FileStore implements ObjectStore {
     private static final String ATTRIBUTES = "unix:ino,size,lastModifiedTime,isRegularFile";
@@ -52,29 +52,25 @@ public final class FileStore implements ObjectStore {
         this.leftovers = new Leftovers(clock);
     }
 
-    /**
-     * Opens an existing directory. It is not created when missing, because that would write backups beside a volume that was
-     * not mounted.
-     */
+    /** Opens an existing directory. Does not create a missing one, because its volume may not be mounted. */
     public static FileStore open(Path root) throws ObjectStoreException {
         return open(root, FileStoreOptions.DEFAULTS, InstantSource.system());
     }
 
-    /** Opens an existing directory with other options and another clock (used to tell leftovers from live uploads). */
+    /** Opens an existing directory with custom options. The clock is used to detect stale uploads. */
     public static FileStore open(Path root, FileStoreOptions options, InstantSource clock) throws ObjectStoreException {
         try {
             Path real = root.toRealPath();
             if (!Files.isDirectory(real)) {
                 throw new ObjectStoreException(
-                        Kind.NOT_FOUND, root + " is not a directory; name the directory of the backups");
+                        Kind.NOT_FOUND, root + " is not a directory; specify the backup directory");
             }
             return new FileStore(real, options, clock);
         } catch (NoSuchFileException e) {
             throw new ObjectStoreException(
                     Kind.NOT_FOUND,
                     Files.isSymbolicLink(root)
-                            ? root
-                                    + " is a symbolic link to something that does not exist; create that or mount its volume first"
+                            ? root + " is a broken symbolic link; create its target or mount its volume first"
                             : "directory " + root + " does not exist; create it or mount its volume first",
                     e);
         } catch (IOException e) {
@@ -108,7 +104,7 @@ public final class FileStore implements ObjectStore {
         try {
             return describe(key, target);
         } catch (IOException e) {
-            throw FileErrors.explain("look at", target, e);
+            throw FileErrors.explain("inspect", target, e);
         }
     }
 
@@ -119,12 +115,12 @@ public final class FileStore implements ObjectStore {
         try {
             var channel = Files.newByteChannel(target, Set.of(StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS));
             try {
-                // Looked at before and after opening, so the open file is the one that was asked for.
+                // The version is checked before and after opening, so the open file is the requested one.
                 StoredObject object = require(key, version);
                 if (range.offset() > object.size()) {
                     throw new ObjectStoreException(
                             Kind.INVALID_RANGE,
-                            target + " has " + object.size() + " bytes, offset " + range.offset() + " is behind");
+                            target + " has " + object.size() + " bytes, offset " + range.offset() + " is past the end");
                 }
                 return new FileRange(target, channel, range, object.size());
             } catch (IOException e) {
@@ -169,7 +165,7 @@ public final class FileStore implements ObjectStore {
         return new FileProbe(this, prefix).run();
     }
 
-    /** {@inheritDoc} {@link #create} does the same for its own directory. A live upload is recognised by its lock as well. */
+    /** {@inheritDoc} {@link #create} also sweeps its target directory. Locked uploads are active and are kept. */
     @Override
     public int sweep(ObjectPrefix prefix, Duration age) throws ObjectStoreException {
         Path directory = root.resolve(prefix.value());
@@ -189,19 +185,19 @@ public final class FileStore implements ObjectStore {
         }
     }
 
-    /** The directory itself, without symbolic links. */
+    /** Returns the real path of the directory. */
     Path root() {
         return root;
     }
 
-    /** The file behind a key, for tools that need random access to a local object; checks the key as every call does. */
+    /** Validates a key and returns its file, for callers that need random access. */
     public Path path(ObjectKey key) throws ObjectStoreException {
         return FileNames.resolve(root, key);
     }
 
     @Override
     public void close() {
-        // Holds nothing open: files belong to uploads and channels.
+        // Uploads and channels close their own files.
     }
 
     private ObjectPage list(ObjectPrefix prefix, String after) throws ObjectStoreException {
@@ -239,7 +235,7 @@ public final class FileStore implements ObjectStore {
                 : Optional.empty();
     }
 
-    /** Creates what is missing between root and file, durably, and refuses a symbolic link that leads out of the root. */
+    /** Creates and syncs missing parent directories. Rejects a symbolic link that points outside the root. */
     private Path createDirectories(ObjectKey key, Path target) throws IOException {
         Path directory = parentOf(target);
         Set<PosixFilePermission> mode = PosixFilePermissions.fromString("rwx------");
@@ -254,7 +250,8 @@ public final class FileStore implements ObjectStore {
         }
         if (!directory.toRealPath().startsWith(root)) {
             throw new ObjectStoreException(
-                    Kind.DENIED, "key " + key + " leads out of " + root + " through a symbolic link; remove the link");
+                    Kind.DENIED,
+                    "key " + key + " resolves outside " + root + " through a symbolic link; remove the link");
         }
         return directory;
     }

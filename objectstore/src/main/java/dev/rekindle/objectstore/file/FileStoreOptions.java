@@ -1,13 +1,13 @@
 package dev.rekindle.objectstore.file;
 
 /**
- * How a {@link FileStore} behaves.
+ * Options of a {@link FileStore}.
  *
- * @param pageSize objects in a page of a listing
+ * @param pageSize objects per listing page
  */
 public record FileStoreOptions(Publication publication, int pageSize) {
 
-    /** The step that makes a finished file appear under its name and never replaces one. */
+    /** The system call that publishes a finished file without replacing another. */
     public enum Publication {
         /** {@code link(2)}, and {@code renameat2(2)} on file systems without hard links. */
         LINK_ELSE_RENAME,
@@ -20,7 +20,7 @@ public record FileStoreOptions(Publication publication, int pageSize) {
 
     public FileStoreOptions {
         if (pageSize < 1) {
-            throw new IllegalArgumentException("a page has at least one object");
+            throw new IllegalArgumentException("the page size must be at least 1");
         }
     }
 }

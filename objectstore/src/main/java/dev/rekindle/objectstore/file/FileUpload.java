@@ -18,12 +18,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 
-/**
- * A file under a reserved name beside its final one. It holds a lock for as long as it is open, so that a sweep can tell it from
- * what a dead process left.
- */
+/** Writes a temporary file next to the target. Holds a lock while open, so that a sweep does not treat it as stale. */
 final class FileUpload implements Upload {
-    /** The life of an upload; only {@code OPEN} and {@code FAILED} leave something to abort. */
+    /** Only {@code OPEN} and {@code FAILED} uploads need an abort. */
     private enum State {
         OPEN,
         FAILED,
@@ -101,8 +98,7 @@ final class FileUpload implements Upload {
             channel.close();
             long found = Files.size(temporary);
             if (found != size) {
-                throw new ObjectStoreException(
-                        Kind.CHANGED, temporary + " has " + found + " bytes, written were " + size);
+                throw new ObjectStoreException(Kind.CHANGED, temporary + " has " + found + " bytes, expected " + size);
             }
             StoredObject written = publish();
             state = State.COMPLETED;
@@ -161,13 +157,13 @@ final class FileUpload implements Upload {
         }
     }
 
-    /** link(2) fails when the name is taken, which makes it the create-only step; not every file system has it. */
+    /** Publishes with link(2), which fails if the name exists. Returns false if the file system has no hard links. */
     private boolean linked() throws IOException {
         try {
             Files.createLink(target, temporary);
             return true;
         } catch (UnsupportedOperationException | IOException e) {
-            // NFS may make the link, lose its reply, and refuse the repeated request (link(2), BUGS).
+            // NFS may create the link, lose the reply and reject the retry (link(2), BUGS).
             if (Files.isRegularFile(target, LinkOption.NOFOLLOW_LINKS) && Files.isSameFile(target, temporary)) {
                 return true;
             }
@@ -178,7 +174,10 @@ final class FileUpload implements Upload {
         }
     }
 
-    /** A name whose directory could not be synced may vanish in a power cut: it must not be taken for a backup. */
+    /**
+     * Deletes a file whose directory could not be synced. A power failure could lose it, so it must not count as a
+     * backup.
+     */
     private void withdraw(IOException cause) throws ObjectStoreException {
         try {
             Files.delete(target);

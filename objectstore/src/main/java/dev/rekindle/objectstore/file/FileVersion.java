@@ -9,11 +9,11 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 
-/** What a file's attributes say about it as an object. */
+/** Derives an object's version from file attributes. */
 final class FileVersion {
     private FileVersion() {}
 
-    /** From the {@code unix} attribute view: ino, size, lastModifiedTime. */
+    /** Reads ino, size and lastModifiedTime of the {@code unix} attribute view. */
     static StoredObject describe(ObjectKey key, Map<String, Object> attributes) {
         long inode = ((Number) required(attributes, "ino")).longValue();
         long size = ((Number) required(attributes, "size")).longValue();

@@ -18,10 +18,10 @@ import java.util.List;
 
 /** Finds and removes the files of uploads whose process died. */
 final class Leftovers {
-    /** An upload is locked right after it was created; what is younger may be in between. */
+    /** A younger upload may not be locked yet. */
     static final Duration YOUNG = Duration.ofMinutes(1);
 
-    /** Where locks do not work, a file nobody wrote to for so long is abandoned. */
+    /** Without working locks, a file counts as abandoned after this long without a write. */
     private static final Duration ABANDONED = Duration.ofDays(1);
 
     private final InstantSource clock;
@@ -30,7 +30,7 @@ final class Leftovers {
         this.clock = clock;
     }
 
-    /** Removes what is older than {@code age} and belongs to nobody alive; what is younger than {@link #YOUNG} stays in any case. */
+    /** Deletes unlocked uploads that are older than both {@code age} and {@link #YOUNG}. */
     List<Path> sweep(Path directory, Duration age) throws IOException {
         var removed = new ArrayList<Path>();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, FileNames::isForeignUpload)) {

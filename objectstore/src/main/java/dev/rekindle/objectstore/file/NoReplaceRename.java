@@ -16,8 +16,8 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 
 /**
- * {@code renameat2(2)} with {@code RENAME_NOREPLACE}: moves a file to a name that must be free, atomically. The JDK's own move
- * replaces. For file systems without hard links, SMB among them.
+ * Renames atomically with {@code renameat2(2)} and {@code RENAME_NOREPLACE}; the JDK's atomic move replaces the target.
+ * Used on file systems without hard links, such as SMB.
  */
 final class NoReplaceRename {
     private static final int AT_FDCWD = -100;
@@ -37,7 +37,7 @@ final class NoReplaceRename {
         }
     }
 
-    // The call goes to glibc, which has had renameat2 since 2.28; nothing else is reached from here.
+    // The only native call is renameat2, available since glibc 2.28.
     @SuppressWarnings("restricted")
     private static int call(String from, String to) throws IOException {
         Linker linker = Linker.nativeLinker();
@@ -46,7 +46,7 @@ final class NoReplaceRename {
                 .orElseThrow(
                         () -> new ObjectStoreException(
                                 Kind.UNSUPPORTED,
-                                "this system can neither link nor rename without replacing; use a file system with hard links"));
+                                "this system supports neither hard links nor renaming without replacing; use a file system with hard links"));
         Linker.Option capture = Linker.Option.captureCallState("errno");
         MethodHandle renameat2 = linker.downcallHandle(
                 symbol,

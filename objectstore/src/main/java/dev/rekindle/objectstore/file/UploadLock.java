@@ -8,8 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Shows other processes that an upload is alive. The lock is on an empty file beside the upload, for two reasons. A process loses its locks on a file when it closes
- * any descriptor of it (fcntl(2)), and the upload is read by a second one. And on SMB a lock keeps that reader out.
+ * Shows other processes that an upload is active. The lock is on a separate empty file because the upload is read
+ * through a second descriptor: closing that would release the lock (fcntl(2)), and on SMB the lock would block the
+ * read.
  */
 record UploadLock(Path file, FileChannel channel) implements Closeable {
 
@@ -19,7 +20,7 @@ record UploadLock(Path file, FileChannel channel) implements Closeable {
         try {
             FileLock _ = channel.tryLock();
         } catch (IOException _) {
-            // Where locks do not work (NFS without lockd), age alone protects the upload.
+            // Without working locks (NFS without lockd), only its age protects the upload.
         }
         return new UploadLock(file, channel);
     }

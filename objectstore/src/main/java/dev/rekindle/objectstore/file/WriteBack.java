@@ -8,10 +8,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
 /**
- * Syncs a file in the background while it is being written, so that the last sync finds little to do and the page cache of a
- * small memory cgroup does not fill with dirty pages. Belongs to the writer's thread, which never waits for it but at the end.
+ * Syncs a file in the background during the write. This shortens the final sync and keeps dirty pages from filling a
+ * small memory cgroup. Only the writer's thread uses it, and waits only at the end.
  *
- * <p>Linux reports a write-back error to one sync only. So the failure of any is kept and fails the whole.
+ * <p>Linux reports a write-back error to one sync only, so any failed sync fails the upload.
  */
 final class WriteBack {
     private static final long DIRTY_BYTES = 32L << 20;
@@ -24,7 +24,7 @@ final class WriteBack {
         this.channel = channel;
     }
 
-    /** Counts bytes just written and starts a sync when there are enough and none is under way. */
+    /** Counts written bytes and starts a sync if there are enough and none is running. */
     void written(int bytes) throws IOException {
         dirty += bytes;
         if (dirty < DIRTY_BYTES || running.filter(sync -> !sync.isDone()).isPresent()) {
@@ -40,7 +40,7 @@ final class WriteBack {
         Thread.ofPlatform().name("objectstore-write-back").daemon().start(sync);
     }
 
-    /** Waits for the sync under way and fails if it, or one before it, has failed. */
+    /** Waits for the running sync. Throws if any sync failed. */
     void finish() throws IOException {
         if (running.isEmpty()) {
             return;

@@ -30,7 +30,7 @@ final class ApacheRequest extends LowLevelHttpRequest {
         request.addHeader(name, value);
     }
 
-    /** How long to wait for a free connection and for the next byte; connecting itself has its deadline in the client. */
+    /** Sets the pool and read timeouts. The connect timeout is set on the client. */
     @Override
     public void setTimeout(int connectMillis, int readMillis) {
         config.setConnectionRequestTimeout(Timeout.ofMilliseconds(connectMillis))

@@ -12,8 +12,8 @@ import org.apache.hc.core5.http.message.StatusLine;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An answer to Google's HTTP client. Read to its end, its connection is used again; closed before, the connection is broken off,
- * where both clients would first read the rest of it.
+ * A response for Google's HTTP client. A fully read response returns its connection to the pool. Closing it early
+ * aborts the connection; by default both clients would drain the body.
  */
 final class ApacheResponse extends LowLevelHttpResponse {
     private final HttpUriRequestBase request;
@@ -86,7 +86,7 @@ final class ApacheResponse extends LowLevelHttpResponse {
         }
     }
 
-    /** Knows whether all of it was read. */
+    /** Tracks whether the body was fully read. */
     private final class Body extends FilterInputStream {
         private final long length;
         private long taken;

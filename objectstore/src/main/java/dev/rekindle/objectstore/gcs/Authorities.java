@@ -16,7 +16,7 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
-/** Whose certificates are trusted: the JDK's authorities, and those of a PEM file beside them. */
+/** Trusts the JDK's CAs and those of an optional PEM file. */
 final class Authorities {
     private Authorities() {}
 
@@ -29,7 +29,7 @@ final class Authorities {
             throw e;
         } catch (IOException | GeneralSecurityException e) {
             throw new ObjectStoreException(
-                    Kind.DENIED, "the JDK's certificate authorities cannot be read; check its cacerts file", e);
+                    Kind.DENIED, "cannot read the JDK's CA certificates; check its cacerts file", e);
         }
     }
 

@@ -12,8 +12,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a bucket says about itself, where these credentials may ask ({@code storage.buckets.get}). By a request of our own:
- * Google's client can only turn a bucket into its own words with classes of its gRPC side, which is left out here.
+ * Checks the bucket's settings, which needs {@code storage.buckets.get}. Sends a raw request, because Google's client
+ * needs its excluded gRPC classes to parse a bucket.
  */
 final class BucketFindings {
     private static final String FIELDS =
@@ -27,7 +27,7 @@ final class BucketFindings {
 
     List<Finding> all() {
         try {
-            Bucket known = client.retries().run("look at", client.options().location(), this::ask);
+            Bucket known = client.retries().run("inspect", client.options().location(), this::ask);
             return List.of(versioning(known), lock(known), lifecycle(known), publicAccess(known));
         } catch (ObjectStoreException _) {
             return unknown();
@@ -67,9 +67,9 @@ final class BucketFindings {
             return new Finding(
                     Check.VERSIONING,
                     Verdict.WARNING,
-                    "neither versioning nor soft delete: what is deleted is gone; enable soft delete");
+                    "versioning and soft delete are off, so deleted objects cannot be recovered; enable soft delete");
         }
-        String restorable = soft.isZero() ? "" : ", what is deleted can be restored for " + soft.toDays() + " days";
+        String restorable = soft.isZero() ? "" : ", deleted objects can be restored for " + soft.toDays() + " days";
         return new Finding(
                 Check.VERSIONING, Verdict.GOOD, (versions ? "versioning is on" : "versioning is off") + restorable);
     }
@@ -83,16 +83,16 @@ final class BucketFindings {
                     Verdict.GOOD,
                     "nothing can be deleted for " + retention.toDays() + " days ("
                             + (isTrue(policy.getIsLocked())
-                                    ? "locked for good"
+                                    ? "locked permanently"
                                     : "the policy itself can still be removed")
                             + ")");
         }
         return bucket.getObjectRetention() != null
-                ? new Finding(Check.OBJECT_LOCK, Verdict.GOOD, "single objects can be locked")
+                ? new Finding(Check.OBJECT_LOCK, Verdict.GOOD, "individual objects can be locked")
                 : new Finding(
                         Check.OBJECT_LOCK,
                         Verdict.WARNING,
-                        "no retention policy: who steals these credentials can delete every backup");
+                        "no retention policy: anyone with these credentials can delete every backup");
     }
 
     private static Finding lifecycle(Bucket bucket) {
@@ -109,13 +109,14 @@ final class BucketFindings {
                 : new Finding(
                         Check.LIFECYCLE,
                         Verdict.WARNING,
-                        "rules that delete objects by themselves: " + deleting + "; see that they spare this prefix");
+                        "lifecycle rules that delete objects: " + deleting
+                                + "; make sure that they exclude this prefix");
     }
 
     private static Finding publicAccess(Bucket bucket) {
         Bucket.IamConfiguration access = bucket.getIamConfiguration();
         if (access == null) {
-            return new Finding(Check.PUBLIC_ACCESS, Verdict.UNKNOWN, "the store does not tell");
+            return new Finding(Check.PUBLIC_ACCESS, Verdict.UNKNOWN, "not reported by the store");
         }
         if ("enforced".equals(access.getPublicAccessPrevention())) {
             return new Finding(Check.PUBLIC_ACCESS, Verdict.GOOD, "public access is prevented");
@@ -126,7 +127,7 @@ final class BucketFindings {
                 Check.PUBLIC_ACCESS,
                 Verdict.WARNING,
                 "public access is not prevented on this bucket"
-                        + (uniform ? "" : ", and single objects can be opened by ACL")
+                        + (uniform ? "" : ", and ACLs can make individual objects public")
                         + "; enforce public access prevention");
     }
 

@@ -11,18 +11,18 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** An access token that reads one object and can do nothing else; it ends with the token that it was made of. */
+/** An access token that can only read one object. It expires with its source token. */
 record DownscopedToken(String bucket, String name) {
-    /** Get, but not list. */
+    /** Allows get, but not list. */
     private static final String READER = "inRole:roles/storage.legacyObjectReader";
 
-    /** What Google's token service needs the source to be allowed. */
+    /** Google's token service requires this scope on the source token. */
     private static final String SCOPE = "https://www.googleapis.com/auth/cloud-platform";
 
     /**
      * Exchanges a token of these credentials.
      *
-     * @param transport to Google's token service; the client's own where empty
+     * @param transport connects to Google's token service; empty for the default
      */
     AccessToken from(GoogleCredentials credentials, Optional<HttpTransportFactory> transport) throws IOException {
         GoogleCredentials source = credentials.createScopedRequired() ? credentials.createScoped(SCOPE) : credentials;
@@ -43,7 +43,7 @@ record DownscopedToken(String bucket, String name) {
         return CredentialAccessBoundary.newBuilder().setRules(List.of(rule)).build();
     }
 
-    /** In the Common Expression Language; a key has no backslash, but it may have a quote. */
+    /** Returns a CEL expression. Keys may contain quotes, but no backslashes. */
     private String condition() {
         return "resource.name == 'projects/_/buckets/" + bucket + "/objects/" + name.replace("'", "\\'") + "'";
     }

@@ -18,8 +18,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A service account whose key file is looked at before each request, and read again when it holds something else: a Kubernetes
- * Secret is replaced under our feet. What is half written or gone for a moment leaves the last good key in use.
+ * Service account credentials that reload their key file before each request, because a mounted Secret can change at
+ * any time. If the file is missing or incomplete, the last valid key stays in use.
  */
 final class FileCredentials extends Credentials {
     private static final long serialVersionUID = 1L;
@@ -36,7 +36,7 @@ final class FileCredentials extends Credentials {
         this.transport = transport;
     }
 
-    /** The account of the file as it is now. */
+    /** Returns the account that is currently in the file. */
     synchronized ServiceAccountCredentials current() throws RefusedConnectionException {
         ServiceAccountCredentials known = current;
         try (var in = Files.newInputStream(file)) {
@@ -52,7 +52,7 @@ final class FileCredentials extends Credentials {
             if (known != null) {
                 return known;
             }
-            // Without the cause: the parser's message may show a part of the file.
+            // Omit the cause: the parser's message may quote the file.
             throw new RefusedConnectionException(
                     Kind.DENIED,
                     "service-account file " + file + " cannot be read, or is not the JSON key of a service account");
@@ -84,7 +84,7 @@ final class FileCredentials extends Credentials {
         current().refresh();
     }
 
-    /** Our own loop repeats, so the account does not. */
+    /** Parses the key and disables its built-in retries, because {@link Retries} handles them. */
     private ServiceAccountCredentials parse(byte[] json) throws IOException {
         var account = ServiceAccountCredentials.fromStream(
                 new ByteArrayInputStream(TypedText.decode(json).getBytes(StandardCharsets.UTF_8)), transport);

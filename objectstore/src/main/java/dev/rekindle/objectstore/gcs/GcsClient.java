@@ -24,7 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** One bucket's client, and requests of our own beside it: the same transport, credentials and manners. */
+/** Google's client for one bucket, and raw requests that share its transport, credentials and settings. */
 final class GcsClient implements AutoCloseable {
     private final GcsOptions options;
     private final HttpTransport transport;
@@ -39,8 +39,8 @@ final class GcsClient implements AutoCloseable {
         this.credentials = credentials;
         this.retries = new Retries(options.connection().deadlines());
         var http = new QuietHttp(transport, options.connection().deadlines());
-        // An empty project: bucket and object requests need none, and the client would otherwise look for one in the
-        // environment and at the metadata server.
+        // These requests need no project. An empty ID stops the client from searching the environment and the metadata
+        // server.
         StorageOptions.Builder client = StorageOptions.http()
                 .setTransportOptions(http)
                 .setHost(options.connection().endpoint().toString())
@@ -62,7 +62,7 @@ final class GcsClient implements AutoCloseable {
         return options;
     }
 
-    /** Google's client. It repeats nothing itself: call it inside {@link #retries}. */
+    /** Returns Google's client. It does not retry, so call it through {@link #retries}. */
     Storage storage() {
         return storage;
     }
@@ -79,32 +79,29 @@ final class GcsClient implements AutoCloseable {
         return transport;
     }
 
-    /** The object's name in the bucket. */
+    /** Returns the full object name in the bucket. */
     String name(ObjectKey key) {
         return options.prefix().value() + key.value();
     }
 
-    /** The object for people. */
+    /** Returns the object's location for messages. */
     String place(ObjectKey key) {
         return options.location() + key.value();
     }
 
-    /** The object's URL in the JSON API. */
     String objectUrl(ObjectKey key) {
         return origin() + "/storage/v1/b/" + encoded(options.bucket()) + "/o/" + encoded(name(key));
     }
 
-    /** The bucket's URL in the JSON API. */
     String bucketUrl() {
         return origin() + "/storage/v1/b/" + encoded(options.bucket());
     }
 
-    /** Where an upload to the bucket begins in the JSON API. */
     String uploadUrl() {
         return origin() + "/upload/storage/v1/b/" + encoded(options.bucket()) + "/o";
     }
 
-    /** Whether a URL leads to the store we were told to use. */
+    /** Returns whether a URL has the origin of the configured endpoint. */
     boolean isOurs(URI url) {
         URI endpoint = options.connection().endpoint();
         return endpoint.getScheme().equalsIgnoreCase(url.getScheme())
@@ -112,7 +109,7 @@ final class GcsClient implements AutoCloseable {
                 && endpoint.getPort() == url.getPort();
     }
 
-    /** A request of our own; answers that say no are returned, not thrown. The URL is sent as it is. */
+    /** Builds a raw request that sends the URL verbatim and does not throw on error responses. */
     HttpRequest request(String method, String url, @Nullable HttpContent content) throws IOException {
         HttpRequest request = requests.buildRequest(method, new GenericUrl(url, true), content);
         request.setThrowExceptionOnExecuteError(false);
@@ -121,7 +118,7 @@ final class GcsClient implements AutoCloseable {
         return request;
     }
 
-    /** The headers that show our own key to the store; empty where the store has the key. */
+    /** Returns the headers of a customer-supplied key, or none if the store manages the key. */
     Map<String, String> customerKey() {
         return switch (options.encryption()) {
             case GcsEncryption.CustomerKey key -> key.headers();
@@ -135,11 +132,11 @@ final class GcsClient implements AutoCloseable {
             storage.close();
             transport.shutdown();
         } catch (Exception _) {
-            // Nothing is in flight that anyone waits for.
+            // No caller is waiting for a request.
         }
     }
 
-    /** Percent-encoded as one segment of a path, or a value of a query (RFC 3986). */
+    /** Percent-encodes a path segment or query value (RFC 3986). */
     static String encoded(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8)
                 .replace("+", "%20")
@@ -160,14 +157,14 @@ final class GcsClient implements AutoCloseable {
         };
     }
 
-    /** By a transport of its own: the metadata server has a link-local address, which no endpoint may have. */
+    /** Uses the default transport, because the address policy would block the link-local metadata server. */
     private static Credentials ambient(GcsOptions options) throws ObjectStoreException {
         try {
             return GoogleCredentials.getApplicationDefault();
         } catch (IOException _) {
             throw new ObjectStoreException(
                     Kind.DENIED,
-                    "cannot open " + options.location() + ": not signed in; name a service-account file, set"
+                    "cannot open " + options.location() + ": no credentials found; specify a service-account file, set"
                             + " GOOGLE_APPLICATION_CREDENTIALS, or run gcloud auth application-default login");
         }
     }

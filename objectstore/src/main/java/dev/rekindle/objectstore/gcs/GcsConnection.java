@@ -7,13 +7,13 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * How a {@link GcsStore} reaches Google.
+ * Connection settings of a {@link GcsStore}.
  *
- * @param endpoint of the JSON API, scheme and authority only: Google's own, a private one, or an emulator's
- * @param authorities a PEM file of certificate authorities that are trusted beside the JDK's
- * @param proxy an HTTP proxy, as {@code http://host:port}. Names are then resolved by the proxy, out of sight of our address checks, which then hold
- *     for the proxy.
- * @param addresses that may be connected to, checked after every resolution
+ * @param endpoint the origin of the JSON API: public, private or an emulator
+ * @param authorities a PEM file of CAs to trust in addition to the JDK's
+ * @param proxy {@code http://host:port}. The proxy resolves names, so the address policy then applies only to the
+ *     proxy.
+ * @param addresses the allowed addresses, checked after every name resolution
  */
 public record GcsConnection(
         URI endpoint,
@@ -22,7 +22,7 @@ public record GcsConnection(
         AddressPolicy addresses,
         GcsDeadlines deadlines) {
 
-    /** Google's public endpoint, the JDK's authorities, no proxy, any but forbidden addresses, {@link GcsDeadlines#DEFAULTS}. */
+    /** Google's public endpoint with the JDK's CAs, no proxy, {@link AddressPolicy#PERSONAL} and default timeouts. */
     public static final GcsConnection GOOGLE = new GcsConnection(
             URI.create("https://storage.googleapis.com"),
             Optional.empty(),
@@ -34,7 +34,7 @@ public record GcsConnection(
         requireOrigin("endpoint", endpoint);
         if (!"https".equals(endpoint.getScheme()) && !"http".equals(endpoint.getScheme())) {
             throw new IllegalArgumentException(
-                    "endpoint " + endpoint + " must begin with https:// (or http:// for emulators)");
+                    "endpoint " + endpoint + " must start with https:// (or http:// for emulators)");
         }
         proxy.ifPresent(address -> {
             requireOrigin("proxy", address);
@@ -49,12 +49,12 @@ public record GcsConnection(
         return new GcsConnection(other, authorities, proxy, addresses, deadlines);
     }
 
-    /** The same, trusting the authorities of a PEM file, too. */
+    /** Returns a copy that also trusts the CAs of a PEM file. */
     public GcsConnection withAuthorities(Path pem) {
         return new GcsConnection(endpoint, Optional.of(pem), proxy, addresses, deadlines);
     }
 
-    /** The same through a proxy. */
+    /** Returns a copy that connects through a proxy. */
     public GcsConnection withProxy(URI address) {
         return new GcsConnection(endpoint, authorities, Optional.of(address), addresses, deadlines);
     }
@@ -69,13 +69,13 @@ public record GcsConnection(
         return new GcsConnection(endpoint, authorities, proxy, addresses, other);
     }
 
-    /** Whether this is one of Google's own hosts: public, restricted, private, or by Private Service Connect. */
+    /** Returns whether the endpoint is a Google host: public, restricted, private or Private Service Connect. */
     boolean isGoogle() {
         return "https".equals(endpoint.getScheme())
                 && (host().equals("googleapis.com") || host().endsWith(".googleapis.com"));
     }
 
-    /** Whether what is sent there can be read on the way. */
+    /** Returns whether requests cross the network without TLS. */
     boolean isInTheClear() {
         String host = host();
         return "http".equals(endpoint.getScheme())
@@ -95,8 +95,8 @@ public record GcsConnection(
                 && uri.getRawFragment() == null
                 && (uri.getRawPath().isEmpty() || uri.getRawPath().equals("/"));
         if (!bare) {
-            // Not quoted: a user info part would be a password.
-            throw new IllegalArgumentException(what + " must be scheme://host or scheme://host:port and no more");
+            // Do not quote the URL: it may contain a password.
+            throw new IllegalArgumentException(what + " must be exactly scheme://host or scheme://host:port");
         }
     }
 }

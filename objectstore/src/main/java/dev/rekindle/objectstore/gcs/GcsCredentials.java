@@ -2,21 +2,18 @@ package dev.rekindle.objectstore.gcs;
 
 import java.nio.file.Path;
 
-/** Who a {@link GcsStore} is to Google. */
+/** The source of a {@link GcsStore}'s credentials. */
 public sealed interface GcsCredentials {
 
     /**
-     * Application default credentials: the file that {@code GOOGLE_APPLICATION_CREDENTIALS} names, the one that {@code gcloud auth
-     * application-default login} wrote, workload identity, or the metadata server. They go to Google's own hosts only.
+     * Application default credentials: {@code GOOGLE_APPLICATION_CREDENTIALS}, {@code gcloud auth application-default
+     * login}, workload identity or the metadata server. They are sent only to Google's hosts.
      */
     record Ambient() implements GcsCredentials {}
 
-    /**
-     * The JSON key of a service account. The file is read again when it changes, so a rotated key is picked up by the next request,
-     * in the middle of an upload, too.
-     */
+    /** The JSON key of a service account. A rotated key takes effect with the next request, even during an upload. */
     record ServiceAccountFile(Path file) implements GcsCredentials {}
 
-    /** Nobody: for emulators, and buckets that the world can read. */
+    /** Anonymous access, for emulators and public buckets. */
     record None() implements GcsCredentials {}
 }

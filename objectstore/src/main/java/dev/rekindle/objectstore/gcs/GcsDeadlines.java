@@ -3,23 +3,22 @@ package dev.rekindle.objectstore.gcs;
 import java.time.Duration;
 
 /**
- * How long a {@link GcsStore} waits.
+ * Timeouts of a {@link GcsStore}.
  *
- * @param connect for a connection
- * @param silence for the next byte, in either direction, before a request is taken for lost
- * @param call for the repetitions of a call, from its first failure on; anew whenever an upload or a read gets ahead
- * @param firstPause before the first repetition; doubled for each further one, up to 16 s, and shortened at random
+ * @param silence the idle timeout, in either direction
+ * @param call how long to retry after the first failure; resets when an upload or read makes progress
+ * @param firstPause the initial backoff; doubles up to 16 s, with jitter
  */
 public record GcsDeadlines(Duration connect, Duration silence, Duration call, Duration firstPause) {
 
-    /** 10 s to connect, 30 s of silence, 2 minutes of repetitions, 250 ms before the first. */
+    /** 10 s to connect, 30 s idle, 2 minutes of retries, 250 ms initial backoff. */
     public static final GcsDeadlines DEFAULTS = new GcsDeadlines(
             Duration.ofSeconds(10), Duration.ofSeconds(30), Duration.ofMinutes(2), Duration.ofMillis(250));
 
     public GcsDeadlines {
         for (Duration each : new Duration[] {connect, silence, call, firstPause}) {
             if (!each.isPositive() || each.compareTo(Duration.ofDays(1)) > 0) {
-                throw new IllegalArgumentException("a deadline is longer than nothing and at most a day, not " + each);
+                throw new IllegalArgumentException("a timeout must be positive and at most one day, got " + each);
             }
         }
     }

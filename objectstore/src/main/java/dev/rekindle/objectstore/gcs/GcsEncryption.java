@@ -6,14 +6,14 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.Map;
 
-/** With which key the store encrypts what it keeps. */
+/** The key for server-side encryption. */
 public sealed interface GcsEncryption {
 
     /** The bucket's own default. */
     record BucketDefault() implements GcsEncryption {}
 
     /**
-     * A key that Cloud KMS keeps (CMEK).
+     * A Cloud KMS key (CMEK).
      *
      * @param name {@code projects/P/locations/L/keyRings/R/cryptoKeys/K}
      */
@@ -21,13 +21,14 @@ public sealed interface GcsEncryption {
         public ManagedKey {
             if (!name.matches("projects/[^/]+/locations/[^/]+/keyRings/[^/]+/cryptoKeys/[^/]+")) {
                 throw new IllegalArgumentException(
-                        "a Cloud KMS key is named projects/P/locations/L/keyRings/R/cryptoKeys/K, not '" + name + "'");
+                        "a Cloud KMS key name must be projects/P/locations/L/keyRings/R/cryptoKeys/K, not '" + name
+                                + "'");
             }
         }
     }
 
     /**
-     * A key that we keep and send along with every request (CSEK); who loses it has lost the objects.
+     * A customer-supplied key (CSEK), sent with every request. Objects are unreadable without it.
      *
      * @param base64 of 32 bytes (AES-256); a secret
      */
@@ -36,11 +37,11 @@ public sealed interface GcsEncryption {
 
         public CustomerKey {
             if (decoded(base64).length != BYTES) {
-                throw new IllegalArgumentException("a customer-supplied key is 32 bytes (AES-256) in base64");
+                throw new IllegalArgumentException("a customer-supplied key must be 32 bytes (AES-256) in base64");
             }
         }
 
-        /** The headers that show the key to the store; secrets. */
+        /** Returns the request headers that carry the key. They are secrets. */
         Map<String, String> headers() {
             return Map.of(
                     "x-goog-encryption-algorithm",
@@ -69,7 +70,7 @@ public sealed interface GcsEncryption {
             try {
                 return MessageDigest.getInstance("SHA-256").digest(bytes);
             } catch (NoSuchAlgorithmException e) {
-                throw new IllegalStateException("every Java has SHA-256", e);
+                throw new IllegalStateException("SHA-256 is not available", e);
             }
         }
     }

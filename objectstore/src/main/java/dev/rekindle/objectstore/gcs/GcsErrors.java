@@ -15,23 +15,23 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 
-/** Turns a {@link Problem} into what a person can act on. The only place where that is done. */
+/** Translates every {@link Problem} into an actionable message. */
 final class GcsErrors {
     private static final Set<String> LOCKED =
             Set.of("retentionPolicyNotMet", "objectUnderActiveHold", "forbiddenByRetention");
 
-    /** What is said of bytes that did not match their checksum. */
-    static final String DAMAGED = "; the bytes were damaged on the way and none were taken: start over";
+    /** Ends the message for a checksum mismatch. */
+    static final String DAMAGED = "; the data was corrupted in transit and not stored: try again";
 
-    /** What is said of an object that nobody can delete yet. */
+    /** Ends the message for a locked object. */
     static final String PROTECTED = "; a retention policy or a hold protects this object: wait until it ends";
 
     private GcsErrors() {}
 
     /**
-     * Says what failed.
+     * Creates the exception for a failed action.
      *
-     * @param action with an infinitive: "write", "read"
+     * @param action a verb, such as "write" or "read"
      * @param place {@code gs://bucket/key}
      */
     static ObjectStoreException explain(String action, String place, Problem problem) {
@@ -46,7 +46,7 @@ final class GcsErrors {
 
     static ObjectStoreException alreadyExists(String place) {
         return new ObjectStoreException(
-                Kind.ALREADY_EXISTS, place + " exists and is never replaced; choose another name");
+                Kind.ALREADY_EXISTS, place + " already exists and is never replaced; choose another name");
     }
 
     static ObjectStoreException notFound(String place) {
@@ -62,7 +62,7 @@ final class GcsErrors {
 
     static ObjectStoreException interrupted(String action, String place) {
         Thread.currentThread().interrupt();
-        return new ObjectStoreException(Kind.INTERRUPTED, "interrupted: stopped to " + action + " " + place);
+        return new ObjectStoreException(Kind.INTERRUPTED, "interrupted while trying to " + action + " " + place);
     }
 
     private static Kind kind(Problem problem) {
@@ -78,7 +78,7 @@ final class GcsErrors {
             case 404, 410 -> Kind.NOT_FOUND;
             case 412 -> Kind.CHANGED;
             case 416 -> Kind.INVALID_RANGE;
-            // A checksum that did not match: the bytes were damaged on the way, and the store took none of them.
+            // A checksum mismatch means that the data was corrupted in transit and not stored.
             case 400 -> told.contains("crc32c") || told.contains("hash") ? Kind.UNAVAILABLE : Kind.UNSUPPORTED;
             default -> problem.status() >= 500 ? Kind.UNAVAILABLE : Kind.UNSUPPORTED;
         };
@@ -86,18 +86,18 @@ final class GcsErrors {
 
     private static String said(Problem problem) {
         String told = problem.told().isEmpty() ? "" : " (" + problem.told() + ")";
-        return "the store answered " + problem.status() + told;
+        return "the store returned " + problem.status() + told;
     }
 
     private static String advice(Kind kind, Problem problem) {
         return switch (kind) {
             case DENIED -> denied(problem);
-            case NOT_FOUND -> "; check the names of bucket and object, and that these credentials may see them";
+            case NOT_FOUND -> "; check the bucket and object names, and that these credentials can access them";
             case NO_SPACE -> "; raise the quota or free space";
             case UNAVAILABLE ->
                 switch (problem.status()) {
                     case 400 -> DAMAGED;
-                    case 429 -> "; it asks for fewer requests: try again later, or at another time of the day";
+                    case 429 -> "; requests are rate-limited: try again later, or at another time of day";
                     default -> "; try again later";
                 };
             case UNSUPPORTED -> "; check the options: key, storage class, endpoint";
@@ -111,19 +111,18 @@ final class GcsErrors {
             return PROTECTED;
         }
         return problem.status() == 401
-                ? "; sign in: name a service-account file, or run gcloud auth application-default login"
-                : "; give these credentials roles/storage.objectUser on the bucket, or use others";
+                ? "; specify a service-account file, or run gcloud auth application-default login"
+                : "; grant these credentials roles/storage.objectUser on the bucket, or use other credentials";
     }
 
     private static ObjectStoreException unanswered(String start, IOException network) {
         if (network instanceof Retryable token) {
             return token.isRetryable()
-                    ? new ObjectStoreException(
-                            Kind.UNAVAILABLE, start + "no access token could be had; try again later")
+                    ? new ObjectStoreException(Kind.UNAVAILABLE, start + "cannot get an access token; try again later")
                     : new ObjectStoreException(
                             Kind.DENIED,
-                            start + "Google gives no access token for these credentials; check that the key was not"
-                                    + " revoked and the clock is right, or sign in again");
+                            start + "Google refused an access token for these credentials; check that the key was not"
+                                    + " revoked and the clock is correct, or sign in again");
         }
         if (network instanceof RefusedConnectionException refused) {
             return new ObjectStoreException(refused.kind(), start + refused.getMessage());
@@ -137,16 +136,16 @@ final class GcsErrors {
 
     private static String reason(IOException network) {
         return switch (network) {
-            case UnknownHostException _ -> "its host is not known; check the endpoint and DNS";
+            case UnknownHostException _ -> "unknown host; check the endpoint and DNS";
             case SSLHandshakeException _, SSLPeerUnverifiedException _ ->
                 "its certificate is not trusted (" + Scrubbed.text(network.getMessage())
-                        + "); name its authority's PEM file, or check the endpoint";
+                        + "); specify the PEM file of its CA, or check the endpoint";
             case SSLException _ -> "TLS failed (" + Scrubbed.text(network.getMessage()) + "); check the endpoint";
             case ConnectException _, NoRouteToHostException _ ->
-                "nothing answers there; check endpoint, proxy and network policy";
-            case SocketTimeoutException _ -> "it fell silent; check the network and try again";
+                "connection failed; check endpoint, proxy and network policy";
+            case SocketTimeoutException _ -> "the request timed out; check the network and try again";
             default ->
-                "the connection broke (" + network.getClass().getSimpleName() + " "
+                "the connection was lost (" + network.getClass().getSimpleName() + " "
                         + Scrubbed.text(network.getMessage()) + "); try again";
         };
     }

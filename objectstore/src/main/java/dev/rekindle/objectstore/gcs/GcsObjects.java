@@ -28,7 +28,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Looks at, lists and deletes objects by Google's client, in our words. */
+/** Gets, lists and deletes objects through Google's client. */
 final class GcsObjects {
     private final GcsClient client;
 
@@ -37,29 +37,29 @@ final class GcsObjects {
     }
 
     /**
-     * An object, and which attempt made it.
+     * An object and the upload attempt that created it.
      *
-     * @param attempt empty when it was not made by us
+     * @param attempt empty if another tool created the object
      */
     record Found(StoredObject object, String attempt) {}
 
-    /** The newest version at a key. */
+    /** Returns the latest version of an object. */
     Optional<Found> find(ObjectKey key) throws ObjectStoreException {
         var options = new ArrayList<BlobGetOption>();
         if (client.options().encryption() instanceof GcsEncryption.CustomerKey(String base64)) {
-            // Without it the store does not tell the checksum.
+            // The store omits the checksum without the key.
             options.add(BlobGetOption.decryptionKey(base64));
         }
         BlobId id = BlobId.of(client.options().bucket(), client.name(key));
         Optional<Blob> blob = client.retries()
                 .run(
-                        "look at",
+                        "inspect",
                         client.place(key),
                         () -> Optional.ofNullable(client.storage().get(id, options.toArray(BlobGetOption[]::new))));
         return blob.map(found -> new Found(describe(key, found), attempt(found)));
     }
 
-    /** A page of the objects below a prefix; names that are no keys, such as {@code a//b} or {@code a/}, are passed over. */
+    /** Returns a page of objects under a prefix. Skips invalid keys such as {@code a//b} or {@code a/}. */
     ObjectPage list(ObjectPrefix prefix, Optional<PageToken> token) throws ObjectStoreException {
         String root = client.options().prefix().value();
         var options = new ArrayList<>(List.of(
@@ -84,7 +84,7 @@ final class GcsObjects {
                 next == null || next.isEmpty() ? Optional.empty() : Optional.of(new PageToken(next)));
     }
 
-    /** Deletes exactly this version, or says why not. */
+    /** Deletes exactly this version. */
     void delete(ObjectKey key, ObjectVersion version) throws ObjectStoreException {
         long generation = generation(key, version);
         BlobId id = BlobId.of(client.options().bucket(), client.name(key), generation);
@@ -93,13 +93,13 @@ final class GcsObjects {
             sent[0]++;
             return client.storage().delete(id, BlobSourceOption.generationMatch(generation));
         });
-        // Gone at a repetition: the first request did it, and its answer was lost.
+        // If a retry finds no object, the first request deleted it and its response was lost.
         if (!deleted && sent[0] == 1) {
             throw absent(key, version);
         }
     }
 
-    /** Why a version is not there: another one is, or none. */
+    /** Returns {@code CHANGED} if the object has another version, otherwise {@code NOT_FOUND}. */
     ObjectStoreException absent(ObjectKey key, ObjectVersion version) throws ObjectStoreException {
         Optional<Found> found = find(key);
         return found.isPresent() && !found.get().object().version().equals(version)
@@ -110,15 +110,14 @@ final class GcsObjects {
                 : GcsErrors.notFound(client.place(key));
     }
 
-    /** The generation behind a version of ours. */
     long generation(ObjectKey key, ObjectVersion version) throws ObjectStoreException {
         if (!version.value().matches("[1-9]\\d{0,17}")) {
-            throw GcsErrors.changed(client.place(key), version.value(), "no such generation is possible in this store");
+            throw GcsErrors.changed(client.place(key), version.value(), "that this is not a valid GCS generation");
         }
         return Long.parseLong(version.value());
     }
 
-    /** From big-endian base64, as Google writes it. */
+    /** Parses Google's big-endian base64. */
     static Optional<Checksum> checksum(@Nullable String base64) {
         if (base64 == null) {
             return Optional.empty();
@@ -128,7 +127,7 @@ final class GcsObjects {
                 HexFormat.of().formatHex(Base64.getDecoder().decode(base64))));
     }
 
-    /** To big-endian base64. */
+    /** Formats as big-endian base64. */
     static String base64(Checksum crc32c) {
         return Base64.getEncoder().encodeToString(HexFormat.of().parseHex(crc32c.hex()));
     }
@@ -144,7 +143,7 @@ final class GcsObjects {
                 updated == null ? Instant.EPOCH : updated.toInstant());
     }
 
-    /** What others have attached may break our rules; it is then not shown. */
+    /** Returns the metadata, or none if another tool wrote values that {@link Metadata} rejects. */
     private static Metadata metadata(BlobInfo blob) {
         String contentType = blob.getContentType() == null ? Metadata.NONE.contentType() : blob.getContentType();
         var values = new TreeMap<String, String>();

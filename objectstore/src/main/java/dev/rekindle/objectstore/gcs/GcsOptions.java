@@ -5,13 +5,13 @@ import dev.rekindle.objectstore.text.UrlPath;
 import java.util.Optional;
 
 /**
- * Which part of which bucket, and how. Its text shows no secret.
+ * Options of a {@link GcsStore}. {@code toString} shows no secrets.
  *
- * @param bucket its name, without {@code gs://}
- * @param prefix below which the store lives; keys are relative to it
- * @param project that is billed for the requests and whose quota they use (requester pays); empty for the credentials' own
- * @param storageClass of new objects, e.g. {@code NEARLINE}; empty for the bucket's default
- * @param pageSize objects in a page of a listing, 1 to 1000
+ * @param bucket the name, without {@code gs://}
+ * @param prefix keys are relative to it
+ * @param project the billing and quota project (requester pays); empty for that of the credentials
+ * @param storageClass for new objects, e.g. {@code NEARLINE}; empty for the bucket's default
+ * @param pageSize objects per listing page, 1 to 1000
  */
 public record GcsOptions(
         String bucket,
@@ -27,34 +27,34 @@ public record GcsOptions(
     public GcsOptions {
         if (!bucket.matches("[a-z0-9][a-z0-9._-]{1,220}[a-z0-9]")) {
             throw new IllegalArgumentException(
-                    "a bucket's name has 3 to 222 lower-case letters, digits, '-', '_' and '.'");
+                    "a bucket name must have 3 to 222 lower-case letters, digits, '-', '_' and '.'");
         }
         storageClass.ifPresent(name -> {
             if (!name.matches("[A-Z_]+")) {
-                throw new IllegalArgumentException("a storage class is a word like NEARLINE, not '" + name + "'");
+                throw new IllegalArgumentException("a storage class must be a name like NEARLINE, not '" + name + "'");
             }
         });
         if (pageSize < 1 || pageSize > LARGEST_PAGE) {
-            throw new IllegalArgumentException("a page has 1 to " + LARGEST_PAGE + " objects, not " + pageSize);
+            throw new IllegalArgumentException("a page must have 1 to " + LARGEST_PAGE + " objects, not " + pageSize);
         }
         switch (credentials) {
             case GcsCredentials.Ambient() -> {
                 if (!connection.isGoogle()) {
                     throw new IllegalArgumentException("ambient credentials are sent to Google's hosts only, not to "
-                            + connection.endpoint() + "; name a service-account file");
+                            + connection.endpoint() + "; specify a service-account file");
                 }
             }
             case GcsCredentials.ServiceAccountFile _ -> {
                 if (connection.isInTheClear()) {
                     throw new IllegalArgumentException(
-                            "credentials are not sent in the clear to " + connection.endpoint() + "; use https");
+                            "credentials are not sent without TLS to " + connection.endpoint() + "; use https");
                 }
             }
             case GcsCredentials.None() -> {}
         }
     }
 
-    /** A whole bucket at Google, with ambient credentials and the bucket's own defaults. */
+    /** Returns options for a whole bucket at Google, with application default credentials and the bucket's defaults. */
     public static GcsOptions of(String bucket) {
         return new GcsOptions(
                 bucket,
@@ -72,13 +72,13 @@ public record GcsOptions(
         return new GcsOptions(bucket, other, project, credentials, connection, encryption, storageClass, pageSize);
     }
 
-    /** The same, billed to a project. */
+    /** Returns a copy that bills a project. */
     public GcsOptions withProject(String name) {
         return new GcsOptions(
                 bucket, prefix, Optional.of(name), credentials, connection, encryption, storageClass, pageSize);
     }
 
-    /** The same as somebody else over another connection; the two are checked together. */
+    /** Replaces credentials and connection in one step, because they are validated together. */
     public GcsOptions withAccess(GcsCredentials who, GcsConnection how) {
         return new GcsOptions(bucket, prefix, project, who, how, encryption, storageClass, pageSize);
     }
@@ -88,7 +88,7 @@ public record GcsOptions(
         return new GcsOptions(bucket, prefix, project, credentials, connection, other, storageClass, pageSize);
     }
 
-    /** The same with a storage class for new objects. */
+    /** Returns a copy with a storage class for new objects. */
     public GcsOptions withStorageClass(String name) {
         return new GcsOptions(
                 bucket, prefix, project, credentials, connection, encryption, Optional.of(name), pageSize);
@@ -99,7 +99,7 @@ public record GcsOptions(
         return new GcsOptions(bucket, prefix, project, credentials, connection, encryption, storageClass, size);
     }
 
-    /** The store for people: {@code gs://bucket/prefix/}. */
+    /** Returns {@code gs://bucket/prefix/}, for messages. */
     String location() {
         return "gs://" + bucket + "/" + UrlPath.escaped(prefix.value());
     }

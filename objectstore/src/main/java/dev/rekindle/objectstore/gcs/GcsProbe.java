@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Tries a bucket with objects of its own, and asks what it says about itself. */
+/** Probes a bucket with temporary objects and checks its settings. */
 final class GcsProbe {
     private static final byte[] CANARY = new byte[4096];
     private static final Duration TOLERATED_SKEW = Duration.ofMinutes(5);
@@ -60,7 +60,7 @@ final class GcsProbe {
         return new StoreProbe(store.location(), findings, skew);
     }
 
-    /** Two uploads begin while the key is free; the one that ends second must be refused at its end. */
+    /** Starts two uploads to the same new key. The store must reject the second completion. */
     private Optional<StoredObject> put(ObjectKey key) {
         try (Upload first = store.create(key, Metadata.NONE, CANARY.length);
                 Upload second = store.create(key, Metadata.NONE, CANARY.length)) {
@@ -68,7 +68,7 @@ final class GcsProbe {
             second.write(ByteBuffer.wrap(CANARY));
             StoredObject stored = first.complete();
             found(Check.PUT, Verdict.GOOD, "an object was written");
-            refuse(Check.CREATE_ONLY_PARTS, "an upload that ended second was refused", second::complete);
+            refuse(Check.CREATE_ONLY_PARTS, "the second of two concurrent uploads was rejected", second::complete);
             return Optional.of(stored);
         } catch (ObjectStoreException e) {
             found(Check.PUT, Verdict.BAD, String.valueOf(e.getMessage()));
@@ -79,16 +79,16 @@ final class GcsProbe {
     private void tryOut(StoredObject stored) {
         attempt(
                 Check.HEAD,
-                "size, generation and checksum are told",
+                "size, generation and checksum are reported",
                 () -> store.head(stored.key()).orElseThrow());
         attempt(Check.READ, "a range can be read", () -> read(stored.key(), stored.version()));
         long other = Long.parseLong(stored.version().value()) + 1;
         refuse(
                 Check.PINNED_READ,
-                "another generation is refused",
+                "a read of another generation is rejected",
                 () -> read(stored.key(), new ObjectVersion(String.valueOf(other))));
         attempt(Check.LIST, "the object is listed", () -> store.list(prefix));
-        refuse(Check.CREATE_ONLY, "a taken key is refused", () -> {
+        refuse(Check.CREATE_ONLY, "a write to an existing key is rejected", () -> {
             try (Upload taken = store.create(stored.key(), Metadata.NONE, CANARY.length)) {
                 taken.write(ByteBuffer.wrap(CANARY));
                 return taken.complete();
@@ -100,7 +100,7 @@ final class GcsProbe {
     private Finding removal(StoredObject stored) {
         try {
             store.delete(stored.key(), stored.version());
-            return new Finding(Check.DELETE, Verdict.GOOD, "exactly this generation was deleted");
+            return new Finding(Check.DELETE, Verdict.GOOD, "the probe object was deleted by generation");
         } catch (ObjectStoreException e) {
             String reason = String.valueOf(e.getMessage());
             return new Finding(
@@ -108,7 +108,7 @@ final class GcsProbe {
         }
     }
 
-    /** A store that takes bytes which do not match their checksum is found out by us only after the object appeared. */
+    /** Uploads with a wrong checksum. If the store accepts that, corruption is detected only after publishing. */
     private void refuseWrongChecksum(ObjectKey key) {
         var request =
                 new UploadRequest(client, key, Metadata.NONE, UUID.randomUUID().toString());
@@ -124,14 +124,14 @@ final class GcsProbe {
             found(
                     Check.CHECKSUM,
                     Verdict.WARNING,
-                    "bytes that do not match their checksum are taken; uploads are compared after they appeared");
+                    "a wrong checksum is accepted; uploads are verified after they are published");
             store.delete(key, store.head(key).orElseThrow().version());
         } catch (ObjectStoreException e) {
             boolean refused = String.valueOf(e.getMessage()).endsWith(GcsErrors.DAMAGED);
             found(
                     Check.CHECKSUM,
                     refused ? Verdict.GOOD : Verdict.UNKNOWN,
-                    refused ? "bytes that do not match their checksum are refused" : String.valueOf(e.getMessage()));
+                    refused ? "a wrong checksum is rejected" : String.valueOf(e.getMessage()));
         }
     }
 
@@ -141,7 +141,7 @@ final class GcsProbe {
         }
     }
 
-    /** By the date of any answer, in the middle of the time it took. */
+    /** Compares the Date header of a response with the midpoint of the round trip. */
     private Optional<Duration> skew(ObjectKey key) {
         try {
             Instant before = clock.instant();
@@ -164,7 +164,7 @@ final class GcsProbe {
 
     private static Finding clockFinding(Optional<Duration> skew) {
         if (skew.isEmpty()) {
-            return new Finding(Check.CLOCK, Verdict.UNKNOWN, "the store does not tell the time");
+            return new Finding(Check.CLOCK, Verdict.UNKNOWN, "the store does not report its time");
         }
         long seconds = skew.get().toSeconds();
         return skew.get().abs().compareTo(TOLERATED_SKEW) > 0
@@ -172,7 +172,7 @@ final class GcsProbe {
                         Check.CLOCK,
                         Verdict.WARNING,
                         "the store's clock is " + seconds
-                                + " s ahead of ours; set this machine's clock (NTP), tokens and"
+                                + " s ahead of the local clock; set this machine's clock (NTP), tokens and"
                                 + " retention depend on it")
                 : new Finding(Check.CLOCK, Verdict.GOOD, "the clocks differ by " + Math.abs(seconds) + " s");
     }
@@ -191,11 +191,11 @@ final class GcsProbe {
         }
     }
 
-    /** A call that is to be refused because of what stands, or does not stand, at the key. */
+    /** Runs a call that must fail its generation precondition. */
     private void refuse(Check check, String good, Attempt attempt) {
         try {
             Object _ = attempt.run();
-            found(check, Verdict.BAD, "it was not refused; this store does not honour generations");
+            found(check, Verdict.BAD, "the request was not rejected; this store ignores generations");
         } catch (ObjectStoreException e) {
             boolean refused = switch (e.kind()) {
                 case ALREADY_EXISTS, CHANGED, NOT_FOUND -> true;

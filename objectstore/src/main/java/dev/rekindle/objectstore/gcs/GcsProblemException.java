@@ -2,7 +2,7 @@ package dev.rekindle.objectstore.gcs;
 
 import java.io.IOException;
 
-/** Carries a {@link Problem} from where a request is sent to where it is repeated or explained. */
+/** Carries a {@link Problem} to the retry loop. */
 final class GcsProblemException extends IOException {
     private static final long serialVersionUID = 1L;
 

@@ -18,8 +18,8 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a part of one generation. A connection that breaks is replaced by one that goes on at the very byte, of the same generation; an
- * object that is read whole is compared with the checksum that the store keeps.
+ * Reads a range of one generation and resumes at the same byte after a lost connection. Verifies the store's checksum
+ * if the whole object is read.
  */
 final class GcsRange implements ReadableByteChannel {
     private static final int BUFFER = 64 * 1024;
@@ -49,10 +49,10 @@ final class GcsRange implements ReadableByteChannel {
         this.download = first;
     }
 
-    /** A running answer: the object's size and checksum as its headers tell them, and its bytes. */
+    /** An open response, with the object's size and checksum from its headers. */
     private record Download(HttpResponse response, InputStream bytes, long total, Optional<Checksum> checksum) {}
 
-    /** Opens it, with at least one byte in the range. */
+    /** Opens a range of at least one byte. */
     static GcsRange open(GcsClient client, ObjectKey key, long generation, ByteRange range)
             throws ObjectStoreException {
         String place = client.place(key);
@@ -112,7 +112,7 @@ final class GcsRange implements ReadableByteChannel {
         position += read;
         attempts.progressed();
         if (position == end) {
-            // Read to its end, so the connection can be used again.
+            // The body is fully read, so the connection can be reused.
             current.bytes().close();
             download = null;
         }
@@ -124,12 +124,12 @@ final class GcsRange implements ReadableByteChannel {
         if (expected.isPresent() && !expected.get().equals(found)) {
             throw new ObjectStoreException(
                     Kind.UNAVAILABLE,
-                    "cannot read " + client.place(key) + ": checksum mismatch: the store keeps " + expected.get() + ", "
-                            + found + " arrived (" + (end - begin) + " bytes); read it again");
+                    "cannot read " + client.place(key) + ": checksum mismatch: expected " + expected.get() + ", "
+                            + found + " received (" + (end - begin) + " bytes); read it again");
         }
     }
 
-    /** Breaks the connection off: closing the stream would first read the rest of it. */
+    /** Aborts the connection, because closing the stream would drain it. */
     private void drop() {
         Download current = download;
         download = null;
@@ -137,7 +137,7 @@ final class GcsRange implements ReadableByteChannel {
             try {
                 current.response().disconnect();
             } catch (IOException _) {
-                // It is given up.
+                // The connection is discarded anyway.
             }
         }
     }

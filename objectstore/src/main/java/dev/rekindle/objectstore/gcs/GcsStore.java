@@ -25,11 +25,11 @@ import java.time.InstantSource;
 import java.util.Optional;
 
 /**
- * A bucket of Google Cloud Storage, or a part of one below a prefix.
+ * A Google Cloud Storage bucket, or a prefix in one.
  *
- * <p>A version is a generation. An upload holds one chunk of at most 8 MiB in memory, appears by a request that the store refuses where
- * an object stands ({@code ifGenerationMatch=0}), and carries the CRC32C of all its bytes, which the store compares before it
- * appears and we compare afterwards.
+ * <p>A version is a generation. An upload buffers one chunk of at most 8 MiB and is create-only ({@code
+ * ifGenerationMatch=0}). The store verifies the CRC32C of the whole object before publishing, and the client verifies
+ * it afterwards.
  */
 public final class GcsStore implements ObjectStore {
     private final GcsClient client;
@@ -45,14 +45,14 @@ public final class GcsStore implements ObjectStore {
     }
 
     /**
-     * Opens a bucket without asking it anything. Fails with {@code DENIED} when there are no ambient credentials, or a file of
-     * authorities cannot be read.
+     * Opens a bucket without sending it a request. Fails with {@code DENIED} if there are no default credentials or the
+     * CA file cannot be read.
      */
     public static GcsStore open(GcsOptions options) throws ObjectStoreException {
         return open(options, NameResolution.SYSTEM, InstantSource.system());
     }
 
-    /** Opens a bucket by other names and another clock. */
+    /** Opens a bucket with a custom resolver and clock. */
     static GcsStore open(GcsOptions options, NameResolution names, InstantSource clock) throws ObjectStoreException {
         GcsConnection connection = options.connection();
         GcsOptions usable = options.withAccess(
@@ -120,7 +120,7 @@ public final class GcsStore implements ObjectStore {
         return new GcsProbe(this, client, prefix, clock).run();
     }
 
-    /** {@inheritDoc} Sessions that were never ended are invisible and end by themselves after a week, so none is removed here. */
+    /** {@inheritDoc} Deletes nothing: unfinished sessions are invisible and expire after a week. */
     @Override
     public int sweep(ObjectPrefix prefix, Duration age) {
         return 0;
@@ -131,7 +131,7 @@ public final class GcsStore implements ObjectStore {
         client.close();
     }
 
-    /** The store refuses a range that begins at the very end; to us it is an empty one. */
+    /** Handles a rejected range. GCS rejects one that starts exactly at the end, which is a valid empty read here. */
     private ReadableByteChannel behindTheEnd(ObjectKey key, ObjectVersion version, ByteRange range)
             throws ObjectStoreException {
         StoredObject object = objects.find(key)
@@ -140,12 +140,11 @@ public final class GcsStore implements ObjectStore {
                 .orElseThrow(() -> GcsErrors.notFound(client.place(key)));
         String bytes = client.place(key) + " has " + object.size() + " bytes, offset " + range.offset();
         if (range.offset() > object.size()) {
-            throw new ObjectStoreException(Kind.INVALID_RANGE, bytes + " is behind");
+            throw new ObjectStoreException(Kind.INVALID_RANGE, bytes + " is past the end");
         }
         if (range.offset() < object.size()) {
             throw new ObjectStoreException(
-                    Kind.UNAVAILABLE,
-                    bytes + " is not behind, and yet the store refused to read from there; try again");
+                    Kind.UNAVAILABLE, bytes + " is valid, but the store rejected the read; try again");
         }
         return Channels.newChannel(new ByteArrayInputStream(new byte[0]));
     }

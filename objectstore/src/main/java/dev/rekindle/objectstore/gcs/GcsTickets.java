@@ -24,8 +24,8 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Lets others read one generation of one object: by a URL signed with a service account's key (V4) where there is one, else by an
- * access token that is cut down to this object. Nobody's tickets are plain URLs.
+ * Creates tickets for one generation of an object: a V4 signed URL if there is a service account key, otherwise a
+ * downscoped access token. With anonymous access a ticket is a plain URL.
  */
 final class GcsTickets {
     /** Google's limit for signed URLs. */
@@ -72,7 +72,7 @@ final class GcsTickets {
                         SignUrlOption.withQueryParams(query),
                         SignUrlOption.withExtHeaders(client.customerKey()),
                         SignUrlOption.signWith(signer));
-        // The scheme is no part of what is signed, and the client writes https even for an emulator.
+        // The client uses https even for an emulator. The scheme is not signed, so it can be replaced.
         String behindScheme = url.toString().substring(url.getProtocol().length());
         URI usable = URI.create(client.options().connection().endpoint().getScheme() + behindScheme);
         return new ReadTicket(usable, client.customerKey(), Optional.of(expires));

@@ -23,14 +23,14 @@ import org.apache.hc.core5.util.TimeValue;
 import org.apache.hc.core5.util.Timeout;
 
 /**
- * The HTTP client below Google's: no redirects, no repetitions of its own, no cookies, no unpacking, and names resolved by a
- * resolver of ours, so that the address that was checked is the one that is connected to.
+ * Builds the HTTP transport without redirects, retries, cookies or decompression. A guarded resolver ensures that it
+ * connects only to checked addresses.
  */
 final class GcsTransport {
     private static final int CONNECTIONS = 64;
     private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307);
 
-    /** They write headers, URLs of upload sessions and tokens. Held here, because a logger that nobody holds forgets its level. */
+    /** These loggers print headers, session URLs and tokens. An unreferenced logger would lose its level. */
     private static final List<Logger> WIRE = Stream.of(
                     "com.google.api.client.http.HttpTransport",
                     "com.google.auth.http.HttpCredentialsAdapter",
@@ -69,13 +69,13 @@ final class GcsTransport {
         return new ApacheTransport(client.build());
     }
 
-    /** 308 is not among them: to Google it means that an upload goes on. */
+    /** Rejects redirects, except 308, which Google uses for an incomplete upload. */
     private static void refuseRedirect(HttpResponse response, EntityDetails entity, HttpContext context)
             throws RefusedConnectionException {
         if (REDIRECTS.contains(response.getCode())) {
             throw new RefusedConnectionException(
                     Kind.DENIED,
-                    "the store answered with a redirect (" + response.getCode()
+                    "the store returned a redirect (" + response.getCode()
                             + "), which is not followed; check the endpoint");
         }
     }

@@ -18,10 +18,9 @@ import java.util.UUID;
 import java.util.zip.CRC32C;
 
 /**
- * An object on its way through a {@link ResumableSession}, one chunk of memory at a time.
+ * Uploads an object through a {@link ResumableSession}, one chunk at a time.
  *
- * <p>Whether it was stored is never guessed: the store's answer must name our size and checksum, and after a lost answer the object's
- * own metadata must name our attempt.
+ * <p>The response must confirm size and checksum. If it is lost, the object's metadata must contain this attempt's ID.
  */
 final class GcsUpload implements Upload {
     private static final int LARGEST_CHUNK = 8 * 1024 * 1024;
@@ -49,7 +48,7 @@ final class GcsUpload implements Upload {
         this.chunk = new byte[chunkSize];
     }
 
-    /** Begins one. A store may refuse a key that is taken here already, or only at the end. */
+    /** Starts an upload. The store may reject an existing key now or at completion. */
     static GcsUpload begin(GcsClient client, GcsObjects objects, ObjectKey key, Metadata metadata, long expectedBytes)
             throws ObjectStoreException {
         var request = new UploadRequest(client, key, metadata, UUID.randomUUID().toString());
@@ -123,7 +122,7 @@ final class GcsUpload implements Upload {
         abort();
     }
 
-    /** Finds out what became of an upload whose end was not answered, or says why it failed. */
+    /** Determines the outcome of a failed completion, whose response may have been lost. */
     private StoredObject settle(ObjectStoreException failure) throws ObjectStoreException {
         if (!session.isUnsettled()) {
             throw failure.kind() == Kind.CHANGED ? GcsErrors.alreadyExists(request.place()) : failure;
@@ -131,7 +130,7 @@ final class GcsUpload implements Upload {
         try {
             Optional<Found> found = objects.find(key());
             if (found.isEmpty() && session.cancel()) {
-                // From here on it cannot appear any more; but it may have, just before.
+                // The object may have been published just before the cancellation.
                 found = objects.find(key());
                 if (found.isEmpty()) {
                     throw failure;
@@ -148,8 +147,8 @@ final class GcsUpload implements Upload {
         }
         throw new ObjectStoreException(
                 Kind.OUTCOME_UNKNOWN,
-                request.place() + " may or may not have been stored: the answer to its last bytes was lost ("
-                        + failure.getMessage() + "); look at it before writing again",
+                request.place() + " may or may not have been stored: the final response was lost ("
+                        + failure.getMessage() + "); check the object before writing again",
                 failure);
     }
 
@@ -160,12 +159,12 @@ final class GcsUpload implements Upload {
         return found.object();
     }
 
-    /** What the store keeps must be what was handed in; else it goes, this very generation and no other. */
+    /** Verifies size and checksum, and deletes this generation on a mismatch. */
     private void requireWhole(StoredObject stored, Checksum checksum) throws ObjectStoreException {
         if (stored.size() == size && stored.checksum().equals(Optional.of(checksum))) {
             return;
         }
-        String what = request.place() + ": handed in were " + size + " bytes with " + checksum + ", the store keeps "
+        String what = request.place() + ": sent " + size + " bytes with " + checksum + ", but the store has "
                 + stored.size() + " with "
                 + stored.checksum().map(Checksum::toString).orElse("no checksum");
         try {
@@ -176,16 +175,17 @@ final class GcsUpload implements Upload {
                     "damaged object at " + what + "; it could not be deleted: delete generation " + stored.version(),
                     e);
         }
-        throw new ObjectStoreException(Kind.UNAVAILABLE, "cannot write " + what + "; it was deleted again: start over");
+        throw new ObjectStoreException(
+                Kind.UNAVAILABLE, "cannot write " + what + "; the object was deleted: try again");
     }
 
     private StoredObject describe(StorageObject kept) throws ObjectStoreException {
         if (kept.getGeneration() == null || kept.getSize() == null || kept.getCrc32c() == null) {
-            // A terse server, or a key of ours that hides the checksum from the answer: the head tells.
+            // Some servers omit fields, and a customer-supplied key hides the checksum, so fetch the metadata.
             Optional<Found> found = objects.find(key());
             if (found.isEmpty()) {
                 throw new ObjectStoreException(
-                        Kind.OUTCOME_UNKNOWN, request.place() + " was accepted, but is not there; look at it again");
+                        Kind.OUTCOME_UNKNOWN, request.place() + " was accepted but cannot be found; check it again");
             }
             return ours(found.get());
         }
@@ -210,7 +210,7 @@ final class GcsUpload implements Upload {
         return new ObjectVersion(String.valueOf(kept.getGeneration()));
     }
 
-    /** Small objects take small buffers; any number of chunks may follow. */
+    /** Uses a small buffer for small objects. The number of chunks is unlimited. */
     private static int chunkSize(long expectedBytes) {
         long quanta = Math.min(Math.max(expectedBytes, 0), LARGEST_CHUNK) / ResumableSession.QUANTUM + 1;
         return (int) Math.min(quanta * ResumableSession.QUANTUM, LARGEST_CHUNK);

@@ -7,24 +7,24 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What the headers of a download say about the object and about the part of it that follows. */
+/** Parses and validates the headers of a download. */
 record MediaHeaders(int status, HttpHeaders headers) {
     private static final Pattern PART = Pattern.compile("bytes (\\d{1,18})-\\d{1,18}/(\\d{1,18})");
     private static final Pattern SUM = Pattern.compile("crc32c=([A-Za-z0-9+/]{6}==)");
 
-    /** The object's size in bytes. */
+    /** Returns the object's size in bytes. */
     long total() throws RefusedConnectionException {
         if (status == 206) {
             return Long.parseLong(part().group(2));
         }
         Long length = headers.getContentLength();
         if (length == null) {
-            throw new RefusedConnectionException(Kind.UNSUPPORTED, "the store does not say how long the object is");
+            throw new RefusedConnectionException(Kind.UNSUPPORTED, "the store does not report the object's size");
         }
         return length;
     }
 
-    /** The store's checksum of the whole object, where it tells. */
+    /** Returns the whole-object checksum, if reported. */
     Optional<Checksum> checksum() {
         for (String value : headers.getHeaderStringValues("x-goog-hash")) {
             Matcher matcher = SUM.matcher(value);
@@ -35,26 +35,25 @@ record MediaHeaders(int status, HttpHeaders headers) {
         return Optional.empty();
     }
 
-    /** Fails when the bytes that follow begin elsewhere: a range that was ignored must not be taken for one. */
+    /** Fails if the body starts at another offset, for example because the store ignored the range. */
     void requireBegin(long offset) throws RefusedConnectionException {
         long begin = status == 206 ? Long.parseLong(part().group(1)) : 0;
         if (begin != offset) {
             throw new RefusedConnectionException(
-                    Kind.UNSUPPORTED, "the store sent bytes from " + begin + ", asked for were those from " + offset);
+                    Kind.UNSUPPORTED, "range mismatch: the response starts at byte " + begin + ", expected " + offset);
         }
     }
 
-    /** Fails unless the store says that this generation follows: a proxy's page says nothing. */
+    /** Fails unless the response has this generation. A proxy's error page has none. */
     void requireGeneration(long generation) throws RefusedConnectionException {
         String told = headers.getFirstHeaderStringValue("x-goog-generation");
         if (told == null) {
             throw new RefusedConnectionException(
-                    Kind.UNSUPPORTED,
-                    "the answer does not say which generation it is; check the endpoint and the proxy");
+                    Kind.UNSUPPORTED, "the response has no generation; check the endpoint and the proxy");
         }
         if (!told.equals(String.valueOf(generation))) {
             throw new RefusedConnectionException(
-                    Kind.CHANGED, "the store sent generation " + told + ", asked for was " + generation);
+                    Kind.CHANGED, "the store sent generation " + told + ", expected " + generation);
         }
     }
 
@@ -62,8 +61,7 @@ record MediaHeaders(int status, HttpHeaders headers) {
         String range = headers.getContentRange();
         Matcher matcher = PART.matcher(range == null ? "" : range);
         if (!matcher.matches()) {
-            throw new RefusedConnectionException(
-                    Kind.UNSUPPORTED, "the store does not say which part of the object it sent");
+            throw new RefusedConnectionException(Kind.UNSUPPORTED, "the response has no valid Content-Range");
         }
         return matcher;
     }

@@ -19,14 +19,13 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What went wrong with one request, without anything that must not be shown: exceptions of the HTTP client carry the URL of an
- * upload session, which is as good as a password, in their text.
+ * A failed request, without secrets. The HTTP client's exceptions contain the upload session URL, which grants write
+ * access.
  *
- * @param status of the answer; 0 where there was none
- * @param reason Google's word for it, e.g. {@code retentionPolicyNotMet}; empty where it gave none
- * @param told what the store said, cleaned; empty where it said nothing
- * @param retryAfter as the store asked
- * @param network why there was no answer
+ * @param status the HTTP status; 0 without a response
+ * @param reason Google's reason code, e.g. {@code retentionPolicyNotMet}; may be empty
+ * @param told the store's message, redacted; may be empty
+ * @param network the cause, if there was no response
  */
 record Problem(
         int status,
@@ -38,7 +37,7 @@ record Problem(
     private static final Set<String> PASSING_REASONS = Set.of("rateLimitExceeded", "userRateLimitExceeded");
     private static final int LONGEST_BODY = 64 * 1024;
 
-    /** From whatever the client or the network threw. */
+    /** Converts an exception of the client or the network. */
     static Problem of(Throwable thrown) {
         for (Throwable each = thrown; each != null; each = each.getCause()) {
             switch (each) {
@@ -59,7 +58,7 @@ record Problem(
         return new Problem(0, "", "", Optional.empty(), network(thrown));
     }
 
-    /** From an answer that says no; reads and closes it. */
+    /** Reads and closes an error response. */
     static Problem of(HttpResponse response) throws IOException {
         int status = response.getStatusCode();
         HttpHeaders headers = response.getHeaders();
@@ -71,7 +70,7 @@ record Problem(
         }
     }
 
-    /** Whether the same request may succeed later. */
+    /** Returns whether a retry may succeed. */
     boolean isPassing() {
         if (network == null) {
             return PASSING.contains(status) || PASSING_REASONS.contains(reason);
@@ -84,7 +83,7 @@ record Problem(
         };
     }
 
-    /** Whether the store may have done what was asked all the same. */
+    /** Returns whether the store may have executed the request despite the error. */
     boolean isAmbiguous() {
         return status == 0 || status >= 500 || status == 408;
     }
@@ -114,7 +113,7 @@ record Problem(
                 : Optional.empty();
     }
 
-    /** A refused token request is no answer of the store. */
+    /** Returns whether the error is from the token service instead of the store. */
     private static boolean isAboutTokens(Throwable thrown) {
         for (Throwable each = thrown; each != null; each = each.getCause()) {
             if (each instanceof Retryable) {
@@ -124,7 +123,7 @@ record Problem(
         return false;
     }
 
-    /** The outermost cause that says something about the network, the token or the credentials. */
+    /** Returns the cause that best describes a network, token or credential failure. */
     private static IOException network(Throwable thrown) {
         IOException found = null;
         for (Throwable each = thrown; each != null; each = each.getCause()) {

@@ -7,7 +7,7 @@ import com.google.cloud.ServiceOptions;
 import com.google.cloud.http.HttpTransportOptions;
 import java.io.IOException;
 
-/** The client's transport options, with every request made to follow nothing, log nothing and renew a token once. */
+/** Transport options that disable redirects and logging, and allow one retry to refresh a token. */
 final class QuietHttp extends HttpTransportOptions {
     private static final long serialVersionUID = 1L;
 

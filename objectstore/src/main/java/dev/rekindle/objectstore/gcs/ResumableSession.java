@@ -14,8 +14,8 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /**
- * A resumable upload: {@code POST} begins it, each {@code PUT} appends, the last one says how long the object is, and only then it
- * appears. After a broken request the store is asked how much it holds, and the upload goes on from there.
+ * A resumable upload: {@code POST} starts it, each {@code PUT} appends, and the last one sets the size and publishes
+ * the object. After a failed request, the upload resumes at the offset that the store reports.
  *
  * <p>See "Resumable uploads" in the documentation of Cloud Storage.
  */
@@ -38,13 +38,13 @@ final class ResumableSession {
         this.calls = calls;
     }
 
-    /** What a request was for. */
+    /** The kind of request that a response belongs to. */
     private enum Reply {
         TO_BYTES,
         TO_A_QUESTION
     }
 
-    /** A piece of a caller's buffer, and where it stands in the object. */
+    /** A slice of the caller's buffer and its offset in the object. */
     private record Chunk(ByteBuffer bytes, long begin) {
         long end() {
             return begin + bytes.remaining();
@@ -57,7 +57,7 @@ final class ResumableSession {
         }
     }
 
-    /** Begins an upload; a lost answer leaves a session that nobody knows and that holds nothing. */
+    /** Starts a session. A lost response leaves only an empty, unused session. */
     static ResumableSession begin(GcsClient client, UploadRequest request) throws ObjectStoreException {
         String place = request.place();
         String url = client.retries().run("write", place, () -> {
@@ -71,14 +71,14 @@ final class ResumableSession {
             if (location == null || !client.isOurs(URI.create(location))) {
                 throw new RefusedConnectionException(
                         Kind.DENIED,
-                        "the store sent the upload to another host, which would get our credentials; check the endpoint");
+                        "the store directed the upload to another host, which would receive the credentials; check the endpoint");
             }
             return location;
         });
         return new ResumableSession(client, place, new SessionCalls(client, url));
     }
 
-    /** Appends bytes that are not the last ones: a multiple of {@link #QUANTUM}, in an array. */
+    /** Appends a non-final chunk. It must be array-backed and a multiple of {@link #QUANTUM}. */
     void append(ByteBuffer bytes) throws ObjectStoreException {
         Chunk chunk = new Chunk(bytes, held);
         Attempts attempts = client.retries().begin("write", place);
@@ -107,10 +107,9 @@ final class ResumableSession {
     }
 
     /**
-     * Sends the last bytes, and with them the checksum of all, which the store compares before the object appears.
+     * Sends the final chunk with the whole-object checksum, which the store verifies before publishing.
      *
      * @param crc32c big-endian in base64
-     * @return what the store says it keeps
      */
     StorageObject finish(ByteBuffer bytes, String crc32c) throws ObjectStoreException {
         Chunk chunk = new Chunk(bytes, held);
@@ -144,12 +143,12 @@ final class ResumableSession {
                 : calls.put("bytes " + held + "-" + (chunk.end() - 1) + "/" + chunk.end(), chunk.from(held), crc32c);
     }
 
-    /** Whether the object may have appeared although {@link #finish} failed: an answer to its last bytes was lost. */
+    /** Returns whether the object may exist although {@link #finish} failed, because a response was lost. */
     boolean isUnsettled() {
         return unsettled;
     }
 
-    /** What the store published before it was told to; it is not whole and must go. */
+    /** Returns an incomplete object that the store published too early. The caller must delete it. */
     Optional<StorageObject> premature() {
         return premature;
     }
@@ -159,7 +158,7 @@ final class ResumableSession {
         return calls.cancel();
     }
 
-    /** Takes over how much the store holds: it may be a part of the chunk, but nothing that was not sent, and nothing is lost. */
+    /** Accepts the store's offset, which must be between the previous offset and the end of the chunk. */
     private void advance(long now, Chunk chunk, Reply reply, Attempts attempts) throws ObjectStoreException {
         if (now < held || now > chunk.end()) {
             throw wrong("it holds " + now + " bytes, between " + held + " and " + chunk.end() + " were expected");
@@ -167,7 +166,7 @@ final class ResumableSession {
         if (now > held) {
             attempts.progressed();
         } else if (reply == Reply.TO_BYTES) {
-            attempts.failed(new Problem(503, "", "it took none of the bytes", Optional.empty(), null));
+            attempts.failed(new Problem(503, "", "no bytes were accepted", Optional.empty(), null));
         }
         held = now;
     }
@@ -175,7 +174,7 @@ final class ResumableSession {
     private ObjectStoreException wrong(String what) {
         return new ObjectStoreException(
                 Kind.UNAVAILABLE,
-                "cannot write " + place + ": the store lost track of the upload, " + what + "; start over");
+                "cannot write " + place + ": the store lost track of the upload, " + what + "; try again");
     }
 
     private static ByteArrayContent nothing() {

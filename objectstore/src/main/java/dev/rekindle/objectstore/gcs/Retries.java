@@ -6,8 +6,8 @@ import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Repeats what may succeed later: pauses that double and are shortened at random, {@code Retry-After} where the store asks for
- * it, a deadline over all of it. The client's own repetitions are off, because they know neither.
+ * Retries transient errors with exponential backoff and jitter. Replaces the client's retries, which support neither
+ * {@code Retry-After} nor an overall deadline.
  */
 final class Retries {
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(16);
@@ -18,12 +18,12 @@ final class Retries {
         this.deadlines = deadlines;
     }
 
-    /** A request that may be sent again without harm. */
+    /** An idempotent request. */
     interface Call<T> {
         T run() throws IOException;
     }
 
-    /** Sends a request until it is answered, refused for good, or out of time. */
+    /** Retries a request until it succeeds, fails permanently or reaches the deadline. */
     <T> T run(String action, String place, Call<T> call) throws ObjectStoreException {
         Attempts attempts = begin(action, place);
         while (true) {
@@ -32,19 +32,19 @@ final class Retries {
             } catch (ObjectStoreException e) {
                 throw e;
             } catch (IOException | RuntimeException e) {
-                // The client wraps failures in exceptions of many families, and meets an answer that is no JSON with
-                // its own bugs.
+                // The client wraps failures in many exception types, and throws unchecked ones for a response that is
+                // not JSON.
                 attempts.failed(Problem.of(e));
             }
         }
     }
 
-    /** For callers that do something of their own between two attempts. */
+    /** Returns retry state for callers that run their own loop. */
     Attempts begin(String action, String place) {
         return new Attempts(action, place);
     }
 
-    /** The attempts at one thing. */
+    /** The retry state of one operation. */
     final class Attempts {
         private final String action;
         private final String place;
@@ -58,13 +58,13 @@ final class Retries {
             this.next = deadlines.firstPause();
         }
 
-        /** It got ahead: the deadline and the pauses begin anew with the next failure. */
+        /** Resets deadline and backoff after progress. */
         void progressed() {
             next = deadlines.firstPause();
             failures = 0;
         }
 
-        /** Pauses before the next attempt, or throws because there is to be none. */
+        /** Waits before the next attempt, or throws if no retry is allowed. */
         void failed(Problem problem) throws ObjectStoreException {
             if (failures++ == 0) {
                 end = System.nanoTime() + deadlines.call().toNanos();

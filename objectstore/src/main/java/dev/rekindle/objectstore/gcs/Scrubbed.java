@@ -3,7 +3,7 @@ package dev.rekindle.objectstore.gcs;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** What others wrote, made fit to be shown: one line, cut, and without what looks like a token, a signature or a session. */
+/** Reduces untrusted text to one short line and redacts tokens, signatures and session IDs. */
 final class Scrubbed {
     private static final int LONGEST = 300;
     private static final Pattern SECRET = Pattern.compile(

@@ -10,10 +10,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The requests to the URL of an upload session. Whoever knows that URL can write the object, so it is in no message. */
+/** Sends requests to an upload session. Its URL grants write access, so no message contains it. */
 final class SessionCalls {
     private static final int GOES_ON = 308;
-    /** Google's answer to a cancelled session. */
+    /** Google's status for a cancelled session. */
     private static final int CANCELLED = 499;
 
     private static final Pattern HELD = Pattern.compile("bytes=0-(\\d{1,18})");
@@ -26,20 +26,20 @@ final class SessionCalls {
         this.url = url;
     }
 
-    /** What an answer says about the bytes. */
+    /** The state of the upload, as the store reports it. */
     sealed interface Progress {
-        /** The store holds so many, and waits for more. */
+        /** The store has this many bytes and expects more. */
         record Held(long bytes) implements Progress {}
 
-        /** The object is there. */
+        /** The object is published. */
         record Done(StorageObject object) implements Progress {}
     }
 
     /**
-     * Sends bytes, or asks how much is held.
+     * Sends bytes or queries the offset.
      *
      * @param range the {@code Content-Range}
-     * @param crc32c of the whole object, in base64, with its last bytes; else empty
+     * @param crc32c the whole-object checksum in base64 for the final chunk, otherwise empty
      */
     Progress put(String range, ByteArrayContent content, String crc32c) throws IOException {
         HttpRequest request = client.request("PUT", url, content);
@@ -58,15 +58,15 @@ final class SessionCalls {
             case 404, 410 -> {
                 response.disconnect();
                 throw new RefusedConnectionException(
-                        Kind.UNAVAILABLE, "the store does not know this upload any more; start over");
+                        Kind.UNAVAILABLE, "the upload session no longer exists; try again");
             }
             default -> throw new GcsProblemException(Problem.of(response));
         };
     }
 
     /**
-     * Cancels the upload. Returns true when the store says that it is cancelled, so that the object cannot appear any more; a
-     * session that is not cancelled is invisible and ends by itself after a week.
+     * Cancels the upload. Returns true if the store confirms, so that the object can no longer appear. Otherwise the
+     * session stays invisible and expires after a week.
      */
     boolean cancel() {
         try {
@@ -79,16 +79,16 @@ final class SessionCalls {
         }
     }
 
-    /** Success is a description of the object; anything else, such as a proxy's page, is no answer, and the store is asked. */
+    /** Parses the object metadata. Any other body, such as a proxy's page, counts as a lost response. */
     private static StorageObject published(HttpResponse response) throws IOException {
         try {
             StorageObject object = response.parseAs(StorageObject.class);
             if (object == null) {
-                throw new IOException("an answer without a description");
+                throw new IOException("the response has no object metadata");
             }
             return object;
         } catch (IllegalArgumentException e) {
-            throw new IOException("an answer that is no description", e);
+            throw new IOException("the response is not object metadata", e);
         } finally {
             response.disconnect();
         }
@@ -101,7 +101,7 @@ final class SessionCalls {
         Matcher matcher = HELD.matcher(range);
         if (!matcher.matches()) {
             throw new RefusedConnectionException(
-                    Kind.UNSUPPORTED, "the store does not say how much of the upload it holds");
+                    Kind.UNSUPPORTED, "the store does not report how many bytes it received");
         }
         return Long.parseLong(matcher.group(1)) + 1;
     }

@@ -10,20 +10,20 @@ import java.io.IOException;
 import java.util.TreeMap;
 
 /**
- * What begins an upload.
+ * The request that starts an upload.
  *
- * @param attempt a word of this attempt's own, kept with the object, by which its maker knows it again after a lost answer
+ * @param attempt a unique ID in the object's metadata, which identifies the object after a lost response
  */
 record UploadRequest(GcsClient client, ObjectKey key, Metadata metadata, String attempt) {
 
-    /** The name under which the attempt stands in an object's metadata. */
+    /** The metadata key of the attempt ID. */
     static final String ATTEMPT = "rekindle-attempt";
 
     String place() {
         return client.place(key);
     }
 
-    /** Creates, and never replaces: generation 0 says that no object may stand there. */
+    /** Builds a create-only request: generation 0 requires that the object does not exist. */
     HttpRequest post() throws IOException {
         var url = new StringBuilder(client.uploadUrl())
                 .append("?uploadType=resumable&ifGenerationMatch=0&name=")

@@ -1,11 +1,11 @@
 /**
- * Google Cloud Storage, over its JSON API and HTTP only.
+ * Google Cloud Storage over its JSON API, without gRPC.
  *
- * <p>Google's client ({@code google-cloud-storage}) lists, looks, deletes and signs. The two paths that bytes take are our own
- * requests over the client's transport and credentials, because the client can neither cancel a resumable session nor drop a
- * download without reading the rest of it, nor describe a bucket without its gRPC side: {@link dev.rekindle.objectstore.gcs.ResumableSession} and
- * {@link dev.rekindle.objectstore.gcs.GcsRange}. All of it is retried in one place, {@link dev.rekindle.objectstore.gcs.Retries},
- * and explained in one place, {@link dev.rekindle.objectstore.gcs.GcsErrors}.
+ * <p>Google's client ({@code google-cloud-storage}) lists, gets, deletes and signs. It cannot cancel a resumable
+ * session, abort a download without draining it, or describe a bucket without gRPC. So {@link
+ * dev.rekindle.objectstore.gcs.ResumableSession} and {@link dev.rekindle.objectstore.gcs.GcsRange} send raw requests
+ * with its transport and credentials. {@link dev.rekindle.objectstore.gcs.Retries} handles all retries and {@link
+ * dev.rekindle.objectstore.gcs.GcsErrors} all messages.
  */
 @NullMarked
 package dev.rekindle.objectstore.gcs;

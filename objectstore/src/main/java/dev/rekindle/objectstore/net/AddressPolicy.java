@@ -8,36 +8,36 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides whether an address may be connected to. It looks at addresses, never at names: every spelling of a host has become
- * an address by the time it is asked.
+ * Decides whether a connection to an address is allowed. It checks resolved addresses, so the spelling of a host does
+ * not matter.
  *
- * <p>Always refused, because no store lives there and much that must not be reached does: link-local addresses (the metadata
- * services of clouds among them), the metadata services outside that range, unspecified, multicast and reserved addresses. An
- * IPv6 address that carries an IPv4 one (mapped, compatible, NAT64, 6to4, Teredo) is judged by both.
+ * <p>Link-local, cloud metadata, unspecified, multicast and reserved addresses are always blocked: they host sensitive
+ * services and no stores. If an IPv6 address embeds an IPv4 one (mapped, compatible, NAT64, 6to4, Teredo), both are
+ * checked.
  *
- * @param local whether this machine itself may be reached
- * @param internal whether private networks may be reached (RFC 1918, RFC 2544, RFC 4193, RFC 6598)
- * @param denied further ranges that are refused: those of a cluster's services and pods
+ * @param local whether loopback addresses are allowed
+ * @param internal whether private networks are allowed (RFC 1918, RFC 2544, RFC 4193, RFC 6598)
+ * @param denied additional blocked ranges, such as a cluster's service and pod CIDRs
  */
 public record AddressPolicy(Loopback local, PrivateNetworks internal, List<Cidr> denied) {
 
-    /** This machine itself. */
+    /** Whether loopback addresses are allowed. */
     public enum Loopback {
         REFUSED,
         ALLOWED
     }
 
-    /** Networks that the internet does not route to. */
+    /** Whether private networks are allowed. */
     public enum PrivateNetworks {
         REFUSED,
         ALLOWED
     }
 
-    /** For a person's own machine: only what is always refused. */
+    /** For a user's own machine: allows loopback and private networks. */
     public static final AddressPolicy PERSONAL =
             new AddressPolicy(Loopback.ALLOWED, PrivateNetworks.ALLOWED, List.of());
 
-    /** For a service that acts for others: public addresses only. */
+    /** For a multi-tenant service: allows only public addresses. */
     public static final AddressPolicy PUBLIC_ONLY =
             new AddressPolicy(Loopback.REFUSED, PrivateNetworks.REFUSED, List.of());
 
@@ -74,7 +74,7 @@ public record AddressPolicy(Loopback local, PrivateNetworks internal, List<Cidr>
         denied = List.copyOf(denied);
     }
 
-    /** Why this address must not be connected to, for people; empty when it may. */
+    /** Returns why an address is blocked, or empty if it is allowed. */
     public Optional<String> refusal(InetAddress address) {
         return direct(address).or(() -> embedded(address).flatMap(this::direct));
     }
@@ -84,7 +84,7 @@ public record AddressPolicy(Loopback local, PrivateNetworks internal, List<Cidr>
             return Optional.of("a link-local or metadata address");
         }
         if (address.isLoopbackAddress()) {
-            return local == Loopback.ALLOWED ? deniedByRange(address) : Optional.of("this machine itself");
+            return local == Loopback.ALLOWED ? deniedByRange(address) : Optional.of("a loopback address");
         }
         if (address.isAnyLocalAddress() || address.isMulticastAddress() || in(NEVER, address)) {
             return Optional.of("an unspecified, multicast or reserved address");
@@ -102,7 +102,7 @@ public record AddressPolicy(Loopback local, PrivateNetworks internal, List<Cidr>
                 .map(range -> "in the denied range " + range);
     }
 
-    /** The IPv4 address that a translator or tunnel would take out of an IPv6 one. */
+    /** Returns the IPv4 address that a translator or tunnel would extract from an IPv6 one. */
     private static Optional<InetAddress> embedded(InetAddress address) {
         if (!(address instanceof Inet6Address)) {
             return Optional.empty();
@@ -128,7 +128,7 @@ public record AddressPolicy(Loopback local, PrivateNetworks internal, List<Cidr>
         try {
             return InetAddress.getByAddress(bits);
         } catch (UnknownHostException e) {
-            throw new IllegalStateException("four bytes are an IPv4 address", e);
+            throw new IllegalStateException("invalid IPv4 address length", e);
         }
     }
 

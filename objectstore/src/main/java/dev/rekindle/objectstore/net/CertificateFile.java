@@ -11,11 +11,11 @@ import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.util.List;
 
-/** A PEM file that names the authorities of a store's certificate. */
+/** Reads a store's CA file. */
 public final class CertificateFile {
     private CertificateFile() {}
 
-    /** Its certificates, one at least; fails with {@code DENIED} and says what is wrong with the file. */
+    /** Returns at least one certificate, or fails with {@code DENIED}. */
     public static List<Certificate> read(Path pem) throws ObjectStoreException {
         try {
             List<Certificate> all = List.copyOf(PemCertificates.parse(Files.readAllBytes(pem)));
@@ -27,7 +27,7 @@ public final class CertificateFile {
             throw new ObjectStoreException(
                     Kind.DENIED,
                     "the certificates in " + pem + " cannot be used: " + reason(e)
-                            + "; name the PEM file of the authority that signed the store's certificate",
+                            + "; specify the PEM file of the CA that signed the store's certificate",
                     e);
         }
     }
@@ -35,8 +35,8 @@ public final class CertificateFile {
     private static String reason(Exception e) {
         return switch (e) {
             case NoSuchFileException _ -> "there is no such file";
-            case AccessDeniedException _ -> "reading it is not permitted";
-            case CertificateException _ -> "it holds no PEM certificate";
+            case AccessDeniedException _ -> "permission denied";
+            case CertificateException _ -> "it contains no PEM certificate";
             default -> String.valueOf(e.getMessage());
         };
     }

@@ -5,43 +5,44 @@ import java.net.UnknownHostException;
 import java.util.Arrays;
 import java.util.Locale;
 
-/** A range of IP addresses: {@code 10.0.0.0/8}, {@code fd00::/8}. The bits behind the prefix are zero. */
+/** A range of IP addresses: {@code 10.0.0.0/8}, {@code fd00::/8}. The host bits are zero. */
 public record Cidr(InetAddress network, int prefix) {
 
     public Cidr {
         byte[] bits = network.getAddress();
         if (prefix < 0 || prefix > bits.length * 8) {
-            throw new IllegalArgumentException("/" + prefix + " does not fit " + network.getHostAddress());
+            throw new IllegalArgumentException(
+                    "/" + prefix + " is not a valid prefix length for " + network.getHostAddress());
         }
         for (int bit = prefix; bit < bits.length * 8; bit++) {
             if ((bits[bit / 8] & (0x80 >> (bit % 8))) != 0) {
                 throw new IllegalArgumentException(
-                        network.getHostAddress() + "/" + prefix + " has bits behind its prefix; clear them");
+                        network.getHostAddress() + "/" + prefix + " has host bits set; clear them");
             }
         }
     }
 
     /**
-     * Reads the usual notation; a name in place of an address is refused, never looked up.
+     * Parses CIDR notation. Rejects host names without resolving them.
      *
-     * @throws IllegalArgumentException if it is anything else
+     * @throws IllegalArgumentException if the text is invalid
      */
     public static Cidr parse(String text) {
         int slash = text.indexOf('/');
         String address = slash < 0 ? text : text.substring(0, slash);
         if (!address.toLowerCase(Locale.ROOT).matches("[0-9]+(\\.[0-9]+){3}|[0-9a-f]*:[0-9a-f:.]*")) {
-            throw new IllegalArgumentException("'" + text + "' is not a range of addresses such as 10.0.0.0/8");
+            throw new IllegalArgumentException("'" + text + "' is not a CIDR range such as 10.0.0.0/8");
         }
         try {
             InetAddress network = InetAddress.getByName(address);
             int whole = network.getAddress().length * 8;
             return new Cidr(network, slash < 0 ? whole : Integer.parseInt(text.substring(slash + 1)));
         } catch (UnknownHostException | NumberFormatException e) {
-            throw new IllegalArgumentException("'" + text + "' is not a range of addresses such as 10.0.0.0/8", e);
+            throw new IllegalArgumentException("'" + text + "' is not a CIDR range such as 10.0.0.0/8", e);
         }
     }
 
-    /** Whether the address lies in this range; one of the other family never does. */
+    /** Returns whether the address is in this range; false for another address family. */
     public boolean contains(InetAddress address) {
         byte[] own = network.getAddress();
         byte[] other = address.getAddress();

@@ -13,8 +13,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The URL of a store's endpoint. Its host may have an underscore, as the names of Docker Compose have: resolvers take those, while {@link URI} and the
- * stores' clients find no host in such a URL.
+ * Parses endpoint URLs. Supports hosts with an underscore, as in Docker Compose, which resolvers accept but {@link URI}
+ * and the SDKs do not.
  */
 public final class EndpointUrl {
     private static final String SCHEME_END = "://";
@@ -23,35 +23,38 @@ public final class EndpointUrl {
 
     private EndpointUrl() {}
 
-    /** Reads one as a person wrote it. Fails with {@link IllegalArgumentException}, which repeats nothing that could be a password. */
+    /**
+     * Parses user input. The {@link IllegalArgumentException} for invalid input quotes nothing that could be a
+     * password.
+     */
     public static URI parse(String text) {
         int end = text.indexOf(SCHEME_END);
         if (end < 0) {
-            throw new IllegalArgumentException("an endpoint begins with https:// or http://"
+            throw new IllegalArgumentException("an endpoint must start with https:// or http://"
                     + (BARE.matcher(text).matches() ? "; write http://" + text + " or https://" + text : ""));
         }
         try {
-            // In a URL the zone of an address begins with %25 (RFC 6874), which Java takes for a part of its name.
+            // In a URL, an IPv6 zone starts with %25 (RFC 6874). Java would read the 25 as part of the zone name.
             String rest = text.substring(end).replaceFirst("^(://\\[[^]]*)%25", "$1%");
             return new URI(text.substring(0, end).toLowerCase(Locale.ROOT) + rest);
         } catch (URISyntaxException _) {
-            throw new IllegalArgumentException("an endpoint is a host and perhaps a port: https://host:port");
+            throw new IllegalArgumentException("an endpoint must be a host with an optional port: https://host:port");
         }
     }
 
-    /** The host as it was written; empty where the URL has none. */
+    /** Returns the host as written, if any. */
     public static Optional<String> host(URI url) {
         return Optional.ofNullable(url.getHost()).or(() -> underscored(url).map(parts -> parts.group(1)));
     }
 
-    /** Whether the host is a name that only resolvers take. */
+    /** Returns whether the host contains an underscore. */
     public static boolean isUnderscored(URI url) {
         return underscored(url).isPresent();
     }
 
     /**
-     * The same URL with an address in the place of a name that only resolvers take, and without the dot that ends an absolute name, which no certificate
-     * has; any other as it is.
+     * Replaces a host that contains an underscore with its address, and strips a trailing dot, which no certificate
+     * has.
      */
     public static URI reachable(URI url, NameResolution names) throws ObjectStoreException {
         if (url.getHost() != null && url.getHost().endsWith(".")) {
@@ -69,9 +72,7 @@ public final class EndpointUrl {
                     + (port == null ? "" : port));
         } catch (UnknownHostException e) {
             throw new ObjectStoreException(
-                    Kind.UNAVAILABLE,
-                    "the host of " + url + " cannot be resolved; check the endpoint and the name service",
-                    e);
+                    Kind.UNAVAILABLE, "the host of " + url + " cannot be resolved; check the endpoint and DNS", e);
         }
     }
 

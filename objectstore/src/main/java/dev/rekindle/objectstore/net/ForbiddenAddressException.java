@@ -2,11 +2,11 @@ package dev.rekindle.objectstore.net;
 
 import java.net.UnknownHostException;
 
-/** A name that leads to an address which the {@link AddressPolicy} refuses. To an HTTP client it is a host it cannot resolve. */
+/** A host resolves to an address that the {@link AddressPolicy} blocks. HTTP clients treat it as an unknown host. */
 public final class ForbiddenAddressException extends UnknownHostException {
     private static final long serialVersionUID = 1L;
 
-    /** The message names the address and why it is refused. */
+    /** Creates an exception whose message gives the address and why it is blocked. */
     public ForbiddenAddressException(String message) {
         super(message);
     }

@@ -4,7 +4,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import org.apache.hc.client5.http.DnsResolver;
 
-/** A guarded {@link NameResolution} in the shape that Apache's HTTP client asks for. Literal addresses come through here, too. */
+/** Adapts a guarded {@link NameResolution} to Apache's HTTP client, which also calls it for literal addresses. */
 public final class GuardedDnsResolver implements DnsResolver {
     private final NameResolution resolution;
 

@@ -3,19 +3,19 @@ package dev.rekindle.objectstore.net;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 
-/** Turns a host into its addresses, as {@link InetAddress#getAllByName} does. */
+/** Resolves host names, like {@link InetAddress#getAllByName}. */
 @FunctionalInterface
 public interface NameResolution {
 
-    /** What the operating system answers. */
+    /** The system resolver. */
     NameResolution SYSTEM = InetAddress::getAllByName;
 
-    /** All addresses of a host, at least one. */
+    /** Returns all addresses of a host, at least one. */
     InetAddress[] resolve(String host) throws UnknownHostException;
 
     /**
-     * This resolution, refusing a host of which any address is refused. The addresses it returns are those to connect to, so a
-     * second answer of the name server is never asked for.
+     * Returns a resolver that rejects a host if any of its addresses is blocked. Clients connect to the returned
+     * addresses, which prevents DNS rebinding.
      */
     default NameResolution guardedBy(AddressPolicy policy) {
         return host -> {
@@ -23,8 +23,8 @@ public interface NameResolution {
             for (InetAddress address : addresses) {
                 var refusal = policy.refusal(address);
                 if (refusal.isPresent()) {
-                    throw new ForbiddenAddressException(host + " leads to " + address.getHostAddress() + ", "
-                            + refusal.get() + ", and is not connected to");
+                    throw new ForbiddenAddressException(host + " resolves to " + address.getHostAddress() + ", "
+                            + refusal.get() + ", which is not allowed");
                 }
             }
             return addresses;

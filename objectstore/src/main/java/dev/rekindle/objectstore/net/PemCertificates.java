@@ -19,7 +19,7 @@ public final class PemCertificates {
 
     private PemCertificates() {}
 
-    /** All of them, in their order, perhaps none. Fails where one is damaged. A file in DER, the binary form, is read as well. */
+    /** Returns all certificates in order, possibly none. Fails if one is damaged. Also accepts DER. */
     public static List<X509Certificate> parse(byte[] file) throws CertificateException {
         CertificateFactory factory = CertificateFactory.getInstance("X.509");
         String text = TypedText.decode(file);

@@ -22,7 +22,10 @@ public final class PemTls {
 
     private PemTls() {}
 
-    /** For who calls: trusts these certificates and no others. Fails with {@link IllegalArgumentException} where there is none. */
+    /**
+     * Creates a client context that trusts only these certificates. Throws {@link IllegalArgumentException} if there
+     * are none.
+     */
     public static SSLContext trusting(String certificates) {
         try {
             KeyStore trusted = empty();
@@ -39,7 +42,10 @@ public final class PemTls {
         }
     }
 
-    /** For who is called: shows this chain and has the key of its first certificate, an EC key in PKCS #8. Fails with {@link IllegalArgumentException}. */
+    /**
+     * Creates a server context from a certificate chain and its PKCS #8 EC key. Throws {@link IllegalArgumentException}
+     * if they are invalid.
+     */
     public static SSLContext identity(String chain, String privateKey) {
         try {
             KeyStore own = empty();

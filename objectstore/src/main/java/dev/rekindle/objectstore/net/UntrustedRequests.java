@@ -10,11 +10,12 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs the requests of a JDK server, and limits what unknown senders can hold. The server reads handshake and headers on the thread of the request, and an
- * interrupt closes its connection. So a request is interrupted at its deadline, or when it is the oldest of too many.
+ * Runs the requests of a JDK server and limits the resources of unauthenticated clients. The server reads handshake and
+ * headers on the request's thread, and an interrupt closes the connection. A request is interrupted at its deadline, or
+ * when the limit is reached and it is the oldest.
  */
 public final class UntrustedRequests implements Executor, AutoCloseable {
-    /** Each has some 100 KiB of buffers. */
+    /** Each request uses about 100 KiB of buffers. */
     private static final int MAX_REQUESTS = 128;
 
     private final Duration deadline;
@@ -44,7 +45,7 @@ public final class UntrustedRequests implements Executor, AutoCloseable {
         thread.start();
     }
 
-    /** Lifts the limits from the request of the calling thread. Fails if that is cut off already. */
+    /** Removes the limits from the current thread's request. Fails if it was already aborted. */
     public void trustCurrent() throws InterruptedIOException {
         if (!forget(Thread.currentThread())) {
             throw new InterruptedIOException("the request took too long");

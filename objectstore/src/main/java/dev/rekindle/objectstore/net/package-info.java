@@ -1,6 +1,6 @@
 /**
- * Which addresses a store may be reached at, checked after resolution and before the connection, so that an endpoint in a
- * configuration cannot be turned against the machine that reads it.
+ * Checks addresses between name resolution and connect, so that a configured endpoint cannot be used for server-side
+ * request forgery.
  */
 @NullMarked
 package dev.rekindle.objectstore.net;

@@ -22,7 +22,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Sends signed requests and tries them again, which all of them bear, until there is an answer or the time is up. Safe for several threads. */
+/** Sends signed requests and retries them until the deadline. All requests are safe to retry. Thread-safe. */
 final class Calls implements AutoCloseable {
     private static final Duration CONNECT = Duration.ofSeconds(10);
     private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
@@ -53,8 +53,8 @@ final class Calls implements AutoCloseable {
     /**
      * One request.
      *
-     * @param what it does, for people, after "cannot"
-     * @param timeouts how often it is asked again after an answer that did not come in time, however late it is by then
+     * @param what the action, which follows "cannot" in messages
+     * @param timeouts how many timed-out attempts are retried even after the deadline
      */
     record Call(
             String what,
@@ -69,7 +69,7 @@ final class Calls implements AutoCloseable {
         }
     }
 
-    /** A URL that is signed for so long. */
+    /** Returns a signed URL with the given lifetime. */
     String signed(String method, String path, Query query, Duration life) {
         return options.url() + signature.sign(method, path, query, clock.instant(), life);
     }
@@ -81,12 +81,12 @@ final class Calls implements AutoCloseable {
         } catch (IOException e) {
             throw new ObjectStoreException(
                     Kind.UNAVAILABLE,
-                    "cannot " + call.what() + ": " + options.location() + " gives no sensible answer",
+                    "cannot " + call.what() + ": " + options.location() + " returned an invalid response",
                     e);
         }
     }
 
-    /** The answer to a request that went well; fails as the server says it failed. */
+    /** Returns a successful response, or throws the error that the server reports. */
     HttpResponse<byte[]> send(Call call) throws ObjectStoreException {
         long end = System.nanoTime() + options.deadline().toNanos();
         Duration pause = FIRST_PAUSE;
@@ -117,7 +117,7 @@ final class Calls implements AutoCloseable {
         }
     }
 
-    /** One try, whatever the answer is. With a time for the whole answer: the client's own is for its beginning. */
+    /** Sends once and returns any response. The timeout covers the body; the client's own covers only the headers. */
     HttpResponse<byte[]> once(Call call) throws IOException, ObjectStoreException {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(signed(
                         call.method(),
@@ -130,7 +130,7 @@ final class Calls implements AutoCloseable {
         try {
             return future.get(options.answer().toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
-            throw new LateAnswer("no answer within " + options.answer().toSeconds() + " s", e);
+            throw new LateAnswer("no response within " + options.answer().toSeconds() + " s", e);
         } catch (ExecutionException e) {
             throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
         } catch (InterruptedException e) {
@@ -154,9 +154,9 @@ final class Calls implements AutoCloseable {
             return Wire.read(response.body(), Wire.Failure.class).exception();
         } catch (IOException e) {
             String why = response.statusCode() == FORBIDDEN
-                    ? "it does not know our signature, or our clocks differ by more than a request lives"
+                    ? "the server rejected the signature, or the clocks differ by more than a request's lifetime"
                             + clocks(response)
-                    : "it answers " + response.statusCode();
+                    : "the server returned " + response.statusCode();
             return new ObjectStoreException(
                     response.statusCode() == FORBIDDEN ? Kind.DENIED : Kind.UNAVAILABLE,
                     "cannot " + call.what() + " in " + options.location() + ": " + why);
@@ -165,11 +165,11 @@ final class Calls implements AutoCloseable {
 
     private String clocks(HttpResponse<?> response) {
         return clock(response)
-                .map(theirs -> "; it says that it is " + theirs + ", and here it is " + clock.instant())
+                .map(theirs -> "; the server's time is " + theirs + ", local time is " + clock.instant())
                 .orElse("");
     }
 
-    /** What time it is over there, to the second. */
+    /** Returns the server's time, in whole seconds. */
     static Optional<Instant> clock(HttpResponse<?> response) {
         try {
             return response.headers()
@@ -184,8 +184,8 @@ final class Calls implements AutoCloseable {
     private ObjectStoreException unreachable(Call call, IOException e) {
         return new ObjectStoreException(
                 Kind.UNAVAILABLE,
-                "cannot " + call.what() + ": what serves " + options.location() + " does not answer at " + options.url()
-                        + " (" + reason(e) + ")",
+                "cannot " + call.what() + ": the server of " + options.location() + " does not respond at "
+                        + options.url() + " (" + reason(e) + ")",
                 e);
     }
 
@@ -204,7 +204,7 @@ final class Calls implements AutoCloseable {
 
     private ObjectStoreException interrupted(Call call) {
         return new ObjectStoreException(
-                Kind.INTERRUPTED, "interrupted: stopped to " + call.what() + " in " + options.location());
+                Kind.INTERRUPTED, "interrupted while trying to " + call.what() + " in " + options.location());
     }
 
     @Override

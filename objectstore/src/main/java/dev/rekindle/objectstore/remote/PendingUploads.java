@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/** Uploads that have begun, and how those ended that were completed, for a while. Safe for several threads. */
+/** Tracks open uploads, and keeps the results of completed ones for retries. Thread-safe. */
 final class PendingUploads implements AutoCloseable {
     private static final int ID_BYTES = 16;
 
@@ -27,10 +27,10 @@ final class PendingUploads implements AutoCloseable {
     private final InstantSource clock;
 
     /**
-     * None yet.
+     * Creates an empty registry.
      *
-     * @param most at a time
-     * @param patience after which one of which nothing came is dropped, and the end of one forgotten
+     * @param most the maximum number of open uploads
+     * @param patience the idle time after which an upload or its result is discarded
      */
     PendingUploads(int most, Duration patience, InstantSource clock) {
         this.most = most;
@@ -38,17 +38,17 @@ final class PendingUploads implements AutoCloseable {
         this.clock = clock;
     }
 
-    /** Opens the upload that is to be kept. */
+    /** Opens an upload in the underlying store. */
     interface Opening {
         Upload open() throws ObjectStoreException;
     }
 
-    /** Begins one; its id. */
+    /** Starts an upload and returns its ID. */
     String begin(Opening opening) throws ObjectStoreException {
         dropSilent();
         if (uploads.values().stream().filter(Pending::isOpen).count() >= most) {
             throw new ObjectStoreException(
-                    Kind.UNAVAILABLE, most + " uploads are under way, which is the most at a time; try again");
+                    Kind.UNAVAILABLE, most + " uploads are in progress, which is the limit; try again");
         }
         byte[] bytes = new byte[ID_BYTES];
         random.nextBytes(bytes);
@@ -65,7 +65,7 @@ final class PendingUploads implements AutoCloseable {
         return find(id).complete(size, crc32c, clock.instant());
     }
 
-    /** Drops one that is not complete; nothing where there is none. */
+    /** Aborts an incomplete upload. Ignores an unknown ID. */
     void abort(String id) throws ObjectStoreException {
         Pending found = uploads.remove(id);
         if (found != null) {
@@ -73,7 +73,7 @@ final class PendingUploads implements AutoCloseable {
         }
     }
 
-    /** Drops those of which nothing came for too long. */
+    /** Discards uploads that have been idle for too long. */
     void dropSilent() {
         Instant before = clock.instant().minus(patience);
         for (var entry : List.copyOf(uploads.entrySet())) {
@@ -85,10 +85,9 @@ final class PendingUploads implements AutoCloseable {
 
     private Pending find(String id) throws ObjectStoreException {
         return Optional.ofNullable(uploads.get(id))
-                .orElseThrow(
-                        () -> new ObjectStoreException(
-                                Kind.UNAVAILABLE,
-                                "the upload is not known here: nothing of it came for too long, or what serves the store was started anew; begin again"));
+                .orElseThrow(() -> new ObjectStoreException(
+                        Kind.UNAVAILABLE,
+                        "unknown upload: it was idle for too long, or the volume server restarted; try again"));
     }
 
     @Override
@@ -97,13 +96,12 @@ final class PendingUploads implements AutoCloseable {
         uploads.clear();
     }
 
-    /** One upload. What is asked of all of them is read without its lock, which is held while a volume is slow. */
+    /** One upload. Scans of all uploads read only volatile fields, because a slow volume holds the lock for long. */
     private static final class Pending {
         private static final int SLICE = 256 << 10;
 
         private final Upload upload;
-        private final CRC32C crc =
-                new CRC32C(); // guarded by this, as are what was written, what was stored and what failed
+        private final CRC32C crc = new CRC32C(); // guarded by this, like written, stored and failure
         private volatile Instant heard;
         private volatile boolean over;
         private long written;
@@ -129,12 +127,12 @@ final class PendingUploads implements AutoCloseable {
                 throw failure;
             }
             if (offset + bytes.remaining() == written && bytes.hasRemaining()) {
-                return; // sent again, since the answer was lost
+                return; // a retry after a lost response
             }
             if (over || offset != written) {
                 throw new ObjectStoreException(
                         Kind.UNAVAILABLE,
-                        "bytes from " + offset + " on do not follow on the " + written + " that came; begin again");
+                        "offset " + offset + " does not continue the " + written + " bytes received; try again");
             }
             crc.update(bytes.duplicate());
             int length = bytes.remaining();
@@ -147,7 +145,7 @@ final class PendingUploads implements AutoCloseable {
             written += length;
         }
 
-        /** Java keeps as much memory beside its heap as the largest write of a thread had. */
+        /** Writes small slices, because the JDK caches a direct buffer as large as each thread's largest write. */
         private void writeInSlices(ByteBuffer bytes) throws ObjectStoreException {
             while (bytes.hasRemaining()) {
                 int length = Math.min(SLICE, bytes.remaining());
@@ -169,8 +167,8 @@ final class PendingUploads implements AutoCloseable {
                 if (over || size != written || !crc32c.equals(came)) {
                     throw new ObjectStoreException(
                             Kind.UNAVAILABLE,
-                            written + " bytes with CRC-32C " + came + " came, where " + size + " with " + crc32c
-                                    + " were sent; nothing was stored, begin again");
+                            written + " bytes with CRC-32C " + came + " were received, but " + size + " with " + crc32c
+                                    + " were sent; nothing was stored, try again");
                 }
                 stored = upload.complete();
                 return stored;
@@ -182,13 +180,13 @@ final class PendingUploads implements AutoCloseable {
             }
         }
 
-        /** Drops what is not complete, and lets go of its file in any case. */
+        /** Closes the upload, which aborts it if incomplete. */
         synchronized void drop() throws ObjectStoreException {
             over = true;
             upload.close();
         }
 
-        /** What cannot be removed now is swept later. */
+        /** Ignores errors, because a later sweep deletes the file. */
         synchronized void dropQuietly() {
             try {
                 drop();

@@ -9,11 +9,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Collectors;
 
-/**
- * The values of a request's query, by name and in order.
- *
- * @param values decoded
- */
+/** The decoded query parameters of a request, in order. */
 record Query(SequencedMap<String, String> values) {
     static final Query NONE = new Query(new LinkedHashMap<>());
 
@@ -25,23 +21,22 @@ record Query(SequencedMap<String, String> values) {
         return NONE.with(name, value);
     }
 
-    /** Reads; of a name that comes twice it knows neither, and fails with {@link IllegalArgumentException}. */
+    /** Parses a query. Throws {@link IllegalArgumentException} for a duplicate name. */
     static Query parse(String raw) {
         var values = new LinkedHashMap<String, String>();
         for (String pair : raw.split("&", -1)) {
             int equals = pair.indexOf('=');
             if (equals < 1) {
-                throw new IllegalArgumentException("a value of the query has no name");
+                throw new IllegalArgumentException("a query parameter has no name");
             }
             String name = decoded(pair.substring(0, equals));
             if (values.put(name, decoded(pair.substring(equals + 1))) != null) {
-                throw new IllegalArgumentException("a value of the query comes twice");
+                throw new IllegalArgumentException("duplicate query parameter");
             }
         }
         return new Query(values);
     }
 
-    /** One more value. */
     Query with(String name, String value) {
         var more = new LinkedHashMap<>(values);
         more.put(name, value);
@@ -60,14 +55,14 @@ record Query(SequencedMap<String, String> values) {
         return Long.parseLong(required(name));
     }
 
-    /** As it stands in a URL. */
+    /** Returns the URL-encoded query. */
     String text() {
         return values.entrySet().stream()
                 .map(one -> encoded(one.getKey()) + "=" + encoded(one.getValue()))
                 .collect(Collectors.joining("&"));
     }
 
-    /** Values whose names begin so, without that beginning. */
+    /** Returns the parameters whose names have a prefix, with the prefix removed. */
     Map<String, String> below(String beginning) {
         return values.entrySet().stream()
                 .filter(one -> one.getKey().startsWith(beginning))

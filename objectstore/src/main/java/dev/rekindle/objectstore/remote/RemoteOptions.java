@@ -5,19 +5,19 @@ import java.time.Duration;
 import javax.net.ssl.SSLContext;
 
 /**
- * Everything that a {@link RemoteStore} is made of. Its text shows no secret.
+ * Options of a {@link RemoteStore}. {@code toString} shows no secrets.
  *
- * @param url of the server, {@code https://host:port}
- * @param location what {@link RemoteStore#location()} says
- * @param trust whom the server's certificate has to be from
- * @param secret that requests are signed with
- * @param answer how long one request may take
- * @param deadline how long it is tried again when there is no answer, or the server has to be waited for
+ * @param url the server, {@code https://host:port}
+ * @param location the value of {@link RemoteStore#location()}
+ * @param trust verifies the server's certificate
+ * @param secret signs requests
+ * @param answer the timeout of one request
+ * @param deadline how long to retry if the server is unreachable or busy
  */
 public record RemoteOptions(
         URI url, String location, SSLContext trust, SharedSecret secret, Duration answer, Duration deadline) {
 
-    /** A request has a minute, and is tried again for 20 s: a server that is started anew may be back by then, and who asks tries again anyway. */
+    /** Allows a minute per request and 20 s of retries. A server can restart in that time, and callers also retry. */
     public RemoteOptions(URI url, String location, SSLContext trust, SharedSecret secret) {
         this(url, location, trust, secret, Duration.ofMinutes(1), Duration.ofSeconds(20));
     }

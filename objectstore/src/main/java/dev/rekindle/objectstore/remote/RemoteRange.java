@@ -10,7 +10,9 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.channels.ReadableByteChannel;
 import java.util.Optional;
 
-/** Reads a part of one version, piece by piece: each is one request with its own time, and may be asked for again. Belongs to one thread. */
+/**
+ * Reads a range of one version in chunks. Each chunk is a request with its own timeout and retries. Not thread-safe.
+ */
 final class RemoteRange implements ReadableByteChannel {
     private final Calls calls;
     private final StoredObject object;
@@ -19,7 +21,7 @@ final class RemoteRange implements ReadableByteChannel {
     private ByteBuffer piece = ByteBuffer.allocate(0);
     private boolean open = true;
 
-    /** From {@code first} up to, and without, {@code end}. */
+    /** {@code first} is inclusive and {@code end} exclusive. */
     RemoteRange(Calls calls, StoredObject object, long first, long end) {
         this.calls = calls;
         this.object = object;
@@ -60,7 +62,7 @@ final class RemoteRange implements ReadableByteChannel {
         if (bytes.length != last - next + 1) {
             throw new ObjectStoreException(
                     Kind.UNAVAILABLE,
-                    "asked for " + (last - next + 1) + " bytes of " + object.key() + ", " + bytes.length + " came");
+                    "requested " + (last - next + 1) + " bytes of " + object.key() + ", " + bytes.length + " received");
         }
         piece = ByteBuffer.wrap(bytes);
         next = last + 1;

@@ -26,7 +26,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.Optional;
 
-/** A store that a {@link StoreServer} serves. Nothing is asked of it before the first call. */
+/** The client of a {@link StoreServer}. */
 public final class RemoteStore implements ObjectStore {
     private static final Duration LONGEST_TICKET = Duration.ofDays(7);
 
@@ -40,7 +40,7 @@ public final class RemoteStore implements ObjectStore {
         this.calls = new Calls(options, clock);
     }
 
-    /** Opens it. */
+    /** Opens the store without connecting. */
     public static RemoteStore open(RemoteOptions options, InstantSource clock) {
         return new RemoteStore(options, clock);
     }
@@ -62,23 +62,23 @@ public final class RemoteStore implements ObjectStore {
 
     @Override
     public Optional<StoredObject> head(ObjectKey key) throws ObjectStoreException {
-        Wire.Head head = calls.ask(new Call("look at " + key, "GET", "/head", key(key)), Wire.Head.class);
+        Wire.Head head = calls.ask(new Call("inspect " + key, "GET", "/head", key(key)), Wire.Head.class);
         return Optional.ofNullable(head.object()).map(Wire.Stored::object);
     }
 
     @Override
     public ReadableByteChannel read(ObjectKey key, ObjectVersion version, ByteRange range) throws ObjectStoreException {
         StoredObject object = head(key)
-                .orElseThrow(() ->
-                        new ObjectStoreException(Kind.NOT_FOUND, "nothing stands at " + key + " in " + location()));
+                .orElseThrow(
+                        () -> new ObjectStoreException(Kind.NOT_FOUND, "no object at " + key + " in " + location()));
         if (!object.version().equals(version)) {
             throw new ObjectStoreException(
-                    Kind.CHANGED, "another version stands at " + key + " in " + location() + " than the one asked for");
+                    Kind.CHANGED, "the version of " + key + " in " + location() + " is not the requested one");
         }
         if (range.offset() > object.size()) {
             throw new ObjectStoreException(
                     Kind.INVALID_RANGE,
-                    key + " has " + object.size() + " bytes, offset " + range.offset() + " is behind");
+                    key + " has " + object.size() + " bytes, offset " + range.offset() + " is past the end");
         }
         long end = range.length() > object.size() - range.offset() ? object.size() : range.offset() + range.length();
         return new RemoteRange(calls, object, range.offset(), end);
@@ -99,7 +99,7 @@ public final class RemoteStore implements ObjectStore {
                 .page();
     }
 
-    /** One that is asked for again, since the answer was lost, finds it gone: then it is. */
+    /** {@inheritDoc} A retry after a lost response finds the object already deleted. */
     @Override
     public void delete(ObjectKey key, ObjectVersion version) throws ObjectStoreException {
         calls.ask(
@@ -111,11 +111,11 @@ public final class RemoteStore implements ObjectStore {
     public ReadTicket ticket(ObjectKey key, ObjectVersion version, Duration life) throws ObjectStoreException {
         Optional<StoredObject> found = head(key);
         if (found.isEmpty()) {
-            throw new ObjectStoreException(Kind.NOT_FOUND, "nothing stands at " + key + " in " + location());
+            throw new ObjectStoreException(Kind.NOT_FOUND, "no object at " + key + " in " + location());
         }
         if (!found.get().version().equals(version)) {
             throw new ObjectStoreException(
-                    Kind.CHANGED, "another version stands at " + key + " in " + location() + " than the one asked for");
+                    Kind.CHANGED, "the version of " + key + " in " + location() + " is not the requested one");
         }
         Duration granted = life.compareTo(LONGEST_TICKET) < 0 ? life : LONGEST_TICKET;
         Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
@@ -135,7 +135,7 @@ public final class RemoteStore implements ObjectStore {
             return new StoreProbe(
                     location(), Wire.read(response.body(), Wire.Probe.class).findings(), skew);
         } catch (IOException e) {
-            throw new ObjectStoreException(Kind.UNAVAILABLE, location() + " gives no sensible answer", e);
+            throw new ObjectStoreException(Kind.UNAVAILABLE, location() + " returned an invalid response", e);
         }
     }
 

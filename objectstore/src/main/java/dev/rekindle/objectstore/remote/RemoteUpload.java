@@ -13,9 +13,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 
-/** Sends an object piece by piece, and publishes it at the end. */
+/** Sends an object in chunks and then publishes it. */
 final class RemoteUpload implements Upload {
-    /** How many answers may be late while a volume writes down what it has: it says the same however often it is asked. */
+    /** How often the completion may time out while a slow volume syncs. The request is idempotent. */
     private static final int SLOW_VOLUME = 10;
 
     private final Calls calls;
@@ -126,9 +126,9 @@ final class RemoteUpload implements Upload {
         state = State.OVER;
         boolean interrupted = Thread.interrupted();
         try {
-            calls.once(new Call("drop " + key, "DELETE", "/uploads", Query.of("id", id)));
+            calls.once(new Call("abort the upload of " + key, "DELETE", "/uploads", Query.of("id", id)));
         } catch (IOException e) {
-            // It drops by itself what nothing comes of.
+            // The server discards idle uploads.
         } finally {
             if (interrupted) {
                 Thread.currentThread().interrupt();
@@ -143,7 +143,7 @@ final class RemoteUpload implements Upload {
 
     private void requireOpen() throws ObjectStoreException {
         if (state != State.OPEN) {
-            throw new ObjectStoreException(Kind.UNSUPPORTED, "the upload of " + key + " is over, or has failed");
+            throw new ObjectStoreException(Kind.UNSUPPORTED, "the upload of " + key + " is closed or has failed");
         }
     }
 }

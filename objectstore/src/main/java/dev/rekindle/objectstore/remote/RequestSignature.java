@@ -13,7 +13,7 @@ import java.util.Locale;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** Signs requests and checks signatures. Its text shows no secret. Safe for several threads. */
+/** Signs and verifies requests. Thread-safe; {@code toString} shows no secrets. */
 final class RequestSignature {
     private static final String ALGORITHM = "HmacSHA256";
     private static final String DATE = "X-Rekindle-Date";
@@ -21,7 +21,7 @@ final class RequestSignature {
     private static final String SIGNATURE = "&X-Rekindle-Signature=";
     private static final Duration LONGEST = Duration.ofDays(7);
 
-    /** By how much a signer's clock may be ahead. */
+    /** How far the signer's clock may be ahead. */
     private static final Duration CLOCKS_MAY_DIFFER = Duration.ofMinutes(15);
 
     private static final DateTimeFormatter BASIC =
@@ -33,14 +33,13 @@ final class RequestSignature {
         this.key = new SecretKeySpec(secret.bytes(), ALGORITHM);
     }
 
-    /** How a check ended. */
     enum Verdict {
         GOOD,
         EXPIRED,
         BAD
     }
 
-    /** The target with its signature. */
+    /** Returns the signed path and query. */
     String sign(String method, String path, Query query, Instant now, Duration life) {
         String text = query.with(DATE, BASIC.format(now))
                 .with(EXPIRES, String.valueOf(Math.min(life.toSeconds(), LONGEST.toSeconds())))
@@ -48,7 +47,7 @@ final class RequestSignature {
         return path + "?" + text + SIGNATURE + hmac(method, path, text);
     }
 
-    /** Whether a target was signed by somebody who has the secret, for this method and this time. */
+    /** Verifies the signature and its validity period. */
     Verdict check(String method, String path, String rawQuery, Instant now) {
         int at = rawQuery.lastIndexOf(SIGNATURE);
         if (at < 0) {
@@ -79,7 +78,7 @@ final class RequestSignature {
             String text = method + "\n" + path + "\n" + query;
             return HexFormat.of().formatHex(mac.doFinal(text.getBytes(StandardCharsets.UTF_8)));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java has " + ALGORITHM, e);
+            throw new IllegalStateException("missing algorithm " + ALGORITHM, e);
         }
     }
 

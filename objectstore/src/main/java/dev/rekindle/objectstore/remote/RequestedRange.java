@@ -10,7 +10,10 @@ import java.util.regex.Pattern;
 record RequestedRange(long first, long last) {
     private static final Pattern SYNTAX = Pattern.compile("bytes=([0-9]{1,18})-([0-9]{0,18})");
 
-    /** Empty where none is asked for, or one in a way that is not known, as the RFC wants it. Fails with {@code INVALID_RANGE} where it lies behind the end. */
+    /**
+     * Parses a Range header. Returns empty if it is missing or not understood, as the RFC requires. Fails with {@code
+     * INVALID_RANGE} if it starts past the end.
+     */
     static Optional<RequestedRange> of(Optional<String> header, long size) throws ObjectStoreException {
         Matcher matcher = SYNTAX.matcher(header.orElse(""));
         if (!matcher.matches()) {
@@ -23,7 +26,7 @@ record RequestedRange(long first, long last) {
         }
         if (first >= size) {
             throw new ObjectStoreException(
-                    Kind.INVALID_RANGE, "the object has " + size + " bytes, offset " + first + " is behind");
+                    Kind.INVALID_RANGE, "the object has " + size + " bytes, offset " + first + " is past the end");
         }
         return Optional.of(new RequestedRange(first, Math.min(last, size - 1)));
     }

@@ -22,9 +22,9 @@ import java.time.format.DateTimeFormatter;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 
-/** Answers requests whose signature is good, by a store. */
+/** Serves authenticated requests from a store. */
 record Requests(ObjectStore store, PendingUploads uploads, Semaphore pieces) {
-    /** So many pieces of uploads are held at a time. */
+    /** The maximum number of upload chunks in memory. */
     private static final int PIECES = 8;
 
     Requests(ObjectStore store, PendingUploads uploads) {
@@ -83,7 +83,9 @@ record Requests(ObjectStore store, PendingUploads uploads, Semaphore pieces) {
         }
     }
 
-    /** The whole piece, before any of it is written: so it can be sent again. Of several at once some wait, as each is held in memory. */
+    /**
+     * Buffers the whole chunk before writing, so that a failed request can be retried. A semaphore limits memory use.
+     */
     private void write(HttpExchange exchange, Query query) throws IOException {
         int length = length(exchange);
         pieces.acquireUninterruptibly();
@@ -92,7 +94,7 @@ record Requests(ObjectStore store, PendingUploads uploads, Semaphore pieces) {
             int came = body.readNBytes(bytes, 0, length);
             if (came != length || body.read() >= 0) {
                 throw new ObjectStoreException(
-                        Kind.UNAVAILABLE, "a piece of " + length + " bytes is cut off, or is followed by more");
+                        Kind.UNAVAILABLE, "a chunk of " + length + " bytes does not match its Content-Length");
             }
             uploads.write(query.required("id"), query.number("offset"), ByteBuffer.wrap(bytes));
         } finally {
@@ -105,7 +107,7 @@ record Requests(ObjectStore store, PendingUploads uploads, Semaphore pieces) {
                 .orElse("");
         if (!text.matches("[0-9]{1,7}") || Integer.parseInt(text) > StoreServer.PIECE) {
             throw new IllegalArgumentException(
-                    "a piece of an upload says how long it is, and has at most " + StoreServer.PIECE + " bytes");
+                    "an upload chunk needs a Content-Length of at most " + StoreServer.PIECE + " bytes");
         }
         return Integer.parseInt(text);
     }
@@ -114,10 +116,9 @@ record Requests(ObjectStore store, PendingUploads uploads, Semaphore pieces) {
         ObjectKey key = key(query);
         ObjectVersion version = version(query);
         StoredObject object =
-                store.head(key).orElseThrow(() -> new ObjectStoreException(Kind.NOT_FOUND, "nothing stands at " + key));
+                store.head(key).orElseThrow(() -> new ObjectStoreException(Kind.NOT_FOUND, "no object at " + key));
         if (!object.version().equals(version)) {
-            throw new ObjectStoreException(
-                    Kind.CHANGED, "another version stands at " + key + " than the one asked for");
+            throw new ObjectStoreException(Kind.CHANGED, "the version of " + key + " is not the requested one");
         }
         Optional<RequestedRange> range = RequestedRange.of(
                 Optional.ofNullable(exchange.getRequestHeaders().getFirst("Range")), object.size());

@@ -3,7 +3,7 @@ package dev.rekindle.objectstore.remote;
 import java.security.SecureRandom;
 import java.util.Base64;
 
-/** What requests are signed with: 32 bytes at least, which the server and its callers have, and nobody else. Its text shows nothing. */
+/** The key that signs requests: at least 32 bytes, shared by server and clients. {@code toString} hides it. */
 public final class SharedSecret {
     private static final int SHORTEST = 32;
 
@@ -11,19 +11,21 @@ public final class SharedSecret {
 
     private SharedSecret(byte[] bytes) {
         if (bytes.length < SHORTEST) {
-            throw new IllegalArgumentException("the secret has " + bytes.length + " bytes, and needs " + SHORTEST);
+            throw new IllegalArgumentException("the secret has " + bytes.length + " bytes, but needs " + SHORTEST);
         }
         this.bytes = bytes;
     }
 
-    /** A new one. */
+    /** Generates a secret. */
     public static SharedSecret random() {
         byte[] bytes = new byte[SHORTEST];
         new SecureRandom().nextBytes(bytes);
         return new SharedSecret(bytes);
     }
 
-    /** From Base64; fails with {@link IllegalArgumentException}, which shows nothing of it, where it is none, or too short. */
+    /**
+     * Parses Base64. Throws {@link IllegalArgumentException}, without quoting the input, if it is invalid or too short.
+     */
     public static SharedSecret parse(String base64) {
         try {
             return new SharedSecret(Base64.getDecoder().decode(base64));
@@ -32,7 +34,7 @@ public final class SharedSecret {
         }
     }
 
-    /** In Base64, for whoever keeps it. */
+    /** Returns the secret in Base64, for storage. */
     public String base64() {
         return Base64.getEncoder().encodeToString(bytes);
     }

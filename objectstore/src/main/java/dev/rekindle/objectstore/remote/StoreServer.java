@@ -26,18 +26,18 @@ import java.util.logging.Logger;
 import javax.net.ssl.SSLContext;
 
 /**
- * Serves a store over HTTPS to whoever signs requests with its secret. What the package says is what it speaks. It logs nothing, and answers who cannot sign
- * with 403 and no word.
+ * Serves a store over HTTPS with the protocol in the package documentation. Logs nothing, and responds to unsigned
+ * requests with an empty 403.
  *
- * <p>Its process should set {@link #PROPERTIES} before it starts one: they bound what slow and many clients may take.
+ * <p>Set {@link #PROPERTIES} before starting it, to limit the resources of slow or numerous clients.
  */
 public final class StoreServer implements AutoCloseable {
-    /** The most bytes of an upload in one request. */
+    /** The maximum upload size per request. */
     public static final int PIECE = 4 << 20;
 
     /**
-     * System properties of the JDK's server, to be given to Java or set before its first use: at most so many connections; so many seconds for a request to
-     * arrive; idle connections are closed; and answers are sent at once.
+     * System properties to set before the first use of the JDK's server. They limit connections, headers, request time
+     * and idle time, and enable TCP_NODELAY.
      */
     public static final Map<String, String> PROPERTIES = Map.of(
             "jdk.httpserver.maxConnections",
@@ -51,11 +51,11 @@ public final class StoreServer implements AutoCloseable {
             "sun.net.httpserver.nodelay",
             "true");
 
-    /** At FINE the JDK logs each request line, and so its signature. A logger keeps its level only while somebody refers to it. */
+    /** At FINE the JDK logs request lines, including signatures. An unreferenced logger would lose its level. */
     private static final Logger JDK_LOG = Logger.getLogger("com.sun.net.httpserver");
 
     private static final int MOST_UPLOADS = 64;
-    /** Well above the longest pause of a backup, in which members are asked for their hashes: ten minutes. */
+    /** Well above a backup's longest pause, the ten-minute HashKV timeout. */
     static final Duration UPLOAD_PATIENCE = Duration.ofMinutes(30);
 
     private static final Duration LOOK = Duration.ofMinutes(1);
@@ -63,13 +63,13 @@ public final class StoreServer implements AutoCloseable {
     private static final int INTERNAL = 500;
     private static final int OK = 200;
 
-    /** Whether it answers at all, for whoever starts it anew when it does not; asked without a signature. */
+    /** The path of the liveness probe. It needs no signature. */
     public static final String ALIVE = "/livez";
 
-    /** Threads of the platform: one that reads or writes a slow disk would hold up others of the virtual kind. */
+    /** Platform threads, because slow disk I/O on a virtual thread would block other virtual threads. */
     private static final int THREADS = 64;
 
-    /** Whoever has a ticket can read slowly. The tickets of one directory, which is a namespace, leave threads to all others. */
+    /** Keeps slow ticket holders of one directory (a namespace) from occupying all threads. */
     private static final int READS_PER_DIRECTORY = 48;
 
     private final UntrustedRequests unsigned = new UntrustedRequests(Duration.ofSeconds(10));
@@ -91,12 +91,11 @@ public final class StoreServer implements AutoCloseable {
     }
 
     /**
-     * Listens from now on.
+     * Starts the server.
      *
-     * @param address to listen at; port 0 is any that is free
-     * @param store what is served; it is the server's from now on
+     * @param address the listen address; port 0 picks a free port
+     * @param store the store to serve; the server closes it
      * @param identity the server's certificate and key
-     * @param secret that requests are signed with
      */
     public static StoreServer start(
             InetSocketAddress address, ObjectStore store, SSLContext identity, SharedSecret secret, InstantSource clock)
@@ -116,14 +115,14 @@ public final class StoreServer implements AutoCloseable {
         return started;
     }
 
-    /** Where it listens. */
+    /** Returns the listen address. */
     public InetSocketAddress address() {
         return server.getAddress();
     }
 
     private void answer(HttpExchange exchange, RequestSignature signature, Requests requests, InstantSource clock)
             throws IOException {
-        // Closed last: what is refused has to be answered first.
+        // Close last, after any error response is sent.
         try (exchange) {
             answered(exchange, signature, requests, clock);
         }
@@ -150,7 +149,7 @@ public final class StoreServer implements AutoCloseable {
             refuse(
                     exchange,
                     new ObjectStoreException(
-                            ObjectStoreException.Kind.UNSUPPORTED, "the request makes no sense: " + e.getMessage()));
+                            ObjectStoreException.Kind.UNSUPPORTED, "invalid request: " + e.getMessage()));
         } catch (IllegalStateException e) {
             refuse(
                     exchange,
@@ -168,7 +167,7 @@ public final class StoreServer implements AutoCloseable {
                         key.substring(0, key.indexOf('/') + 1), _ -> new Semaphore(READS_PER_DIRECTORY)));
         if (permits.isPresent() && !permits.get().tryAcquire()) {
             throw new ObjectStoreException(
-                    ObjectStoreException.Kind.UNAVAILABLE, "too many read from this directory; try again");
+                    ObjectStoreException.Kind.UNAVAILABLE, "too many concurrent reads from this directory; try again");
         }
         try {
             threads.submit(() -> {
@@ -184,13 +183,15 @@ public final class StoreServer implements AutoCloseable {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("the server stops", e);
+            throw new IOException("the server is stopping", e);
         } finally {
             permits.ifPresent(Semaphore::release);
         }
     }
 
-    /** Discards the body first: a sender with a wrong clock would otherwise see a broken connection, and not the answer. */
+    /**
+     * Drains the body first. Otherwise a client with a wrong clock would see a broken connection instead of the 403.
+     */
     private static void forbid(HttpExchange exchange) throws IOException {
         try (InputStream body = exchange.getRequestBody()) {
             byte[] buffer = new byte[4096];
@@ -203,7 +204,9 @@ public final class StoreServer implements AutoCloseable {
         exchange.sendResponseHeaders(FORBIDDEN, -1);
     }
 
-    /** Where the answer has begun nothing can be said any more, and the connection breaks, which its reader notices. */
+    /**
+     * Sends an error response. If the response has already started, breaks the connection so that the client notices.
+     */
     private static void refuse(HttpExchange exchange, ObjectStoreException failure) throws IOException {
         if (exchange.getResponseCode() >= 0) {
             throw failure;
@@ -216,7 +219,7 @@ public final class StoreServer implements AutoCloseable {
         }
     }
 
-    /** As stores answer, for readers that know no more than HTTP. */
+    /** Uses the status codes of object stores, for plain HTTP clients. */
     private static int status(ObjectStoreException.Kind kind) {
         return switch (kind) {
             case ALREADY_EXISTS -> 409;
@@ -231,7 +234,7 @@ public final class StoreServer implements AutoCloseable {
         };
     }
 
-    /** Ends connections, drops uploads that are not complete, and closes the store. */
+    /** Closes connections, aborts incomplete uploads and closes the store. */
     @Override
     public void close() {
         watch.shutdownNow();

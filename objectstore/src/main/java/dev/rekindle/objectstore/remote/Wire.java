@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What the answers look like as JSON. What a later version adds is passed over. */
+/** The JSON responses. Unknown fields are ignored for forward compatibility. */
 final class Wire {
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -61,7 +61,7 @@ final class Wire {
         }
     }
 
-    /** What stands at a key, if anything does. */
+    /** The object at a key, or null. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     record Head(@Nullable Stored object) {}
 
@@ -86,23 +86,22 @@ final class Wire {
         }
     }
 
-    /** An upload that has begun. */
+    /** A started upload. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     record Begun(String id) {}
 
-    /** What a {@link StoreProbe} found. */
+    /** The findings of a {@link StoreProbe}. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     record Probe(List<StoreProbe.Finding> findings) {}
 
-    /** How much a sweep has removed. */
+    /** The number of stale uploads deleted. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     record Swept(int removed) {}
 
-    /** Nothing to say. */
+    /** An empty success response. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     record Done() {}
 
-    /** A failure. */
     @JsonIgnoreProperties(ignoreUnknown = true)
     record Failure(ObjectStoreException.Kind kind, String message) {
         static Failure of(ObjectStoreException failure) {
@@ -118,15 +117,15 @@ final class Wire {
         try {
             return JSON.writeValueAsBytes(answer);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("an answer cannot be written as JSON", e);
+            throw new IllegalStateException("cannot serialize the response", e);
         }
     }
 
-    /** Fails with {@link IOException} where it is something else. */
+    /** Parses a response. Throws {@link IOException} if it is invalid. */
     static <T> T read(byte[] answer, Class<T> type) throws IOException {
         T value = JSON.readValue(answer, type);
         if (value == null) {
-            throw new IOException("the answer is empty");
+            throw new IOException("the response is empty");
         }
         return value;
     }

@@ -6,17 +6,17 @@ import java.time.Instant;
 import java.util.UUID;
 
 /**
- * One attempt at creating an object.
+ * One attempt to create an object.
  *
- * @param id random; stands in the object's metadata, so that after a lost answer it is known whose object is there
- * @param started by our clock; a retention counts from here
+ * @param id a random ID in the object's metadata, which identifies the object after a lost response
+ * @param started the local time at which the retention period starts
  */
 record Attempt(ObjectKey key, Metadata metadata, String id, Instant started) {
 
-    /** The name in the user metadata, {@code x-amz-meta-} before it. */
+    /** The user metadata key, without {@code x-amz-meta-}. */
     static final String NAME = "rekindle-attempt";
 
-    /** What name and id take of the room for metadata. */
+    /** The metadata bytes that key and ID use. */
     static final int BYTES = NAME.length() + 36;
 
     static Attempt at(ObjectKey key, Metadata metadata, Instant started) {

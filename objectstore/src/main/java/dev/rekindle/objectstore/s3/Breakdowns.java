@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import software.amazon.awssdk.core.exception.SdkException;
 
-/** Why a store was not reached, or its answer not understood, in words that a person can act on. */
+/** Translates connection, TLS and credential failures into actionable messages. */
 final class Breakdowns {
     private static final int SAID_CHARS = 300;
     private static final Pattern SSO_SESSION =
@@ -36,17 +36,17 @@ final class Breakdowns {
                 return new Verdict(
                         Kind.UNAVAILABLE,
                         "the host" + S3Errors.at(options)
-                                + " cannot be resolved; check the endpoint, the region and the name service");
+                                + " cannot be resolved; check the endpoint, the region and DNS");
             }
             if (cause instanceof ConnectException) {
                 return new Verdict(
                         Kind.UNAVAILABLE,
-                        "nothing answers" + S3Errors.at(options) + "; check endpoint, port and firewall");
+                        "connection failed" + S3Errors.at(options) + "; check endpoint, port and firewall");
             }
             if (cause instanceof SocketTimeoutException) {
                 return new Verdict(
                         Kind.UNAVAILABLE,
-                        "the store" + S3Errors.at(options) + " was silent for more than "
+                        "the store" + S3Errors.at(options) + " did not respond for more than "
                                 + options.deadlines().idle().toSeconds() + " s; check the network and try again");
             }
         }
@@ -54,7 +54,7 @@ final class Breakdowns {
         if (SSO_SESSION.matcher(text).find()) {
             return new Verdict(
                     Kind.DENIED,
-                    "the SSO profile gives no credentials; run aws sso login, and check its account and role");
+                    "the SSO profile provides no credentials; run aws sso login, and check its account and role");
         }
         boolean keys = text.toLowerCase(Locale.ROOT).contains("credentials") || text.contains("key file");
         String said = secrets.clean(text.replace(Keys.MISSING, ""), SAID_CHARS).replace(';', ',');
@@ -62,30 +62,30 @@ final class Breakdowns {
                 ? new Verdict(
                         Kind.DENIED,
                         noKeys(said)
-                                + "; set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or name a profile or key files")
+                                + "; set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or specify a profile or key files")
                 : new Verdict(Kind.UNAVAILABLE, said + "; check endpoint and network, and try again");
     }
 
     private Verdict distrust(String said) {
-        // The JDK puts names of classes in front.
+        // The JDK prefixes the message with class names.
         String reason = secrets.clean(said.replaceFirst(".*Exception: ", ""), SAID_CHARS);
         return said.contains("Unsupported or unrecognized SSL message")
                 ? new Verdict(
                         Kind.DENIED,
-                        "the server" + S3Errors.at(options) + " does not speak TLS (" + reason
-                                + "); correct the port, or write http:// if that is meant")
+                        "the server" + S3Errors.at(options) + " does not use TLS (" + reason
+                                + "); correct the port, or use http:// if that is intended")
                 : new Verdict(
                         Kind.DENIED,
                         "the certificate" + S3Errors.at(options) + " is not trusted (" + reason
-                                + "); name the PEM file of the store's certificate authority (ca=FILE), or correct the endpoint");
+                                + "); specify the PEM file of the store's CA (ca=FILE), or correct the endpoint");
     }
 
-    /** The SDK's own text names its classes; where nothing was given it tells nothing else. */
+    /** Replaces the SDK's message, which only lists class names if no credentials are configured. */
     private String noKeys(String said) {
         return options.credentials() instanceof S3Credentials.Ambient
                         && options.connection().endpoint().isPresent()
-                ? "no keys were found in the environment or the default profile (those of the machine are not shown to an"
-                        + " endpoint of its own unless that is allowed)"
+                ? "no keys were found in the environment or the default profile (machine credentials are not sent to a"
+                        + " custom endpoint unless allowed)"
                 : "no usable keys: " + said;
     }
 }

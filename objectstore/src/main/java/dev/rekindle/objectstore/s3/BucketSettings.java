@@ -23,9 +23,9 @@ import software.amazon.awssdk.services.s3.model.PublicAccessBlockConfiguration;
 import software.amazon.awssdk.services.s3.model.Transition;
 import software.amazon.awssdk.services.s3.model.TransitionStorageClass;
 
-/** What a bucket is set up to do by itself. Each question may be one that these credentials must not ask. */
+/** Checks the bucket's settings. The credentials may lack the permission for any of them. */
 final class BucketSettings {
-    /** "There is none" has a code of its own for each setting. */
+    /** Each setting has its own error code for "not configured". */
     private static final Set<String> NONE = Set.of(
             "ObjectLockConfigurationNotFoundError",
             "NoSuchObjectLockConfiguration",
@@ -33,7 +33,7 @@ final class BucketSettings {
             "NoSuchPublicAccessBlockConfiguration",
             "NoSuchBucketPolicy");
 
-    /** Classes from which an object has to be fetched for hours before it can be read. */
+    /** Storage classes in which retrieval takes hours. */
     private static final Set<TransitionStorageClass> ARCHIVES =
             Set.of(TransitionStorageClass.GLACIER, TransitionStorageClass.DEEP_ARCHIVE);
 
@@ -41,7 +41,7 @@ final class BucketSettings {
     private final S3Options options;
     private final String below;
 
-    /** MinIO does so by itself (stale_uploads_expiry), and accepts no lifecycle rule for it. */
+    /** MinIO expires stale uploads itself (stale_uploads_expiry) and accepts no lifecycle rule for that. */
     private final boolean removesStaleUploads;
 
     BucketSettings(S3Calls calls, S3Options options, ObjectPrefix prefix, boolean removesStaleUploads) {
@@ -65,8 +65,8 @@ final class BucketSettings {
                         : new Finding(
                                 Check.VERSIONING,
                                 Verdict.WARNING,
-                                "older versions are not kept; enable versioning, so that a deleted backup can be brought"
-                                        + " back"));
+                                "older versions are not kept; enable versioning, so that a deleted backup can be"
+                                        + " recovered"));
     }
 
     private Finding objectLock() throws ObjectStoreException {
@@ -82,7 +82,7 @@ final class BucketSettings {
                         : new Finding(
                                 Check.OBJECT_LOCK,
                                 without,
-                                "objects cannot be locked: whoever has these credentials can delete every backup; use a"
+                                "objects cannot be locked: anyone with these credentials can delete every backup; use a"
                                         + " bucket with object lock"));
     }
 
@@ -107,7 +107,7 @@ final class BucketSettings {
                     Check.LIFECYCLE,
                     Verdict.WARNING,
                     "a lifecycle rule of the bucket deletes objects below " + prefix(expiring.get())
-                            + "*, backups among them; let retention be planned in one place only");
+                            + "*, including backups; configure retention in one place only");
         }
         Optional<LifecycleRule> archiving =
                 here.stream().filter(BucketSettings::archivesObjects).findFirst();
@@ -116,8 +116,8 @@ final class BucketSettings {
                     Check.LIFECYCLE,
                     Verdict.WARNING,
                     "a lifecycle rule of the bucket moves objects below " + prefix(archiving.get())
-                            + "* to an archive, and a restore from there first waits for hours; move backups to a class"
-                            + " that can be read at once, such as GLACIER_IR");
+                            + "* to an archive class, which delays a restore by hours; move backups to a class"
+                            + " with instant retrieval, such as GLACIER_IR");
         }
         boolean ends =
                 removesStaleUploads || here.stream().anyMatch(rule -> rule.abortIncompleteMultipartUpload() != null);
@@ -138,7 +138,7 @@ final class BucketSettings {
         return rule.transitions().stream().map(Transition::storageClass).anyMatch(ARCHIVES::contains);
     }
 
-    /** A rule may carry its prefix in three places; one with tags or sizes is taken for one without, to be careful. */
+    /** Returns a rule's prefix from one of three fields. Ignores tag and size filters, so a rule may match too much. */
     private static String prefix(LifecycleRule rule) {
         return Optional.ofNullable(rule.filter())
                 .flatMap(filter -> Optional.ofNullable(filter.prefix())
@@ -147,7 +147,7 @@ final class BucketSettings {
                 .orElse("");
     }
 
-    @SuppressWarnings("deprecation") // older stores and rules have nothing else
+    @SuppressWarnings("deprecation") // older stores and rules use only this field
     private static @Nullable String oldStylePrefix(LifecycleRule rule) {
         return rule.prefix();
     }
@@ -156,7 +156,7 @@ final class BucketSettings {
         return below.startsWith(prefix) || prefix.startsWith(below);
     }
 
-    /** A store without public access blocks may still tell whether its policy lets everybody in. */
+    /** Checks the public access block, and falls back to the bucket policy status. */
     private Finding publicAccess() throws ObjectStoreException {
         Finding block = finding(
                 Check.PUBLIC_ACCESS,
@@ -167,7 +167,7 @@ final class BucketSettings {
                         : new Finding(
                                 Check.PUBLIC_ACCESS,
                                 Verdict.WARNING,
-                                "public access is not blocked as a whole; turn on the bucket's public access block"));
+                                "public access is not fully blocked; turn on the bucket's public access block"));
         return block.verdict() == Verdict.GOOD ? block : policy(block);
     }
 
@@ -180,9 +180,10 @@ final class BucketSettings {
                         ? new Finding(
                                 Check.PUBLIC_ACCESS,
                                 Verdict.BAD,
-                                "the bucket's policy lets everybody in, and a snapshot holds every secret of its cluster;"
-                                        + " take that right away")
-                        : new Finding(Check.PUBLIC_ACCESS, Verdict.GOOD, "the bucket's policy lets nobody in"));
+                                "the bucket policy allows public access, and a snapshot contains every secret of its cluster;"
+                                        + " remove that access")
+                        : new Finding(
+                                Check.PUBLIC_ACCESS, Verdict.GOOD, "the bucket policy does not allow public access"));
         boolean open = policy.verdict() == Verdict.BAD;
         return open || otherwise.verdict() == Verdict.UNKNOWN ? policy : otherwise;
     }
@@ -194,7 +195,7 @@ final class BucketSettings {
                 && Boolean.TRUE.equals(block.restrictPublicBuckets());
     }
 
-    /** How an answer is judged; empty when the bucket has no such setting. */
+    /** Evaluates a setting, which is empty if not configured. */
     private interface Judgement<T> {
         Finding of(Optional<T> setting);
     }
@@ -210,11 +211,11 @@ final class BucketSettings {
                             check,
                             Verdict.UNKNOWN,
                             e.statusCode() == 403
-                                    ? "these credentials must not ask (status 403)"
-                                    : "the store does not tell (" + S3Errors.code(e) + ", status " + e.statusCode()
+                                    ? "these credentials cannot read this setting (status 403)"
+                                    : "not reported by the store (" + S3Errors.code(e) + ", status " + e.statusCode()
                                             + ")");
         } catch (SdkException e) {
-            throw calls.errors().explain("ask for the settings of", calls.location(), e);
+            throw calls.errors().explain("read the settings of", calls.location(), e);
         }
     }
 }

@@ -5,27 +5,28 @@ import java.util.function.Function;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 
 /**
- * Finds out which optional headers a store lacks. A request goes the strict way first. If the store refuses it as it refuses an unknown header, it is sent once more in
- * each weaker way that the options allow. What worked is remembered while the store is open. Safe for several threads.
+ * Detects which optional headers a store does not support. If the store rejects a strict request as if a header were
+ * unknown, the request is retried with each fallback that the options allow. The result is cached while the store is
+ * open. Thread-safe.
  */
 final class Compatibility {
     private static final int BAD_REQUEST = 400;
     private static final int NOT_FOUND = 404;
     private static final int NOT_IMPLEMENTED = 501;
 
-    /** The answer to a HEAD has no code. BadDigest is not here: it reports damage. */
+    /** A HEAD response has no code. BadDigest is excluded because it reports corruption. */
     private static final Set<String> UNKNOWN_HEADER = Set.of("", "InvalidArgument", "InvalidRequest", "InvalidDigest");
 
     private volatile boolean lacksChecksums;
     private volatile boolean lacksCondition;
 
-    /** These requests without what the store is known to lack. */
+    /** Removes the features that the store is known to lack. */
     S3Requests known(S3Requests wanted) {
         S3Requests requests = lacksChecksums ? wanted.withoutChecksums() : wanted;
         return lacksCondition ? requests.withoutCondition() : requests;
     }
 
-    /** The store accepts checksums and does not keep them. */
+    /** Records that the store accepts checksums but does not keep them. */
     void markChecksumsIgnored() {
         lacksChecksums = true;
     }
@@ -51,7 +52,7 @@ final class Compatibility {
         }
     }
 
-    /** Sends a request that may carry the condition, too. That is given up last. */
+    /** Sends a request that may also carry {@code If-None-Match}, which is dropped last. */
     <T> T publish(S3Requests first, Function<S3Requests, T> request) {
         try {
             return send(first, request);

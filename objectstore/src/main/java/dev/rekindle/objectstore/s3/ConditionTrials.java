@@ -19,9 +19,9 @@ import java.util.zip.CRC32C;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.SdkException;
 
-/** Does on purpose what a store must refuse, whatever the options would have it do. */
+/** Sends writes that a store must reject, regardless of the configured options. */
 final class ConditionTrials {
-    /** At most so many objects can come to stand at the canary's key when the store refuses nothing. */
+    /** The number of extra versions of the probe object if the store rejects nothing. */
     static final int OVERWRITES = 2;
 
     private final S3Calls calls;
@@ -43,19 +43,21 @@ final class ConditionTrials {
         this.canary = canary;
     }
 
-    /** Tries to replace an object, at once and by parts. */
+    /** Tries to overwrite an object with a PUT and with a multipart upload. */
     List<Finding> createOnly(StoredObject taken) throws ObjectStoreException {
         return List.of(
                 refusal(Check.CREATE_ONLY, taken, () -> putOver(taken.key())),
                 refusal(Check.CREATE_ONLY_PARTS, taken, () -> completeOver(taken.key())));
     }
 
-    /** Sends a wrong checksum, and asks for that of an object made of parts. */
+    /** Sends a wrong checksum, and reads the checksum of a multipart object. */
     Finding checksums(ObjectKey free) throws ObjectStoreException {
-        Optional<String> gap = wrongSumAccepted(free) ? Optional.of("a wrong checksum is not refused") : kept(free);
+        Optional<String> gap = wrongSumAccepted(free) ? Optional.of("a wrong checksum is accepted") : kept(free);
         if (gap.isEmpty()) {
             return new Finding(
-                    Check.CHECKSUM, Verdict.GOOD, "a wrong checksum is refused, and that of the whole object is kept");
+                    Check.CHECKSUM,
+                    Verdict.GOOD,
+                    "a wrong checksum is rejected, and the whole-object checksum is stored");
         }
         boolean needed = options.writing().checksums() == Checksums.STRICT;
         return new Finding(
@@ -67,7 +69,7 @@ final class ConditionTrials {
                                 : "; objects are read back instead"));
     }
 
-    /** A request that should be refused. */
+    /** A request that the store should reject. */
     private interface Offence {
         void commit() throws ObjectStoreException;
     }
@@ -76,19 +78,19 @@ final class ConditionTrials {
         String reason;
         try {
             offence.commit();
-            reason = "the store replaces an object that must not be replaced";
+            reason = "the store ignores If-None-Match and overwrites existing objects";
         } catch (AwsServiceException e) {
             boolean stands = look.at(taken.key()).stream()
                     .anyMatch(seen -> seen.object().version().equals(taken.version()));
             if (stands && (e.statusCode() == 412 || e.statusCode() == 409)) {
-                return new Finding(check, Verdict.GOOD, "a taken key is refused by the store");
+                return new Finding(check, Verdict.GOOD, "a write to an existing key is rejected");
             }
             reason = String.valueOf(calls.errors()
-                    .explain("try to replace", calls.where(taken.key()), e)
+                    .explain("test overwriting", calls.where(taken.key()), e)
                     .getMessage());
         } catch (SdkException e) {
             reason = String.valueOf(calls.errors()
-                    .explain("try to replace", calls.where(taken.key()), e)
+                    .explain("test overwriting", calls.where(taken.key()), e)
                     .getMessage());
         }
         boolean guarded = options.writing().createOnly() != CreateOnly.NATIVE;
@@ -97,7 +99,7 @@ final class ConditionTrials {
                 guarded ? Verdict.WARNING : Verdict.BAD,
                 reason
                         + (guarded
-                                ? "; this process looks before it writes instead"
+                                ? "; rekindle checks for the object before writing instead"
                                 : "; choose the head guard (create-only=head-guard)"));
     }
 
@@ -135,7 +137,7 @@ final class ConditionTrials {
         return true;
     }
 
-    /** What is missing of the checksum of an object made of parts; empty when nothing is. */
+    /** Returns the problem with the checksum of a multipart object, if any. */
     private Optional<String> kept(ObjectKey key) throws ObjectStoreException {
         Attempt attempt = attempt(key);
         try {
@@ -150,7 +152,7 @@ final class ConditionTrials {
                 remove(stored.key());
                 return stored.checksum().equals(Optional.of(Checksum.crc32c(crc())))
                         ? Optional.empty()
-                        : Optional.of("the checksum of the whole object is not kept");
+                        : Optional.of("the whole-object checksum is not stored");
             } finally {
                 parts.abort();
             }
@@ -158,11 +160,11 @@ final class ConditionTrials {
             if (e.kind() == Kind.INTERRUPTED) {
                 throw e;
             }
-            return Optional.of("objects made of parts cannot carry a checksum of the whole (" + e.getMessage() + ")");
+            return Optional.of("multipart uploads do not support a whole-object checksum (" + e.getMessage() + ")");
         }
     }
 
-    /** As far as the store lets it: a bucket's own rule may lock whatever is put there, and whether it can be deleted is a check of its own. */
+    /** Deletes if permitted. The bucket may lock all new objects, and deletion has its own check. */
     private void remove(ObjectKey key) throws ObjectStoreException {
         Optional<Seen> seen = look.at(key);
         try {

@@ -6,11 +6,11 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a response says it carries: {@code bytes 0-99/1234} (RFC 9110 §14.4).
+ * A Content-Range header: {@code bytes 0-99/1234} (RFC 9110 §14.4).
  *
- * @param first offset of its first byte
- * @param end offset behind its last byte
- * @param total size of the object
+ * @param first the start offset, inclusive
+ * @param end the end offset, exclusive
+ * @param total the object's size
  */
 record ContentRange(long first, long end, long total) {
     private static final Pattern FORM = Pattern.compile("bytes ([0-9]{1,18})-([0-9]{1,18})/([0-9]{1,18})");

@@ -19,7 +19,7 @@ import software.amazon.awssdk.services.sts.StsClient;
 import software.amazon.awssdk.services.sts.auth.StsWebIdentityTokenFileCredentialsProvider;
 import software.amazon.awssdk.utils.SdkAutoCloseable;
 
-/** Turns {@link S3Credentials} into what the SDK signs with. */
+/** Converts {@link S3Credentials} into an SDK credentials provider. */
 final class CredentialSources {
     private CredentialSources() {}
 
@@ -65,9 +65,9 @@ final class CredentialSources {
 
     private static AwsCredentialsProvider webIdentity(S3Credentials.WebIdentity identity, S3Connection connection) {
         if (!machineMaySign(connection)) {
-            throw new IllegalArgumentException("a web identity is not used for the endpoint "
+            throw new IllegalArgumentException("a web identity is not allowed for the endpoint "
                     + connection.endpoint().map(Object::toString).orElse("")
-                    + "; allow the machine's credentials for it, by TLS, or give it keys of its own");
+                    + "; allow machine credentials for it over TLS, or use separate keys");
         }
         StsClient sts = StsClient.builder()
                 .region(Region.of(connection.region()))

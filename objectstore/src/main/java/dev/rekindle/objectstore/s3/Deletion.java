@@ -10,14 +10,14 @@ import software.amazon.awssdk.services.s3.model.BucketVersioningStatus;
 import software.amazon.awssdk.services.s3.model.DeleteObjectResponse;
 
 /**
- * Deletes exactly one version of an object that a HEAD has just shown, and never puts a delete marker where there are versions.
- * It is waited for even by a thread that is interrupted: half a delete is no answer.
+ * Deletes exactly the version that a HEAD returned, without creating a delete marker. Ignores interrupts so that the
+ * outcome is known.
  */
 final class Deletion {
     private static final int NOT_IMPLEMENTED = 501;
     private static final int NOT_FOUND = 404;
 
-    /** The id of an object that is older than its bucket's versioning. */
+    /** The version ID of an object that was created before versioning was enabled. */
     private static final String NULL_VERSION = "null";
 
     private final S3Calls calls;
@@ -34,7 +34,8 @@ final class Deletion {
         } catch (AwsServiceException e) {
             if (e.statusCode() == NOT_FOUND) {
                 throw new ObjectStoreException(
-                        Kind.NOT_FOUND, "no object at " + calls.where(key) + "; something else deleted it meanwhile");
+                        Kind.NOT_FOUND,
+                        "no object at " + calls.where(key) + "; another client deleted it in the meantime");
             }
             ObjectStoreException explained = calls.errors().explain("delete", calls.where(key), e);
             throw seen.lockedUntil()
@@ -63,11 +64,14 @@ final class Deletion {
                     Kind.UNSUPPORTED,
                     "the store hid " + calls.where(key)
                             + " behind a delete marker instead of deleting it; its bucket keeps"
-                            + " versions and does not name them");
+                            + " versions but does not report their IDs");
         }
     }
 
-    /** Some stores know no conditional deletes; the HEAD just before is then what protects other objects. */
+    /**
+     * Falls back to a plain delete if the store has no conditional deletes. Only the preceding HEAD then checks the
+     * version.
+     */
     private DeleteObjectResponse sendIfMatched(ObjectKey key, S3Version version) {
         try {
             return send(key, version);
@@ -84,7 +88,7 @@ final class Deletion {
         return calls.sendAnyway(client -> client.deleteObject(requests.delete(key, version)));
     }
 
-    /** A store that does not tell, or not us, keeps none as far as anybody can see. */
+    /** Returns whether the bucket is versioned; false if the setting cannot be read. */
     private boolean keepsVersions() {
         try {
             BucketVersioningStatus status = calls.sendAnyway(client -> client.getBucketVersioning(

@@ -13,7 +13,9 @@ import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
 import software.amazon.awssdk.core.exception.SdkClientException;
 
-/** Reads the keys of {@link S3Credentials.Files} anew for every request: it is three small files against a request over a network. */
+/**
+ * Rereads {@link S3Credentials.Files} for every request. Three small files cost little compared with a network call.
+ */
 final class KeyFiles implements AwsCredentialsProvider {
     private static final int TRIES = 10;
     private static final long PAUSE_NANOS = 20_000_000;
@@ -25,8 +27,8 @@ final class KeyFiles implements AwsCredentialsProvider {
     }
 
     /**
-     * Reads until two readings agree, so that an id is never paired with the secret of the one before; a file that is being
-     * replaced may be missing for a moment.
+     * Reads until two results match, so that a new ID is never paired with an old secret. A file may be briefly missing
+     * during rotation.
      */
     @Override
     public AwsCredentials resolveCredentials() {
@@ -62,9 +64,9 @@ final class KeyFiles implements AwsCredentialsProvider {
             }
             return text;
         } catch (IOException e) {
-            // Not the exception: a decoder's message could show what is in the file.
+            // Omit the cause: a decoder's message could quote the file.
             throw SdkClientException.create("the key file " + file + " cannot be read: "
-                    + (e instanceof NoSuchFileException ? "there is no such file" : "check who may read it"));
+                    + (e instanceof NoSuchFileException ? "there is no such file" : "check its permissions"));
         }
     }
 }

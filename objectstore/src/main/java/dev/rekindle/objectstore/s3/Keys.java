@@ -15,11 +15,11 @@ import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.utils.SdkAutoCloseable;
 
 /**
- * The credentials in use. Remembers the last ones, to keep them out of messages, and whether the store has ever accepted any, to
- * tell keys that were rotated from keys that are wrong.
+ * Provides the current credentials and remembers them for redaction. Tracks whether the store ever accepted any, to
+ * distinguish rotated keys from wrong ones.
  */
 final class Keys implements AwsCredentialsProvider, SdkAutoCloseable {
-    /** Begins the message of a failure to get any. */
+    /** Starts the message if no credentials are available. */
     static final String MISSING = "no credentials: ";
 
     private static final int FORBIDDEN = 403;
@@ -30,7 +30,7 @@ final class Keys implements AwsCredentialsProvider, SdkAutoCloseable {
     private final AtomicReference<@Nullable AwsCredentials> last = new AtomicReference<>();
     private volatile boolean accepted;
 
-    /** {@code rotation} is how long {@link #awaitOthers} waits; zero where the source never changes by itself. */
+    /** {@code rotation} is the timeout of {@link #awaitOthers}; zero if the source never changes. */
     Keys(AwsCredentialsProvider source, Duration rotation) {
         this.source = source;
         this.rotation = rotation;
@@ -46,25 +46,24 @@ final class Keys implements AwsCredentialsProvider, SdkAutoCloseable {
             if (Transience.isWorthRetrying(e) && e instanceof SdkException) {
                 throw e;
             }
-            // Otherwise a token service's refusal reads as the store's, and a profile that the SDK cannot use as a
-            // defect.
+            // Otherwise an STS error would look like a store error, and an invalid profile like a bug.
             throw SdkClientException.create(MISSING + e.getMessage());
         }
     }
 
-    /** The credentials of the latest request; empty before the first. */
+    /** Returns the credentials of the latest request, if any. */
     Optional<AwsCredentials> last() {
         return Optional.ofNullable(last.get());
     }
 
-    /** The store has honoured a request. */
+    /** Records that the store accepted a request. */
     void accepted() {
         accepted = true;
     }
 
     /**
-     * Whether other credentials than {@code refused} are there. Waits for them if some had been accepted before: whoever rotates
-     * keys takes the old ones away, and the new file follows a little later.
+     * Returns whether new credentials are available. Waits for them if earlier ones were accepted, because the new file
+     * may arrive after the old keys are revoked.
      */
     boolean awaitOthers(AwsCredentials refused) {
         long end = System.nanoTime() + (accepted ? rotation.toNanos() : 0);
@@ -79,7 +78,7 @@ final class Keys implements AwsCredentialsProvider, SdkAutoCloseable {
         return false;
     }
 
-    /** The same without waiting, for a refusal that does not say whether keys or rights are missing (a HEAD has no body). */
+    /** Checks for new credentials without waiting, after a 403 that gives no reason (a HEAD has no body). */
     boolean differFrom(AwsCredentials refused, AwsServiceException refusal) {
         return refusal.statusCode() == FORBIDDEN && !resolveCredentials().equals(refused);
     }
@@ -94,7 +93,7 @@ final class Keys implements AwsCredentialsProvider, SdkAutoCloseable {
         }
     }
 
-    /** Every text that must not be shown. */
+    /** Returns the strings to redact. */
     List<String> secrets() {
         var secrets = new ArrayList<String>();
         last().ifPresent(credentials -> {

@@ -14,7 +14,7 @@ import java.util.Optional;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
-/** One page of a bucket, as the store orders it: by the bytes of the keys. */
+/** Lists a bucket page by page, in byte order of the keys. */
 final class Listing {
     private final S3Calls calls;
     private final S3Options options;
@@ -35,12 +35,13 @@ final class Listing {
         Optional<PageToken> next = Boolean.TRUE.equals(page.isTruncated())
                 ? Optional.ofNullable(page.nextContinuationToken()).map(PageToken::new)
                 : Optional.empty();
-        // A page that leads to itself, or says that there is more and not where, would never end.
+        // A repeated or missing continuation token would cause an endless loop.
         boolean astray = next.isPresent() ? next.equals(token) : Boolean.TRUE.equals(page.isTruncated());
         if (astray) {
             throw new ObjectStoreException(
                     Kind.UNSUPPORTED,
-                    "cannot list " + calls.location() + prefix + ": the store says that there is more, and not where");
+                    "cannot list " + calls.location() + prefix
+                            + ": the listing is truncated but has no new continuation token");
         }
         var objects = new ArrayList<StoredObject>();
         var unnameable = new ArrayList<String>();

@@ -11,7 +11,7 @@ import software.amazon.awssdk.core.ResponseBytes;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 
-/** Asks for the head of an object, and finds the reason where the answer, which has no body, does not tell. */
+/** Sends HEAD requests and diagnoses their errors, which have no body. */
 final class Look {
     private static final int NOT_FOUND = 404;
 
@@ -24,32 +24,32 @@ final class Look {
         this.requests = requests;
     }
 
-    /** The newest version at a key; empty when the key is free. */
+    /** Returns the latest version, or empty if the object does not exist. */
     Optional<Seen> at(ObjectKey key) throws ObjectStoreException {
         return at(key, Optional.empty());
     }
 
-    /** One version, or the newest. */
+    /** Returns the given version, or the latest. */
     Optional<Seen> at(ObjectKey key, Optional<String> versionId) throws ObjectStoreException {
         try {
             return head(key, versionId);
         } catch (AwsServiceException e) {
             if (!S3Errors.code(e).isEmpty()) {
-                throw calls.errors().explain("look at", calls.where(key), e);
+                throw calls.errors().explain("inspect", calls.where(key), e);
             }
             findReason(key);
             return again(key, versionId);
         } catch (SdkException e) {
-            throw calls.errors().explain("look at", calls.where(key), e);
+            throw calls.errors().explain("inspect", calls.where(key), e);
         }
     }
 
     /**
-     * The id of the upload that made the newest version at a key; empty if something else did. By reading its first byte: an answer that is cut off
-     * then lacks it, and is a failure and not an object without an id.
+     * Returns the attempt ID of the latest version, or empty if another tool created it. Reads the first byte, so that
+     * a truncated response fails instead of looking like an object without an ID.
      */
     Optional<String> attempt(ObjectKey key) throws ObjectStoreException {
-        return calls.ask("look at", key, client -> {
+        return calls.ask("inspect", key, client -> {
             ResponseBytes<GetObjectResponse> first = client.getObjectAsBytes(requests.first(key));
             if (first.asByteArrayUnsafe().length != 1) {
                 throw new BrokenAnswer("body");
@@ -58,7 +58,7 @@ final class Look {
         });
     }
 
-    /** The version that is meant, which must be the newest. */
+    /** Returns the given version, which must be the latest. */
     Seen require(ObjectKey key, ObjectVersion version) throws ObjectStoreException {
         Seen seen = at(key).orElseThrow(() -> new ObjectStoreException(
                 Kind.NOT_FOUND, "no object at " + calls.where(key) + "; it was deleted or never written"));
@@ -66,7 +66,7 @@ final class Look {
             throw new ObjectStoreException(
                     Kind.CHANGED,
                     calls.where(key) + " changed: expected version " + version + ", found "
-                            + seen.object().version() + "; something else wrote this object");
+                            + seen.object().version() + "; another client wrote this object");
         }
         return seen;
     }
@@ -89,7 +89,7 @@ final class Look {
         }
     }
 
-    /** A HEAD of a key in a bucket that does not exist looks like that of a free key; asked once. */
+    /** Checks once that the bucket exists. HEAD returns the same 404 for a missing bucket and a missing key. */
     private void requireBucket() throws ObjectStoreException {
         try {
             calls.send(client -> client.headBucket(
@@ -104,10 +104,10 @@ final class Look {
         }
     }
 
-    /** A listing has a body, and so says what is wrong with keys, clock or region. */
+    /** Sends a list request, whose error body explains problems with credentials, clock or region. */
     private void findReason(ObjectKey key) throws ObjectStoreException {
         calls.ask(
-                "look at",
+                "inspect",
                 key,
                 client -> client.listObjectsV2(
                         request -> request.bucket(requests.options().bucket())
@@ -119,7 +119,7 @@ final class Look {
         try {
             return head(key, versionId);
         } catch (SdkException e) {
-            throw calls.errors().explain("look at", calls.where(key), e);
+            throw calls.errors().explain("inspect", calls.where(key), e);
         }
     }
 }

@@ -7,8 +7,8 @@ import java.util.zip.CRC32C;
 import software.amazon.awssdk.core.sync.RequestBody;
 
 /**
- * The bytes of one part. Begins small, because most objects are a manifest of a few KiB, and takes a whole part's memory for the first byte more: steps
- * between would be as large again in arrays that nobody collects for long.
+ * Buffers one part. Starts small, because most objects are manifests of a few KiB. Then grows to full size in one step,
+ * because gradual growth would leave as much again in long-lived garbage.
  */
 final class PartBuffer {
     private static final int SMALLEST = 64 << 10;
@@ -23,7 +23,7 @@ final class PartBuffer {
         this.bytes = new byte[Math.min(SMALLEST, capacity)];
     }
 
-    /** Takes as many bytes as fit. */
+    /** Copies as many bytes as fit. */
     void fill(ByteBuffer source) {
         int count = Math.min(source.remaining(), capacity - length);
         if (length + count > bytes.length) {
@@ -42,13 +42,12 @@ final class PartBuffer {
         return length;
     }
 
-    /** Forgets the bytes and keeps the memory. */
+    /** Empties the buffer and keeps its memory. */
     void clear() {
         crc.reset();
         length = 0;
     }
 
-    /** Of all bytes that {@link #fill} took, reckoned as they came. */
     long crc32c() {
         return crc.getValue();
     }
@@ -57,7 +56,7 @@ final class PartBuffer {
         return StoreSums.md5(bytes, length);
     }
 
-    /** The bytes as a body that can be sent again; without a copy, so they must stay until the request has ended. */
+    /** Returns a repeatable body without copying. The buffer must not change until the request ends. */
     RequestBody body(String contentType) {
         byte[] content = bytes;
         int size = length;

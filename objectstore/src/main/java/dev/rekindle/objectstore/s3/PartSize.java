@@ -1,26 +1,25 @@
 package dev.rekindle.objectstore.s3;
 
 /**
- * How an object is cut, all parts but the last alike (R2 wants them so).
+ * The part size of an upload. All parts but the last have the same size, as R2 requires.
  *
- * @param bytes of a part
- * @param inFlight parts on their way at once; with the one that is being filled they are what an upload needs of memory
+ * @param inFlight the number of concurrent parts; an upload needs memory for these and one more
  */
 record PartSize(int bytes, int inFlight) {
     private static final long MIB = 1 << 20;
     private static final long SMALLEST = 8 * MIB;
 
-    /** S3's largest part is 5 GiB; beyond this one an array could not hold it. */
+    /** S3 allows parts of 5 GiB, but a part must fit in an array. */
     private static final long LARGEST = 1024 * MIB;
 
-    /** S3 takes 10,000 parts; a tenth is kept for objects that grow longer than was announced. */
+    /** S3 allows 10,000 parts; a tenth is reserved for objects that are larger than expected. */
     private static final long AIM = 9_000;
 
     private static final long MEMORY = 64 * MIB;
     private static final int MOST = 4;
     private static final int FEWEST = 2;
 
-    /** 8 MiB in four parts at once up to 70 GB; 1 TiB goes in parts of 117 MiB, two at once. */
+    /** Chooses four concurrent parts of 8 MiB for up to 70 GB, and two of 117 MiB for 1 TiB. */
     static PartSize of(long expectedBytes) {
         long even = Math.ceilDiv(Math.max(expectedBytes, 0), AIM);
         long rounded = Math.multiplyExact(Math.ceilDiv(even, MIB), MIB);

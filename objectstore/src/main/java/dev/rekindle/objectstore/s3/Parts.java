@@ -19,10 +19,7 @@ import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
 
-/**
- * A multipart upload: parts in flight behind the writer, a few at a time. The first failure of any of them is kept and ends the
- * upload; no later success can cover it.
- */
+/** A multipart upload that sends a few parts at a time in the background. The first failed part fails the upload. */
 final class Parts {
     private static final int MOST_PARTS = 10_000;
     private static final int NOT_FOUND = 404;
@@ -66,7 +63,7 @@ final class Parts {
                 }));
     }
 
-    /** The way in which the upload was begun. Stores expect its other requests in the same way. */
+    /** Returns the request settings that started the upload. Stores expect the same for its other requests. */
     S3Requests requests() {
         return requests;
     }
@@ -75,18 +72,18 @@ final class Parts {
         return uploadId;
     }
 
-    /** The parts in their order; all that were sent once {@link #awaitAll} has returned. */
+    /** Returns the uploaded parts in order. The list is complete after {@link #awaitAll}. */
     List<CompletedPart> done() {
         return List.copyOf(done.values());
     }
 
-    /** Sends a part, waiting while too many are under way; the buffer is given away. Returns an empty one. */
+    /** Sends a part, blocking while too many are in flight. Takes ownership of the buffer and returns an empty one. */
     PartBuffer send(PartBuffer bytes) throws ObjectStoreException {
         if (sent == MOST_PARTS) {
             throw new ObjectStoreException(
                     Kind.UNSUPPORTED,
-                    calls.where(attempt.key()) + " is much longer than was announced: S3 takes " + MOST_PARTS
-                            + " parts, of " + size.bytes() + " bytes here; announce its size");
+                    calls.where(attempt.key()) + " is much larger than expected: S3 allows " + MOST_PARTS
+                            + " parts, of " + size.bytes() + " bytes here; specify a larger expected size");
         }
         acquire(1);
         int number = ++sent;
@@ -103,17 +100,17 @@ final class Parts {
         acquire(size.inFlight());
         inFlight.release(size.inFlight());
         if (done.size() != sent) {
-            throw new IllegalStateException(done.size() + " of " + sent + " parts are there");
+            throw new IllegalStateException(done.size() + " of " + sent + " parts were uploaded");
         }
     }
 
-    /** Ends what is under way and removes all parts from the store. Waits even when interrupted. */
+    /** Cancels running transfers and deletes all parts. Waits even when interrupted. */
     void abort() throws ObjectStoreException {
         letPartsArrive();
         running.forEach(Thread::interrupt);
         boolean ended = running.stream().map(Parts::awaitEnd).reduce(true, Boolean::logicalAnd);
         try {
-            // A part that was on its way may be stored after the first abort, so it is asked until nothing is left.
+            // A part in flight may be stored after the first abort, so repeat until none is left.
             for (int i = 0; i < ABORTS; i++) {
                 calls.sendAnyway(client -> client.abortMultipartUpload(
                         request -> request.bucket(requests.options().bucket())
@@ -133,7 +130,10 @@ final class Parts {
         }
     }
 
-    /** A store may finish a part after the abort, and then keeps an upload that nobody can end. An interrupted thread does not wait. */
+    /**
+     * Waits for parts in flight, unless interrupted. A part that finishes after the abort can leave an upload that
+     * cannot be deleted.
+     */
     private void letPartsArrive() {
         try {
             if (inFlight.tryAcquire(size.inFlight(), ARRIVAL_SECONDS, TimeUnit.SECONDS)) {
@@ -151,7 +151,7 @@ final class Parts {
                         + "; its parts are kept, and charged for, until a prune or a lifecycle rule of the bucket removes them");
     }
 
-    /** Some stores answer for an aborted upload with an empty list, and not with an error. */
+    /** Some stores return an empty list instead of an error for an aborted upload. */
     private boolean isGone() {
         try {
             return calls.sendAnyway(client -> client.listParts(
@@ -162,7 +162,7 @@ final class Parts {
                     .parts()
                     .isEmpty();
         } catch (AwsServiceException e) {
-            // Whoever may not list parts, or whose store cannot, has to believe the abort.
+            // Assume that the abort worked if parts cannot be listed.
             return true;
         }
     }

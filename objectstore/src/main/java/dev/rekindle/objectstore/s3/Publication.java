@@ -9,9 +9,9 @@ import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.SdkException;
 
 /**
- * Finds out what a request to publish has come to. The answer alone proves nothing: a success may be an error in disguise, an
- * error may follow a success of the try before, and most of the answers that are lost belong to requests that were carried out.
- * So the object is looked at every time, and told apart by the attempt id in it.
+ * Publishes an object and verifies the outcome. The response alone is unreliable: a 200 may contain an error, a retry
+ * may fail after a success, and a lost response usually hides a success. So a HEAD always follows and compares the
+ * attempt ID.
  */
 final class Publication {
     private static final int PRECONDITION_FAILED = 412;
@@ -19,7 +19,7 @@ final class Publication {
     private static final int NOT_IMPLEMENTED = 501;
     private static final int INSUFFICIENT_STORAGE = 507;
 
-    /** How often an object that does not fit is looked at. */
+    /** The number of HEAD requests before a mismatch counts. */
     private static final int LOOKS = 3;
 
     private final S3Calls calls;
@@ -38,7 +38,7 @@ final class Publication {
         this.checksum = Checksum.crc32c(crc32c);
     }
 
-    /** The request that makes the object visible. */
+    /** Sends the request that makes the object visible. */
     StoredObject publish(S3Calls.Request<?> request) throws ObjectStoreException {
         try {
             Object _ = calls.send(request);
@@ -55,9 +55,9 @@ final class Publication {
         try {
             seen = look.at(attempt.key());
         } catch (ObjectStoreException e) {
-            throw unknown("the store confirmed it and then could not be asked", e);
+            throw unknown("the store confirmed the upload, but the following check failed", e);
         }
-        return ours(seen.orElseThrow(() -> unknown("the store confirmed it and does not have it")));
+        return ours(seen.orElseThrow(() -> unknown("the store confirmed the upload, but the object is missing")));
     }
 
     private StoredObject afterFailure(SdkException failure) throws ObjectStoreException {
@@ -67,7 +67,7 @@ final class Publication {
             seen = look.at(attempt.key());
         } catch (ObjectStoreException e) {
             explained.addSuppressed(e);
-            throw refused(failure) ? explained : unknown("the store failed and cannot be asked", explained);
+            throw refused(failure) ? explained : unknown("both the request and the following check failed", explained);
         }
         if (seen.isPresent()) {
             return ours(seen.get());
@@ -75,10 +75,12 @@ final class Publication {
         if (failure instanceof AwsServiceException service && service.statusCode() == PRECONDITION_FAILED) {
             throw taken(where());
         }
-        throw refused(failure) ? explained : unknown("the store failed, and does not have it now", explained);
+        throw refused(failure)
+                ? explained
+                : unknown("the request failed, and the object does not exist yet", explained);
     }
 
-    /** Whether the store took the request in and said no, so that it will not be carried out later. */
+    /** Returns whether the store definitely rejected the request, so that it cannot take effect later. */
     private static boolean refused(SdkException failure) {
         if (!(failure instanceof AwsServiceException service)) {
             return false;
@@ -93,24 +95,24 @@ final class Publication {
     private StoredObject ours(Seen first) throws ObjectStoreException {
         Seen seen = surely(first);
         if (!isOurs(seen.attempt())) {
-            // An empty object has no first byte, and is none of ours.
+            // An empty object has no first byte to read and counts as foreign.
             throw seen.object().size() > 0 && isOurs(certainAttempt())
-                    ? unknown("it is there, and the store's answers about it are cut off")
+                    ? unknown("the object exists, but the store's responses are truncated")
                     : taken(where());
         }
         StoredObject object = seen.object();
         if (object.size() != size) {
-            throw withdraw(seen, Kind.UNAVAILABLE, "it has " + object.size() + " bytes, written were " + size);
+            throw withdraw(seen, Kind.UNAVAILABLE, "it has " + object.size() + " bytes, expected " + size);
         }
         Optional<Checksum> told = object.checksum().filter(sum -> sum.algorithm() == Checksum.Algorithm.CRC32C);
         if (told.isPresent() && !told.get().equals(checksum)) {
-            throw withdraw(seen, Kind.UNAVAILABLE, "it has the checksum " + told.get() + ", written was " + checksum);
+            throw withdraw(seen, Kind.UNAVAILABLE, "it has the checksum " + told.get() + ", expected " + checksum);
         }
         if (told.isEmpty() && requests.options().writing().checksums() == S3Writing.Checksums.STRICT) {
             throw withdraw(
                     seen,
                     Kind.UNSUPPORTED,
-                    "the store keeps no checksum of it, so damage would not be noticed; choose compatible checksums and"
+                    "the store keeps no checksum of it, so corruption would go undetected; choose compatible checksums and"
                             + " read back");
         }
         if (told.isEmpty()) {
@@ -120,14 +122,12 @@ final class Publication {
                 object.key(), object.version(), size, Optional.of(checksum), attempt.metadata(), object.lastModified());
     }
 
-    /**
-     * A header block that was cut off reads like a whole one that says less (a HEAD has no body whose length would tell), so what does not fit is
-     * looked at again before it counts.
-     */
+    /** Repeats the HEAD on a mismatch, because truncated headers look like a complete response with fewer fields. */
     private Seen surely(Seen first) throws ObjectStoreException {
         Seen seen = first;
         for (int i = 1; i < LOOKS && !fits(seen); i++) {
-            seen = asked(() -> look.at(attempt.key())).orElseThrow(() -> unknown("it was there and then was not"));
+            seen = asked(() -> look.at(attempt.key()))
+                    .orElseThrow(() -> unknown("the object existed and then disappeared"));
         }
         return seen;
     }
@@ -144,7 +144,7 @@ final class Publication {
         return id.equals(Optional.of(attempt.id()));
     }
 
-    /** Whose object it is, from an answer that cannot be taken for another when it is cut off. */
+    /** Reads the attempt ID with a request that detects truncation. */
     private Optional<String> certainAttempt() throws ObjectStoreException {
         return asked(() -> look.attempt(attempt.key()));
     }
@@ -153,7 +153,7 @@ final class Publication {
         try {
             return question.ask();
         } catch (ObjectStoreException e) {
-            throw unknown("something is there, and the store cannot be asked whose it is", e);
+            throw unknown("an object exists, but its upload ID cannot be read", e);
         }
     }
 
@@ -161,19 +161,18 @@ final class Publication {
         T ask() throws ObjectStoreException;
     }
 
-    /** For a key that turns out to be somebody else's. */
     static ObjectStoreException taken(String where) {
         return new ObjectStoreException(
-                Kind.ALREADY_EXISTS, where + " exists and is never replaced; choose another name");
+                Kind.ALREADY_EXISTS, where + " already exists and is never replaced; choose another name");
     }
 
-    /** Takes away exactly the version that is ours and is not what was written. */
+    /** Deletes this attempt's version, which does not match the written data. */
     private ObjectStoreException withdraw(Seen seen, Kind kind, String reason) {
         try {
             new Deletion(calls, requests).of(attempt.key(), seen);
-            return new ObjectStoreException(kind, where() + " was taken away again: " + reason);
+            return new ObjectStoreException(kind, where() + " was deleted after the upload: " + reason);
         } catch (ObjectStoreException e) {
-            return unknown(reason + ", and it could not be taken away", e);
+            return unknown(reason + ", and it could not be deleted", e);
         }
     }
 
@@ -187,7 +186,8 @@ final class Publication {
     }
 
     private String unknownText(String reason) {
-        return "it is not known whether " + where() + " was published: " + reason + "; look at it before trying again";
+        return "it is not known whether " + where() + " was published: " + reason
+                + "; check the object before trying again";
     }
 
     private String where() {

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 
-/** What a store says when it refuses, in words that a person can act on. */
+/** Translates S3 error responses into actionable messages. */
 final class Refusals {
     private static final Pattern EXPECTED_REGION = Pattern.compile("expecting '([a-z0-9-]+)'");
     private static final int SAID_CHARS = 300;
@@ -31,14 +31,14 @@ final class Refusals {
             case "InvalidBucketName" ->
                 new Verdict(
                         Kind.UNSUPPORTED,
-                        options.bucket() + " cannot be the name of a bucket" + id(service)
-                                + "; a bucket has 3 to 63 lower-case letters, digits, '-' and '.' in its name");
+                        options.bucket() + " is not a valid bucket name" + id(service)
+                                + "; use 3 to 63 lower-case letters, digits, '-' and '.'");
             case "NoSuchKey", "NoSuchVersion" -> new Verdict(Kind.NOT_FOUND, "no such object" + id(service));
             case "NoSuchUpload" ->
                 new Verdict(
                         Kind.UNAVAILABLE,
-                        "the store no longer knows this upload" + id(service)
-                                + "; another writer of the key, a lifecycle rule or a sweep may have ended it, start again");
+                        "the upload no longer exists" + id(service)
+                                + "; another writer of the key, a lifecycle rule or a prune may have aborted it, try again");
             case "InvalidAccessKeyId", "InvalidClientTokenId" ->
                 new Verdict(
                         Kind.DENIED,
@@ -46,7 +46,7 @@ final class Refusals {
             case "SignatureDoesNotMatch" ->
                 new Verdict(
                         Kind.DENIED,
-                        "the secret key does not belong to the access key, or a proxy changed the request" + id(service)
+                        "the secret key does not match the access key, or a proxy changed the request" + id(service)
                                 + "; check the keys");
             case "ExpiredToken", "ExpiredTokenException", "InvalidToken", "TokenRefreshRequired" ->
                 new Verdict(
@@ -63,7 +63,8 @@ final class Refusals {
                     "XMinioAdminBucketQuotaExceeded",
                     "StorageFull",
                     "EntityTooLarge" ->
-                new Verdict(Kind.NO_SPACE, "no space or quota is left" + said(service) + "; free space or raise it");
+                new Verdict(
+                        Kind.NO_SPACE, "no space or quota is left" + said(service) + "; free space or raise the quota");
             default -> byStatus(service, code);
         };
     }
@@ -80,18 +81,17 @@ final class Refusals {
                         Kind.DENIED,
                         "access denied" + said(service)
                                 + "; grant s3:PutObject, s3:GetObject, s3:DeleteObject, s3:AbortMultipartUpload on "
-                                + options.bucket() + "/* and s3:ListBucket on the bucket (without it S3 refuses to say"
-                                + " that a key is free)" + customerKeys());
+                                + options.bucket() + "/* and s3:ListBucket on the bucket (without it S3 does not report"
+                                + " that a key is missing)" + customerKeys());
             case 404 ->
                 new Verdict(
                         Kind.NOT_FOUND,
-                        "not found" + said(service)
-                                + "; check that the endpoint is that of an S3 store, and the bucket");
+                        "not found" + said(service) + "; check the bucket, and that the endpoint is an S3 store");
             case 409 ->
-                new Verdict(Kind.UNAVAILABLE, "another writer is at the same key" + said(service) + "; try again");
-            case 412 -> new Verdict(Kind.CHANGED, "another object stands there" + said(service));
-            case 416 -> new Verdict(Kind.INVALID_RANGE, "the range begins behind the end of the object" + id(service));
-            case 501 -> new Verdict(Kind.UNSUPPORTED, "the store cannot do this" + said(service) + compatible());
+                new Verdict(Kind.UNAVAILABLE, "another client is writing the same key" + said(service) + "; try again");
+            case 412 -> new Verdict(Kind.CHANGED, "the object has another version" + said(service));
+            case 416 -> new Verdict(Kind.INVALID_RANGE, "the range starts past the end of the object" + id(service));
+            case 501 -> new Verdict(Kind.UNSUPPORTED, "the store does not support this" + said(service) + compatible());
             case 507 ->
                 new Verdict(Kind.NO_SPACE, "no space is left" + said(service) + "; free space or raise the quota");
             default ->
@@ -101,10 +101,10 @@ final class Refusals {
         };
     }
 
-    /** AWS refuses them with the words of a missing right. */
+    /** Adds a hint, because AWS reports blocked SSE-C as a missing permission. */
     private String customerKeys() {
         return options.writing().encryption() instanceof Encryption.CustomerKey
-                ? ", and allow SSE-C, which new buckets block: take it out of the bucket's BlockedEncryptionTypes"
+                ? ", and allow SSE-C, which new buckets block: remove it from the bucket's BlockedEncryptionTypes"
                 : "";
     }
 
@@ -132,19 +132,21 @@ final class Refusals {
                 + " the store's";
     }
 
-    /** Stores without S3's additional checksums, or without conditional writes, say 400 or 501 in many words. */
+    /**
+     * Adds a hint: stores without additional checksums or conditional writes return 400 or 501 with varying messages.
+     */
     private String compatible() {
         return options.connection().endpoint().isPresent()
                         && (options.writing().checksums() == S3Writing.Checksums.STRICT
                                 || options.writing().createOnly() == S3Writing.CreateOnly.NATIVE)
-                ? "; it may not know S3's additional checksums or conditional writes: run a probe, and choose compatible"
+                ? "; it may not support S3's additional checksums or conditional writes: run a probe, and choose compatible"
                         + " checksums or the head guard"
                 : "";
     }
 
     /**
-     * What the store itself says, which often names the missing right; withheld where it quotes a request. Without semicolons, behind which our
-     * own advice begins.
+     * Returns the store's message, which often names the missing permission, unless it quotes a request. Replaces
+     * semicolons, because one separates the cause from the advice.
      */
     private String said(AwsServiceException service) {
         String message = message(service);

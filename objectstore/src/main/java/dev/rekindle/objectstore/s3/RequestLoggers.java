@@ -5,19 +5,19 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * The loggers below an {@link S3Store} that write requests as they are signed and sent: session tokens, signatures and customers'
- * keys. A store turns them off in {@code java.util.logging}; a program that logs otherwise turns them off by their names, whatever
- * level its user asks for. What the SDK logs besides has no secret in it.
+ * The SDK loggers that print session tokens, signatures and SSE-C keys. An {@link S3Store} disables them in {@code
+ * java.util.logging}. A program with another logging backend must disable them at every log level. Other SDK loggers
+ * print no secrets.
  */
 public final class RequestLoggers {
-    /** By name; those below them go with them. */
+    /** The logger names; child loggers are included. */
     public static final List<String> NAMES = List.of(
             "org.apache.hc.client5.http.headers",
             "org.apache.hc.client5.http.wire",
             "software.amazon.awssdk.auth",
             "software.amazon.awssdk.http.auth");
 
-    /** Held here, because a logger that nobody holds forgets its level. */
+    /** An unreferenced logger would lose its level. */
     private static final List<Logger> LOGGERS =
             NAMES.stream().map(Logger::getLogger).toList();
 

@@ -15,9 +15,9 @@ import software.amazon.awssdk.retries.api.RefreshRetryTokenRequest;
 import software.amazon.awssdk.retries.api.RefreshRetryTokenResponse;
 import software.amazon.awssdk.retries.api.RetryStrategy;
 
-/** Makes a strategy wait at least as long as the store's {@code Retry-After} says, which the SDK does not look at. */
+/** Makes a retry strategy honour {@code Retry-After}, which the SDK ignores. */
 final class RetryAfter implements RetryStrategy {
-    /** More than this is not waited for at once: the store is asked again. */
+    /** Caps a single delay. */
     private static final Duration MOST = Duration.ofMinutes(1);
 
     private final RetryStrategy strategy;
@@ -48,7 +48,7 @@ final class RetryAfter implements RetryStrategy {
                 .filter(Duration::isPositive);
     }
 
-    /** Seconds or a date, RFC 9110 §10.2.3. */
+    /** Parses seconds or a date (RFC 9110 §10.2.3). */
     private Optional<Duration> parse(String value) {
         try {
             return Optional.of(

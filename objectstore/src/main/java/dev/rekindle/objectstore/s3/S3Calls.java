@@ -13,15 +13,12 @@ import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.s3.S3Client;
 
-/**
- * Sends requests. Each runs on a virtual thread of its own, because a thread that waits on a socket hears an interrupt only if it
- * is a virtual one.
- */
+/** Sends each request on its own virtual thread, because only virtual threads can be interrupted in socket I/O. */
 final class S3Calls {
-    /** How often bytes that were damaged on the way are sent. */
+    /** The maximum attempts if data is corrupted in transit. */
     private static final int DAMAGED = 3;
 
-    /** How often a request is sent whose answer breaks off. */
+    /** The maximum attempts if the response is truncated. */
     private static final int BROKEN = 3;
 
     private final S3Client client;
@@ -39,17 +36,17 @@ final class S3Calls {
         this.location = location;
     }
 
-    /** One request with what the SDK needs for it. */
+    /** One SDK call. */
     interface Request<T> {
         T send(S3Client client);
     }
 
-    /** Sends and explains a failure: {@code cannot <action> <key>: ...}. */
+    /** Sends a request and translates a failure to {@code cannot <action> <key>: ...}. */
     <T> T ask(String action, ObjectKey key, Request<T> request) throws ObjectStoreException {
         return ask(action, where(key), request);
     }
 
-    /** The same for the store as a whole. */
+    /** Sends a request that is not about a single key. */
     <T> T ask(String action, String where, Request<T> request) throws ObjectStoreException {
         try {
             return send(request);
@@ -59,7 +56,7 @@ final class S3Calls {
     }
 
     /**
-     * Sends and lets the SDK's own exception out, for callers that look at it.
+     * Sends a request without translating SDK exceptions.
      *
      * @throws ObjectStoreException {@code INTERRUPTED} only; the request may or may not have arrived
      */
@@ -74,7 +71,7 @@ final class S3Calls {
         }
     }
 
-    /** Sends even from a thread that was interrupted, and waits: for cleaning up. The SDK's deadlines bound it. */
+    /** Sends a cleanup request and ignores interrupts. The SDK's timeouts still apply. */
     <T> T sendAnyway(Request<T> request) {
         FutureTask<T> task = start(request);
         boolean interrupted = false;
@@ -113,15 +110,15 @@ final class S3Calls {
                     throw e;
                 }
             } catch (UncheckedIOException e) {
-                // The SDK neither tries again nor explains when a body ends before its announced length.
+                // The SDK neither retries nor wraps the error for a truncated body.
                 if (++broken == BROKEN) {
-                    throw SdkClientException.create("the store's answer broke off", e.getCause());
+                    throw SdkClientException.create("the store's response was truncated", e.getCause());
                 }
             }
         }
     }
 
-    /** For people: {@code s3://bucket/prefix/key}. */
+    /** Returns {@code s3://bucket/prefix/key}, for messages. */
     String where(ObjectKey key) {
         return location + key;
     }

@@ -27,7 +27,7 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3Configuration;
 import software.amazon.awssdk.services.s3.presigner.S3Presigner;
 
-/** Builds the SDK's clients so that they do what {@link S3Options} say and nothing by themselves. */
+/** Builds SDK clients from {@link S3Options}, without implicit SDK defaults. */
 final class S3Clients {
     private static final int CONNECTIONS = 64;
     private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
@@ -36,7 +36,7 @@ final class S3Clients {
 
     private S3Clients() {}
 
-    /** The caller closes it; the HTTP client inside goes with it. */
+    /** Builds a client. Closing it also closes its HTTP client. */
     static S3Client client(S3Options options, Keys keys, NameResolution resolution, Clock clock)
             throws ObjectStoreException {
         RequestLoggers.silence();
@@ -46,11 +46,11 @@ final class S3Clients {
         var builder = S3Client.builder()
                 .region(Region.of(connection.region()))
                 .credentialsProvider(keys)
-                // The SDK closes what it built itself, and nothing else.
+                // The SDK closes only HTTP clients that it built.
                 .httpClientBuilder(http(options, resolution))
                 .forcePathStyle(connection.addressing() == Addressing.PATH)
-                // Checksums are ours (S3Requests): the SDK's own come as trailers in aws-chunked, which not every store
-                // reads.
+                // S3Requests sets checksums. The SDK would send aws-chunked trailers, which some stores do not
+                // support.
                 .serviceConfiguration(
                         S3Configuration.builder().chunkedEncodingEnabled(false).build())
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
@@ -63,7 +63,7 @@ final class S3Clients {
         return builder.build();
     }
 
-    /** Signs URLs; connects to nothing. */
+    /** Builds a URL signer, which opens no connections. */
     static S3Presigner presigner(S3Options options, Keys keys) {
         S3Connection connection = options.connection();
         var builder = S3Presigner.builder()
@@ -84,7 +84,7 @@ final class S3Clients {
                 .treatAsThrottling(Transience::isThrottling)
                 .backoffStrategy(BackoffStrategy.exponentialDelay(FIRST_PAUSE, LONGEST_PAUSE))
                 .throttlingBackoffStrategy(BackoffStrategy.exponentialDelay(FIRST_PAUSE_OF_THROTTLED, LONGEST_PAUSE))
-                // Bounded by parts in flight and by deadlines; a breaker would fail a backup that only had to wait.
+                // Concurrency and timeouts already limit retries. A breaker would fail a backup that only had to wait.
                 .circuitBreakerEnabled(false)
                 .build();
         return new RetryAfter(standard, clock);
@@ -109,7 +109,7 @@ final class S3Clients {
         return builder;
     }
 
-    /** Never from the environment: a proxy that nobody configured here would hide from the rules for addresses. */
+    /** Ignores proxies from the environment, which would bypass the address policy. */
     private static ProxyConfiguration proxy(S3Connection connection) {
         var builder =
                 ProxyConfiguration.builder().useSystemPropertyValues(false).useEnvironmentVariableValues(false);
@@ -140,7 +140,7 @@ final class S3Clients {
         } catch (ObjectStoreException e) {
             throw e;
         } catch (IOException | GeneralSecurityException e) {
-            throw new IllegalStateException("every Java has a key store and trusts what is in it", e);
+            throw new IllegalStateException("cannot create a trust store", e);
         }
     }
 }

@@ -10,15 +10,13 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * How the store is reached.
+ * Connection settings of an {@link S3Store}.
  *
- * @param region that requests are signed for, e.g. {@code eu-west-1}; many stores other than Amazon's take any
- * @param endpoint {@code https://host[:port]} of another store than Amazon's; empty for Amazon's own of that region
- * @param addressing how the bucket is named in a request
- * @param authority PEM file of the certificates that the store's must lead to; empty for those of the JDK
- * @param proxy {@code http://[user:password@]host:port}; empty to connect directly, whatever the environment says. With a proxy
- *     it is the proxy that resolves the store's name, and the rules for addresses hold for the proxy.
- * @param rules what an endpoint may be
+ * @param region the signing region, e.g. {@code eu-west-1}; many S3-compatible stores accept any
+ * @param endpoint {@code https://host[:port]} of an S3-compatible store; empty for Amazon S3
+ * @param authority a PEM file of trusted CAs; empty for the JDK's
+ * @param proxy {@code http://[user:password@]host:port}; empty to connect directly, regardless of the environment. The
+ *     proxy resolves names, so the address policy then applies only to the proxy.
  */
 public record S3Connection(
         String region,
@@ -28,17 +26,17 @@ public record S3Connection(
         Optional<URI> proxy,
         EndpointRules rules) {
 
-    /** What some resolvers take for an address: one to four decimal, octal or hexadecimal numbers. */
+    /** Hosts that some resolvers read as an address: decimal, octal or hexadecimal numbers. */
     private static final Pattern NUMBERS = Pattern.compile("(?i)(0x[0-9a-f]*|[0-9]+)(\\.(0x[0-9a-f]*|[0-9]+))*\\.?");
 
-    /** What all of them take for the same: four decimal numbers without leading zeros. */
+    /** The unambiguous form: four decimal numbers without leading zeros. */
     private static final Pattern ADDRESS = Pattern.compile("(0|[1-9][0-9]{0,2})(\\.(0|[1-9][0-9]{0,2})){3}");
 
-    /** How the bucket is named. */
+    /** The bucket addressing style. */
     public enum Addressing {
         /** As a part of the host name: {@code https://bucket.host/key}. */
         VIRTUAL_HOST,
-        /** As the first segment of the path: {@code https://host/bucket/key}; what most stores other than Amazon's want. */
+        /** As the first path segment: {@code https://host/bucket/key}. Most S3-compatible stores need this. */
         PATH
     }
 
@@ -48,26 +46,26 @@ public record S3Connection(
         ALLOWED
     }
 
-    /** Whether an endpoint of one's own may see requests signed with the machine's credentials (IMDS, container, web identity). */
+    /** Whether machine credentials (IMDS, container, web identity) may sign requests to a custom endpoint. */
     public enum MachineCredentials {
-        /** Never: the endpoint could be anybody's. */
+        /** Never, because the endpoint is untrusted. */
         WITHHELD,
-        /** Yes, if it is reached by TLS. */
+        /** Only over TLS. */
         SENT
     }
 
     /**
-     * What an endpoint may be.
+     * Restrictions on endpoints.
      *
-     * @param addresses that may be connected to, checked after every resolution
+     * @param addresses the allowed addresses, checked after every name resolution
      */
     public record EndpointRules(AddressPolicy addresses, PlainHttp plain, MachineCredentials machine) {
 
-        /** For a person's own machine: any but metadata addresses, plain HTTP too; the machine's credentials are withheld. */
+        /** For a user's own machine: allows private addresses and plain HTTP, but no machine credentials. */
         public static final EndpointRules PERSONAL =
                 new EndpointRules(AddressPolicy.PERSONAL, PlainHttp.ALLOWED, MachineCredentials.WITHHELD);
 
-        /** For a service that acts for others: public addresses by TLS; the machine's credentials are withheld. */
+        /** For a multi-tenant service: allows only public addresses over TLS, and no machine credentials. */
         public static final EndpointRules SERVICE =
                 new EndpointRules(AddressPolicy.PUBLIC_ONLY, PlainHttp.REFUSED, MachineCredentials.WITHHELD);
     }
@@ -77,20 +75,20 @@ public record S3Connection(
         endpoint.ifPresent(url -> check(url, rules));
         proxy.ifPresent(url -> {
             if (!"http".equals(url.getScheme()) || url.getHost() == null || url.getPort() < 1) {
-                throw new IllegalArgumentException("a proxy is given as http://host:port");
+                throw new IllegalArgumentException("a proxy must be http://host:port");
             }
         });
     }
 
-    /** This region, if it can be one; else fails with {@link IllegalArgumentException}. */
+    /** Returns the region, or throws {@link IllegalArgumentException} if its syntax is invalid. */
     public static String requireRegion(String region) {
         if (!region.matches("[A-Za-z0-9-]{1,63}")) {
-            throw new IllegalArgumentException("a region has letters, digits and '-', such as eu-west-1");
+            throw new IllegalArgumentException("a region must consist of letters, digits and '-', such as eu-west-1");
         }
         return region;
     }
 
-    /** The same with an endpoint that the SDK can connect to. */
+    /** Returns a copy with an endpoint that the SDK can connect to. */
     S3Connection reachable(NameResolution names) throws ObjectStoreException {
         return endpoint.isEmpty()
                 ? this
@@ -103,7 +101,7 @@ public record S3Connection(
                         rules);
     }
 
-    /** Amazon's own endpoint of a region. */
+    /** Returns the settings for Amazon S3 in a region. */
     public static S3Connection aws(String region) {
         return new S3Connection(
                 region,
@@ -114,7 +112,7 @@ public record S3Connection(
                 EndpointRules.PERSONAL);
     }
 
-    /** Another store than Amazon's, by path. */
+    /** Returns the settings for an S3-compatible store, with path-style addressing. */
     public static S3Connection endpoint(URI endpoint, String region) {
         return new S3Connection(
                 region,
@@ -141,7 +139,7 @@ public record S3Connection(
         return new S3Connection(region, endpoint, addressing, authority, proxy, other);
     }
 
-    /** Never the proxy's user and password. */
+    /** Omits the proxy's user and password. */
     @Override
     public String toString() {
         return "S3Connection[" + region + ", " + endpoint.map(URI::toString).orElse("Amazon S3") + ", " + addressing
@@ -149,11 +147,11 @@ public record S3Connection(
                         .orElse("") + "]";
     }
 
-    /** Anything but a plain origin is refused: a path, query or user in it could only mislead. */
+    /** Accepts only a plain origin, because a path, query or user would be misleading. */
     private static void check(URI url, EndpointRules rules) {
         boolean tls = "https".equals(url.getScheme());
         if (!tls && !"http".equals(url.getScheme())) {
-            throw new IllegalArgumentException("an endpoint is given as https://host or https://host:port");
+            throw new IllegalArgumentException("an endpoint must be https://host or https://host:port");
         }
         String path = url.getRawPath() == null ? "" : url.getRawPath();
         String host = EndpointUrl.host(url).orElse("");
@@ -163,18 +161,18 @@ public record S3Connection(
                 || url.getRawFragment() != null
                 || !(path.isEmpty() || path.equals("/"))) {
             throw new IllegalArgumentException(
-                    "an endpoint is a host and perhaps a port, without user, path or query: https://host:port");
+                    "an endpoint must be a host with an optional port, without user, path or query: https://host:port");
         }
         if (NUMBERS.matcher(host).matches() && !ADDRESS.matcher(host).matches()) {
-            throw new IllegalArgumentException("endpoint " + url
-                    + " could be read as several addresses; write it as https://192.0.2.1 or as a name");
+            throw new IllegalArgumentException(
+                    "endpoint " + url + " is an ambiguous address; write it as https://192.0.2.1 or as a name");
         }
         if (tls && EndpointUrl.isUnderscored(url)) {
             throw new IllegalArgumentException("endpoint " + url
-                    + " has a name with '_', which no certificate is checked for; use its address or another name");
+                    + " has a name with '_', which TLS cannot verify; use its address or another name");
         }
         if (!tls && rules.plain() == PlainHttp.REFUSED) {
-            throw new IllegalArgumentException("endpoint " + url + " is not reached by TLS; use https://");
+            throw new IllegalArgumentException("endpoint " + url + " does not use TLS; use https://");
         }
     }
 }

@@ -3,12 +3,12 @@ package dev.rekindle.objectstore.s3;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Where the keys come from that requests are signed with. */
+/** The source of an {@link S3Store}'s credentials. */
 public sealed interface S3Credentials {
 
     /**
-     * What the process finds around it: environment variables, system properties, the default profile and, unless the store has
-     * an endpoint of its own (see {@link S3Connection.MachineCredentials}), what the machine has: web identity, container, IMDS.
+     * The default chain: environment variables, system properties, the default profile, then web identity, container
+     * and IMDS. For a custom endpoint, {@link S3Connection.MachineCredentials} controls the last three.
      */
     record Ambient() implements S3Credentials {}
 
@@ -19,15 +19,15 @@ public sealed interface S3Credentials {
     record Profile(String name) implements S3Credentials {}
 
     /**
-     * A role that is assumed by a token in a file (IRSA); the token is read again whenever credentials are about to end.
+     * A role that is assumed with a token file (IRSA). The file is reread before the credentials expire.
      *
      * @param sessionName shows in the store's audit log
      */
     record WebIdentity(String roleArn, Path tokenFile, String sessionName) implements S3Credentials {}
 
     /**
-     * One file for each key, such as a mounted Kubernetes secret. They are read for every request, so that keys that are rotated
-     * in the middle of an upload are used from the next part on.
+     * One file per key, as in a mounted Secret. The files are read for every request, so rotation works during an
+     * upload.
      */
     record Files(Path accessKeyId, Path secretAccessKey, Optional<Path> sessionToken) implements S3Credentials {}
 }

@@ -15,8 +15,8 @@ import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.http.SdkHttpResponse;
 
 /**
- * Turns what S3 and its SDK say into what a person can act on. An exception of the SDK is never passed on as a cause, only
- * what caused it: it carries the texts of the store, of all attempts, which may quote the request, signature and all.
+ * Translates SDK exceptions into actionable messages. Never keeps an SDK exception as the cause, because it contains
+ * the store's messages, which may quote a signed request.
  */
 final class S3Errors {
     private final S3Options options;
@@ -43,13 +43,13 @@ final class S3Errors {
                 : new ObjectStoreException(verdict.kind, intent + verdict.text, cause);
     }
 
-    /** The error's code, or the empty text where the store sent none, as with every HEAD. */
+    /** Returns the error code, or an empty string if there is none, as for HEAD. */
     static String code(AwsServiceException service) {
         AwsErrorDetails details = service.awsErrorDetails();
         return details == null || details.errorCode() == null ? "" : details.errorCode();
     }
 
-    /** Whether the store says that it is the credentials, and not a right, that is missing. */
+    /** Returns whether the credentials are invalid, as opposed to lacking a permission. */
     static boolean isAboutCredentials(AwsServiceException service) {
         return switch (code(service)) {
             case "ExpiredToken",
@@ -63,7 +63,7 @@ final class S3Errors {
         };
     }
 
-    /** Whether the bytes that arrived were not those that were sent; sending them again may help. */
+    /** Returns whether data was corrupted in transit, so that a retry may help. */
     static boolean isDamage(AwsServiceException service) {
         return switch (code(service)) {
             case "BadDigest", "XAmzContentSHA256Mismatch", "XAmzContentChecksumMismatch" -> true;
@@ -71,7 +71,7 @@ final class S3Errors {
         };
     }
 
-    /** The time by the store's clock, in whole seconds, as a response shows it. */
+    /** Returns the store's time from the Date header, in whole seconds. */
     static Optional<Instant> time(SdkHttpResponse response) {
         try {
             return response.firstMatchingHeader("Date")
@@ -82,12 +82,11 @@ final class S3Errors {
         }
     }
 
-    /** By how much that is ahead of our clock. */
+    /** Returns how far the store's clock is ahead of the local one. */
     static Optional<Duration> skew(SdkHttpResponse response, InstantSource clock) {
         return time(response).map(theirs -> Duration.between(clock.instant(), theirs));
     }
 
-    /** The bucket itself is not there. */
     ObjectStoreException missingBucket() {
         return new ObjectStoreException(Kind.NOT_FOUND, noBucket(options));
     }
@@ -97,7 +96,7 @@ final class S3Errors {
                 + "; create it, or correct its name or the endpoint";
     }
 
-    /** For people: {@code  at https://host}. */
+    /** Returns " at https://host", for messages. */
     static String at(S3Options options) {
         return options.connection()
                 .endpoint()
@@ -105,6 +104,6 @@ final class S3Errors {
                 .orElse(" at Amazon S3 in " + options.connection().region());
     }
 
-    /** What happened, and the words for it. */
+    /** The kind and message of a failure. */
     record Verdict(Kind kind, String text) {}
 }

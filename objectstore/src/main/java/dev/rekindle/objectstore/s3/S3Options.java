@@ -3,11 +3,10 @@ package dev.rekindle.objectstore.s3;
 import dev.rekindle.objectstore.ObjectPrefix;
 
 /**
- * Everything that an {@link S3Store} is made of. Its text shows no secret.
+ * Options of an {@link S3Store}. {@code toString} shows no secrets.
  *
- * @param bucket its name
- * @param prefix below which all keys of the store lie; keys are relative to it
- * @param pageSize objects in a page of a listing, 1 to 1000
+ * @param prefix keys are relative to it
+ * @param pageSize objects per listing page, 1 to 1000
  */
 public record S3Options(
         String bucket,
@@ -21,17 +20,17 @@ public record S3Options(
     private static final int MAX_PAGE = 1000;
 
     public S3Options {
-        // The widest rule of any store; an access point's ARN has ':' and '/'.
+        // The most permissive rule of any store; an access point's ARN contains ':' and '/'.
         if (!bucket.matches("[A-Za-z0-9][A-Za-z0-9._:/-]{1,253}")) {
             throw new IllegalArgumentException(
-                    "a bucket has 3 to 63 lower-case letters, digits, '.' and '-', and begins with a letter or digit");
+                    "a bucket name must have 3 to 63 lower-case letters, digits, '.' and '-', and start with a letter or digit");
         }
         if (pageSize < 1 || pageSize > MAX_PAGE) {
-            throw new IllegalArgumentException("a page has 1 to " + MAX_PAGE + " objects");
+            throw new IllegalArgumentException("a page must have 1 to " + MAX_PAGE + " objects");
         }
     }
 
-    /** A whole bucket, with the credentials that the process finds around it and defaults for everything else. */
+    /** Returns default options for a whole bucket, with the default credential chain. */
     public static S3Options of(String bucket, S3Connection connection) {
         return new S3Options(
                 bucket,

@@ -23,7 +23,7 @@ import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 
-/** Tries a bucket with objects of its own, which it removes, and asks what the API tells. */
+/** Probes a bucket with temporary objects and checks its settings. */
 final class S3Probe {
     private static final byte[] CANARY = new byte[4096];
     private static final Duration NOTABLE_SKEW = Duration.ofMinutes(1);
@@ -57,7 +57,7 @@ final class S3Probe {
         return new StoreProbe(store.location(), findings, skew);
     }
 
-    /** A refusal to list is a finding; a store that is not there, or does not know us, leaves nothing to be found. */
+    /** Lists the prefix. AccessDenied becomes a finding; an unreachable store or invalid credentials end the probe. */
     private Optional<Duration> firstContact(ObjectPrefix prefix) throws ObjectStoreException {
         try {
             ListObjectsV2Response page = calls.send(client -> client.listObjectsV2(
@@ -88,7 +88,7 @@ final class S3Probe {
         try (var upload = new S3Upload(calls, unlocked, look, attempt, PartSize.of(CANARY.length))) {
             upload.write(ByteBuffer.wrap(CANARY));
             StoredObject stored = upload.complete();
-            found(Check.PUT, Verdict.GOOD, "an object was written and looked at");
+            found(Check.PUT, Verdict.GOOD, "an object was written and checked");
             return Optional.of(stored);
         } catch (ObjectStoreException e) {
             found(Check.PUT, Verdict.BAD, String.valueOf(e.getMessage()));
@@ -101,7 +101,7 @@ final class S3Probe {
         try {
             attempt(
                     Check.HEAD,
-                    "size, version and metadata are told",
+                    "size, version and metadata are reported",
                     () -> store.head(stored.key()).orElseThrow());
             attempt(Check.READ, "a range can be read", () -> read(stored));
             findings.add(pinned(stored));
@@ -123,16 +123,16 @@ final class S3Probe {
         var other = new S3Version(Optional.empty(), "0123456789abcdef0123456789abcdef");
         try (ReadableByteChannel channel = store.read(stored.key(), other.toVersion(), ByteRange.ALL)) {
             return new Finding(
-                    Check.PINNED_READ, Verdict.BAD, "a read that names another version is served (" + channel + ")");
+                    Check.PINNED_READ, Verdict.BAD, "a read of another version is not rejected (" + channel + ")");
         } catch (IOException e) {
             boolean refused = e instanceof ObjectStoreException explained && explained.kind() == Kind.CHANGED;
             return refused
-                    ? new Finding(Check.PINNED_READ, Verdict.GOOD, "a read that names another version is refused")
+                    ? new Finding(Check.PINNED_READ, Verdict.GOOD, "a read of another version is rejected")
                     : new Finding(Check.PINNED_READ, Verdict.BAD, String.valueOf(e.getMessage()));
         }
     }
 
-    /** Takes away the canary and whatever a store without conditions let stand in its place. */
+    /** Deletes the probe object, and the extra versions if the store ignored conditional writes. */
     private Finding removal(StoredObject stored) {
         try {
             store.delete(
@@ -144,7 +144,7 @@ final class S3Probe {
                         stored.key(),
                         look.at(stored.key()).orElseThrow().object().version());
             }
-            return new Finding(Check.DELETE, Verdict.GOOD, "exactly this object was deleted");
+            return new Finding(Check.DELETE, Verdict.GOOD, "the probe object was deleted by version");
         } catch (ObjectStoreException e) {
             return new Finding(
                     Check.DELETE,
@@ -153,7 +153,7 @@ final class S3Probe {
         }
     }
 
-    /** A bucket whose own rule locks every object locks the canary, too. */
+    /** A bucket's default retention also locks the probe object. */
     private boolean isLocked(ObjectKey key) {
         try {
             return look.at(key).flatMap(Seen::lockedUntil).isPresent();
@@ -169,8 +169,9 @@ final class S3Probe {
                 notable ? Verdict.WARNING : Verdict.GOOD,
                 notable
                         ? "the store's clock is " + skew.abs().toSeconds() + " s "
-                                + (skew.isNegative() ? "behind" : "ahead of") + " ours; set it (NTP)"
-                        : "the store's clock agrees with ours");
+                                + (skew.isNegative() ? "behind" : "ahead of")
+                                + " the local clock; synchronize them (NTP)"
+                        : "the store's clock matches the local clock");
     }
 
     /** One call that is to succeed. */

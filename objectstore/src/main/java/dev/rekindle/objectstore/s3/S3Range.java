@@ -17,13 +17,13 @@ import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 
 /**
- * Reads a part of one version. When the connection breaks it goes on at the exact byte, pinned as before; it never ends early and
- * never splices two objects.
+ * Reads a range of one version. After a lost connection it resumes at the same byte of the same version, so it never
+ * ends early or mixes two objects.
  */
 final class S3Range implements ReadableByteChannel {
     private static final int CHUNK = 64 << 10;
 
-    /** How many answers that do not fit are taken for the truth. */
+    /** The number of mismatching responses after which the read fails. */
     private static final int MISFITS = 3;
 
     private static final Duration PAUSE = Duration.ofMillis(100);
@@ -49,7 +49,7 @@ final class S3Range implements ReadableByteChannel {
         this.end = range.length() > Long.MAX_VALUE - range.offset() ? Long.MAX_VALUE : range.offset() + range.length();
     }
 
-    /** Sends the first request, so that what is wrong is said here. */
+    /** Sends the first request at once, to report errors early. */
     static S3Range open(
             S3Calls calls, S3Requests requests, Look look, ObjectKey key, S3Version version, ByteRange range)
             throws ObjectStoreException {
@@ -101,7 +101,7 @@ final class S3Range implements ReadableByteChannel {
         drop();
     }
 
-    /** Returns how many bytes came, 0 after a break that was mended. */
+    /** Returns the number of bytes read, or 0 after a reconnect. */
     private int tryRead(int wanted) throws ObjectStoreException {
         ResponseInputStream<GetObjectResponse> source = body;
         try {
@@ -115,7 +115,7 @@ final class S3Range implements ReadableByteChannel {
         } catch (IOException e) {
             mend(e);
         } catch (SdkException e) {
-            mend(new IOException("the SDK gave up the stream (" + e.getClass().getSimpleName() + ")"));
+            mend(new IOException("the SDK aborted the stream (" + e.getClass().getSimpleName() + ")"));
         }
         return 0;
     }
@@ -126,7 +126,7 @@ final class S3Range implements ReadableByteChannel {
         if (breaks > requests.options().deadlines().attempts()) {
             throw new ObjectStoreException(
                     Kind.UNAVAILABLE,
-                    "cannot read " + calls.where(key) + ": the connection broke " + breaks + " times at byte "
+                    "cannot read " + calls.where(key) + ": the connection was lost " + breaks + " times at byte "
                             + position + " of " + total + "; check the network and try again",
                     cause);
         }
@@ -144,8 +144,8 @@ final class S3Range implements ReadableByteChannel {
     }
 
     /**
-     * Asks for what is still missing. An answer that does not fit is asked for again before it is believed: one that was cut off among its headers
-     * reads like a whole one with other headers.
+     * Requests the remaining bytes. Retries on a mismatch, because truncated headers look like a different, complete
+     * response.
      */
     private void connect() throws ObjectStoreException {
         for (int misfits = 1; ; misfits++) {
@@ -187,14 +187,14 @@ final class S3Range implements ReadableByteChannel {
         }
         long length = answer.contentLength() == null ? -1 : answer.contentLength();
         ContentRange got = ContentRange.parse(answer.contentRange()).orElse(new ContentRange(0, length, length));
-        // A store may ignore a range and send everything; that serves only where everything was wanted.
+        // A store may ignore the range and send everything, which is valid only if everything was requested.
         if (got.first() != position || got.end() - got.first() != length || got.end() != Math.min(end, got.total())) {
             throw new ObjectStoreException(
                     Kind.UNSUPPORTED,
-                    "cannot read " + calls.where(key) + ": asked for bytes " + position + " to "
+                    "cannot read " + calls.where(key) + ": requested bytes " + position + " to "
                             + (end == Long.MAX_VALUE ? "the end" : end) + ", got " + got.first() + " to " + got.end()
                             + " of "
-                            + got.total() + "; the store does not keep to ranges");
+                            + got.total() + "; the store does not honour range requests");
         }
         if (total >= 0 && got.total() != total) {
             throw changed("it has " + got.total() + " bytes now, it had " + total);
@@ -203,7 +203,7 @@ final class S3Range implements ReadableByteChannel {
         end = got.end();
     }
 
-    /** S3 refuses a range that begins at the end as it does one behind it; the first is an empty read. */
+    /** Handles a rejected read. S3 rejects a range that starts exactly at the end, which is a valid empty read here. */
     private void endsWhereItBegins(Look look, AwsServiceException refusal) throws ObjectStoreException {
         // SeaweedFS 4.18 checks If-Match before it checks that there is an object.
         if (refusal.statusCode() == 412 && look.at(key).isEmpty()) {
@@ -221,9 +221,9 @@ final class S3Range implements ReadableByteChannel {
 
     private ObjectStoreException refused(AwsServiceException e) {
         if (e.statusCode() == 412) {
-            return changed("another object stands there");
+            return changed("found another version");
         }
-        // An id of another object, or of none: MinIO and AWS call it an invalid argument.
+        // MinIO and AWS report an unknown version ID as an invalid argument.
         if (version.versionId().isPresent() && e.statusCode() == 400) {
             ObjectStoreException explained = calls.errors().explain("read", calls.where(key), e);
             return explained.kind() == Kind.UNSUPPORTED
@@ -237,7 +237,7 @@ final class S3Range implements ReadableByteChannel {
         return new ObjectStoreException(
                 Kind.CHANGED,
                 calls.where(key) + " changed: expected version " + version.toVersion() + ", " + found
-                        + "; something else wrote this object");
+                        + "; another client wrote this object");
     }
 
     private void drop() {

@@ -23,7 +23,7 @@ import software.amazon.awssdk.services.s3.model.ObjectLockMode;
 import software.amazon.awssdk.services.s3.model.PutObjectRequest;
 import software.amazon.awssdk.services.s3.model.UploadPartRequest;
 
-/** Writes the requests: pure functions of the options and of what is asked. */
+/** Builds SDK requests from the options, without side effects. */
 final class S3Requests {
     private static final String EVERY_VERSION = "*";
 
@@ -43,7 +43,7 @@ final class S3Requests {
         return options.writing().checksums() != Checksums.COMPATIBLE;
     }
 
-    /** The same without S3's additional checksums, unless the options insist on them. */
+    /** Returns a copy without S3's additional checksums, unless the options require them. */
     S3Requests withoutChecksums() {
         S3Writing writing = options.writing();
         return writing.checksums() == Checksums.AUTO
@@ -51,7 +51,7 @@ final class S3Requests {
                 : this;
     }
 
-    /** The same without {@code If-None-Match}, unless the options insist on it. */
+    /** Returns a copy without {@code If-None-Match}, unless the options require it. */
     S3Requests withoutCondition() {
         S3Writing writing = options.writing();
         return writing.createOnly() == CreateOnly.AUTO
@@ -59,7 +59,7 @@ final class S3Requests {
                 : this;
     }
 
-    /** The key in the bucket. */
+    /** Returns the full key in the bucket. */
     String key(ObjectKey key) {
         return options.prefix().key(key.value()).value();
     }
@@ -76,7 +76,7 @@ final class S3Requests {
         return request.build();
     }
 
-    /** Pinned by the version id, or by the etag in a bucket without ids. */
+    /** Pins the read by version ID, or by ETag in an unversioned bucket. */
     GetObjectRequest.Builder get(ObjectKey key, S3Version version) {
         var request = GetObjectRequest.builder().bucket(options.bucket()).key(key(key));
         version.versionId().ifPresentOrElse(request::versionId, () -> request.ifMatch(version.quotedEtag()));
@@ -86,7 +86,7 @@ final class S3Requests {
         return request;
     }
 
-    /** The first byte of the newest version. */
+    /** Requests the first byte of the latest version. */
     GetObjectRequest first(ObjectKey key) {
         return GetObjectRequest.builder()
                 .bucket(options.bucket())
@@ -190,7 +190,7 @@ final class S3Requests {
         return request.build();
     }
 
-    /** Of exactly one version: by its id, or by its etag in a bucket without ids. */
+    /** Pins the delete by version ID, or by ETag in an unversioned bucket. */
     DeleteObjectRequest delete(ObjectKey key, S3Version version) {
         var request = DeleteObjectRequest.builder().bucket(options.bucket()).key(key(key));
         version.versionId().ifPresentOrElse(request::versionId, () -> request.ifMatch(version.quotedEtag()));
@@ -203,7 +203,7 @@ final class S3Requests {
         return metadata;
     }
 
-    /** A transfer has a deadline of its own; half of it for one try, so that a stalled one leaves time for another. */
+    /** Gives each attempt half of the transfer's timeout, so that a stalled one leaves time for a retry. */
     private static Consumer<AwsRequestOverrideConfiguration.Builder> within(Duration deadline) {
         return overrides -> overrides.apiCallTimeout(deadline).apiCallAttemptTimeout(deadline.dividedBy(2));
     }

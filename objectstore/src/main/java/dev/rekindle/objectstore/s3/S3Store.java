@@ -25,13 +25,13 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.presigner.S3Presigner;
 
 /**
- * A bucket of S3, or of a store that speaks its protocol.
+ * A bucket in Amazon S3 or an S3-compatible store.
  *
- * <p>A version is the object's etag, with the version id before it where the bucket keeps versions. A listing does not tell ids, so
- * its versions are etags only; they pin a read and a deletion all the same, but are not equal to those of {@link #head}.
+ * <p>A version is the ETag, preceded by the version ID in a versioned bucket. Listings return only ETags. These still
+ * pin reads and deletes, but do not equal the versions from {@link #head}.
  *
- * <p>What an upload needs of memory is bounded by the parts in flight, 64 MiB for objects of up to 100 GB. Transfers run on virtual
- * threads that end with their upload.
+ * <p>An upload buffers only the parts in flight: 64 MiB for objects of up to 100 GB. Transfers run on virtual threads
+ * that end with the upload.
  */
 public final class S3Store implements ObjectStore {
     private final S3Options options;
@@ -61,7 +61,7 @@ public final class S3Store implements ObjectStore {
     }
 
     /**
-     * Prepares a store; connects to nothing yet.
+     * Opens a store without connecting.
      *
      * @throws ObjectStoreException if the file of the certificate authority cannot be used
      * @throws IllegalArgumentException if the options contradict each other
@@ -70,7 +70,7 @@ public final class S3Store implements ObjectStore {
         return open(options, NameResolution.SYSTEM, Clock.systemUTC());
     }
 
-    /** The same with another name service and another clock (retention, ages, skew). */
+    /** Opens a store with a custom resolver and clock. */
     static S3Store open(S3Options options, NameResolution resolution, Clock clock) throws ObjectStoreException {
         S3Options usable = options.withConnection(options.connection().reachable(resolution));
         Keys keys = CredentialSources.keys(usable);
@@ -98,7 +98,7 @@ public final class S3Store implements ObjectStore {
         return look.at(key).map(Seen::object);
     }
 
-    /** {@inheritDoc} A listing of S3 names an object by its entity tag only, also where versions are kept. */
+    /** {@inheritDoc} An S3 listing returns only the ETag, even in a versioned bucket. */
     @Override
     public boolean stands(StoredObject seen) throws ObjectStoreException {
         S3Version meant = S3Version.parse(seen.version());
@@ -127,7 +127,7 @@ public final class S3Store implements ObjectStore {
         new Deletion(calls, requests).of(key, look.require(key, version));
     }
 
-    /** {@inheritDoc} It ends with the session of temporary credentials, and after seven days at the latest. */
+    /** {@inheritDoc} It expires with temporary credentials, and after seven days at the latest. */
     @Override
     public ReadTicket ticket(ObjectKey key, ObjectVersion version, Duration life) throws ObjectStoreException {
         Seen seen = look.require(key, version);
@@ -156,13 +156,12 @@ public final class S3Store implements ObjectStore {
         keys.close();
     }
 
-    /** Where this store is, without secrets. */
     @Override
     public String toString() {
         return "S3Store[" + location() + "]";
     }
 
-    /** S3 counts the attempt id, too. */
+    /** Checks the metadata size, including the attempt ID. */
     private static void requireRoom(Metadata metadata) throws ObjectStoreException {
         int bytes = Attempt.BYTES;
         for (var each : metadata.values().entrySet()) {
@@ -171,8 +170,8 @@ public final class S3Store implements ObjectStore {
         if (bytes > Metadata.MAX_BYTES) {
             throw new ObjectStoreException(
                     Kind.UNSUPPORTED,
-                    "the metadata has " + (bytes - Attempt.BYTES) + " bytes, S3 has room for "
-                            + (Metadata.MAX_BYTES - Attempt.BYTES) + " beside the id of the upload");
+                    "the metadata has " + (bytes - Attempt.BYTES) + " bytes, but S3 allows "
+                            + (Metadata.MAX_BYTES - Attempt.BYTES) + " in addition to the upload ID");
         }
     }
 }

@@ -11,9 +11,9 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.services.s3.S3Client;
 
-/** Up to one part is kept back and put as a whole; the first byte behind it begins a multipart upload. */
+/** Uploads with a single PUT if the object fits in one part, and with a multipart upload otherwise. */
 final class S3Upload implements Upload {
-    /** The life of an upload; only {@code OPEN} and {@code FAILED} leave something to abort. */
+    /** Only {@code OPEN} and {@code FAILED} uploads need an abort. */
     private enum State {
         OPEN,
         FAILED,

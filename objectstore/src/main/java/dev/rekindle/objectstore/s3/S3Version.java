@@ -5,12 +5,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an {@link ObjectVersion} of this store says: {@code etag}, or {@code versionId@etag} in a bucket that keeps versions. A
- * listing knows the etag only, which is enough to pin a read and to find the version that is to be deleted.
+ * A parsed {@link ObjectVersion}: {@code etag}, or {@code versionId@etag} in a versioned bucket. A listing returns only
+ * the ETag, which is enough to pin a read or delete.
  */
 record S3Version(Optional<String> versionId, String etag) {
 
-    /** As the SDK gives it; an object without an etag is none that could be pinned. */
+    /** Converts the SDK's values. The ETag is required to pin the object. */
     static S3Version of(@Nullable String versionId, @Nullable String etag) {
         return new S3Version(
                 Optional.ofNullable(versionId).filter(id -> !id.isEmpty()), unquoted(BrokenAnswer.requireEtag(etag)));
@@ -29,12 +29,12 @@ record S3Version(Optional<String> versionId, String etag) {
         return new ObjectVersion(versionId.map(id -> id + "@").orElse("") + etag);
     }
 
-    /** Whether an object with this version is the one that is meant; an etag alone means any version that has it. */
+    /** Returns whether this is the requested version. An ETag alone matches any version ID. */
     boolean isMeantBy(S3Version meant) {
         return etag.equals(meant.etag) && (meant.versionId.isEmpty() || meant.versionId.equals(versionId));
     }
 
-    /** As HTTP wants it in {@code If-Match}. */
+    /** Formats the ETag for {@code If-Match}. */
     String quotedEtag() {
         return "\"" + etag + "\"";
     }

@@ -4,10 +4,10 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * How objects are written.
+ * Options for writing objects.
  *
- * @param storageClass e.g. {@code STANDARD_IA}; empty for the bucket's
- * @param retention how long every object is locked; empty for the bucket's own rule
+ * @param storageClass e.g. {@code STANDARD_IA}; empty for the bucket's default
+ * @param retention the object lock for each object; empty for the bucket's default
  */
 public record S3Writing(
         Encryption encryption,
@@ -16,34 +16,33 @@ public record S3Writing(
         Checksums checksums,
         CreateOnly createOnly) {
 
-    /** As the bucket encrypts and stores by itself, with the strictest checks that the store accepts. */
+    /** The bucket's defaults, with the strictest checks that the store accepts. */
     public static final S3Writing DEFAULTS = new S3Writing(
             new Encryption.BucketDefault(), Optional.empty(), Optional.empty(), Checksums.AUTO, CreateOnly.AUTO);
 
-    /** Who finds damage on the way and at rest. */
+    /** How corruption is detected in transit and at rest. */
     public enum Checksums {
         /** {@link #STRICT} first, and {@link #COMPATIBLE} if the store refuses or ignores that. */
         AUTO,
-        /** The store: every part and the whole object carry a CRC32C that it checks, keeps and tells. */
+        /** The store verifies, stores and reports a CRC32C of each part and of the whole object. */
         STRICT,
         /**
-         * The caller, by reading back: for stores without S3's additional checksums. Parts carry a {@code Content-MD5}, which
-         * every store has always understood.
+         * The caller reads the object back. For stores without S3's additional checksums: parts carry {@code
+         * Content-MD5}, which all stores support.
          */
         COMPATIBLE
     }
 
-    /** Who keeps an object from being replaced. */
+    /** How overwrites are prevented. */
     public enum CreateOnly {
-        /** Both of the others. The condition is left out only if the store answers that it is not implemented. */
+        /** Uses both methods. Omits the condition only if the store reports that it is not implemented. */
         AUTO,
-        /** The store, in one step: {@code If-None-Match: *} on every request that publishes. */
+        /** The store checks {@code If-None-Match: *} atomically. */
         NATIVE,
         /**
-         * This process, for stores that ignore that header ({@link S3Store#probe} tells): it looks before it begins, right
-         * before it publishes, and afterwards whose object stands there. Two writers of one key that publish within the same
-         * moment can then both succeed, the later replacing the earlier; names with a time and a random part make that
-         * unlikely, and a versioned bucket keeps both.
+         * The client sends HEAD before the upload, before publishing and afterwards. For stores that ignore the
+         * condition (see {@link S3Store#probe}). Two simultaneous writers of one key can both succeed, and the later
+         * one wins. Names with a timestamp and a random part make that unlikely, and a versioned bucket keeps both.
          */
         HEAD_GUARD
     }
@@ -51,7 +50,7 @@ public record S3Writing(
     /** Object lock, counted from the start of an upload. */
     public record Retention(Mode mode, Duration life) {
 
-        /** Who can lift it. */
+        /** Who can remove the lock. */
         public enum Mode {
             /** Users with a special permission. */
             GOVERNANCE,
@@ -61,7 +60,7 @@ public record S3Writing(
 
         public Retention {
             if (!life.isPositive()) {
-                throw new IllegalArgumentException("a retention lasts for a while");
+                throw new IllegalArgumentException("a retention period must be positive");
             }
         }
     }
@@ -78,7 +77,7 @@ public record S3Writing(
         return new S3Writing(encryption, storageClass, Optional.of(other), checksums, createOnly);
     }
 
-    /** For an object that is to be deleted again at once. */
+    /** Returns a copy for temporary objects. */
     S3Writing withoutRetention() {
         return new S3Writing(encryption, storageClass, Optional.empty(), checksums, createOnly);
     }

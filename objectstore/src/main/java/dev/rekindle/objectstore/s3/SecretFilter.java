@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** Makes foreign text fit to be shown: short, printable, and without anything that signs or encrypts. */
+/** Truncates untrusted text, removes control characters and withholds it if it contains secrets. */
 final class SecretFilter {
     private static final List<String> TELLTALE = List.of(
             "signature=",
@@ -34,7 +34,10 @@ final class SecretFilter {
         });
     }
 
-    /** An error's code, which may well be {@code AuthorizationHeaderMalformed}; withheld if it is more than a word. */
+    /**
+     * Filters an error code. A single word such as {@code AuthorizationHeaderMalformed} passes unless it contains a
+     * secret.
+     */
     String code(String text) {
         boolean word = text.matches("[A-Za-z0-9]{1,64}") && secrets().noneMatch(text::contains);
         return word ? text : clean(text, LONGEST_CODE);

@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
 
 /**
- * What a HEAD showed.
+ * The result of a HEAD request.
  *
- * @param attempt the id of the upload that made it; empty if something else did
- * @param lockedUntil when a retention ends
+ * @param attempt the ID of the upload attempt; empty if another tool created the object
+ * @param lockedUntil the end of the retention period
  */
 record Seen(StoredObject object, S3Version version, Optional<String> attempt, Optional<Instant> lockedUntil) {
 
@@ -38,7 +38,7 @@ record Seen(StoredObject object, S3Version version, Optional<String> attempt, Op
                 Optional.ofNullable(head.objectLockRetainUntilDate()));
     }
 
-    /** What others wrote may break the rules of {@link Metadata}; what does is left out. */
+    /** Skips entries of other tools that {@link Metadata} rejects. */
     private static Metadata metadata(@Nullable String contentType, Map<String, String> all) {
         var kept = new TreeMap<String, String>();
         Metadata metadata = new Metadata(accepted(contentType), kept);

@@ -4,7 +4,7 @@ import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.services.s3.model.ServerSideEncryption;
 
-/** An {@link Encryption} as the SDK takes it: null where nothing is asked for. */
+/** The SDK parameters for an {@link Encryption}; null if unset. */
 record ServerSide(
         @Nullable ServerSideEncryption algorithm,
         @Nullable String kmsKeyId,
@@ -36,7 +36,7 @@ record ServerSide(
         };
     }
 
-    /** Never the key. */
+    /** Omits the key. */
     @Override
     public String toString() {
         return "ServerSide[" + algorithm + "]";

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.services.s3.model.ChecksumType;
 import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
 
-/** Checksums in S3's spelling: Base64 of the big-endian value. */
+/** Checksums in S3's format: Base64 of the big-endian value. */
 final class StoreSums {
     private static final int CRC32C_BYTES = 4;
     private static final int CRC64_BYTES = 8;
@@ -30,11 +30,11 @@ final class StoreSums {
             md5.update(bytes, 0, length);
             return Base64.getEncoder().encodeToString(md5.digest());
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("a JDK without MD5, which every Java platform has", e);
+            throw new IllegalStateException("MD5 is not available", e);
         }
     }
 
-    /** The checksum of the whole object, where the store keeps one; that of its parts together is of no use. */
+    /** Returns the whole-object checksum, if any. Ignores composite checksums. */
     static Optional<Checksum> of(HeadObjectResponse head) {
         if (head.checksumType() == ChecksumType.COMPOSITE) {
             return Optional.empty();
@@ -43,7 +43,7 @@ final class StoreSums {
                 .or(() -> read(Checksum.Algorithm.CRC64NVME, head.checksumCRC64NVME(), CRC64_BYTES));
     }
 
-    /** A store that does not tell the type marks the sum of sums by {@code -parts}, which is not Base64 of the right length. */
+    /** Some stores mark a composite checksum only with a {@code -parts} suffix, which fails to decode here. */
     private static Optional<Checksum> read(Checksum.Algorithm algorithm, @Nullable String base64, int bytes) {
         if (base64 == null) {
             return Optional.empty();

@@ -14,7 +14,7 @@ import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.s3.model.ListMultipartUploadsResponse;
 import software.amazon.awssdk.services.s3.model.MultipartUpload;
 
-/** Ends multipart uploads that nobody will end any more. */
+/** Aborts stale multipart uploads. */
 final class Sweep {
     private static final int NOT_FOUND = 404;
 
@@ -43,8 +43,8 @@ final class Sweep {
     }
 
     /**
-     * Compares times of the store's clock only, so that a wrong clock here ends no upload that is alive; in whole seconds, as the
-     * store tells its time.
+     * Finds stale uploads by the store's clock, in whole seconds, so that a wrong local clock cannot abort an active
+     * one.
      */
     private List<MultipartUpload> old(String asked, String below, Duration age) throws ObjectStoreException {
         var old = new ArrayList<MultipartUpload>();
@@ -96,9 +96,9 @@ final class Sweep {
             if (e.statusCode() == NOT_FOUND) {
                 return false;
             }
-            throw calls.errors().explain("end an upload of", "s3://" + options.bucket() + "/" + upload.key(), e);
+            throw calls.errors().explain("abort an upload of", "s3://" + options.bucket() + "/" + upload.key(), e);
         } catch (SdkException e) {
-            throw calls.errors().explain("end an upload of", "s3://" + options.bucket() + "/" + upload.key(), e);
+            throw calls.errors().explain("abort an upload of", "s3://" + options.bucket() + "/" + upload.key(), e);
         }
     }
 }

@@ -15,14 +15,17 @@ import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
 import software.amazon.awssdk.services.s3.presigner.S3Presigner;
 import software.amazon.awssdk.services.s3.presigner.model.PresignedGetObjectRequest;
 
-/** Signs URLs. A version that has no id is pinned by a signed {@code If-Match}, which the holder cannot leave out. */
+/** Presigns URLs. A version without an ID is pinned by a signed {@code If-Match}, which the holder cannot omit. */
 final class Ticketing {
-    /** SigV4 signs for no longer. */
+    /** The limit of SigV4. */
     private static final Duration LONGEST = Duration.ofDays(7);
 
     private static final Duration SHORTEST = Duration.ofSeconds(1);
 
-    /** What is counted on of a session whose end is not known, such as one from a file. AWS replaces sessions at least so long before they end. */
+    /**
+     * The assumed lifetime of a session with unknown expiry, such as one from a file. AWS refreshes sessions at least
+     * this long before they expire.
+     */
     private static final Duration UNKNOWN_SESSION = Duration.ofMinutes(5);
 
     private final S3Presigner presigner;
@@ -60,8 +63,8 @@ final class Ticketing {
         try {
             return signed.url().toURI();
         } catch (URISyntaxException e) {
-            // Without the URL: it is a secret.
-            throw new IllegalStateException("a signed URL that is no URI");
+            // Omit the cause: the URL is a secret.
+            throw new IllegalStateException("the signed URL is not a valid URI");
         }
     }
 

@@ -12,11 +12,9 @@ import software.amazon.awssdk.core.exception.RetryableException;
 import software.amazon.awssdk.core.exception.SdkServiceException;
 import software.amazon.awssdk.core.retry.RetryUtils;
 
-/** Which failures may pass by themselves. What a person must mend is reported at once instead. */
+/** Decides which errors are transient. All others are reported without a retry. */
 final class Transience {
-    /**
-     * By code, because some come with a status that says otherwise, such as an error in the body of a 200.
-     */
+    /** Matched by code, because the status can mislead, as with an error in the body of a 200. */
     private static final Set<String> PASSING = Set.of(
             "InternalError",
             "ServiceUnavailable",
@@ -53,7 +51,7 @@ final class Transience {
         };
     }
 
-    /** A connection that broke, and neither a certificate that is not trusted nor an address that is not allowed. */
+    /** Returns whether the connection failed for a reason other than an untrusted certificate or a blocked address. */
     private static boolean interrupted(Throwable failure) {
         boolean broken = failure instanceof RetryableException || failure instanceof ApiCallAttemptTimeoutException;
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
@@ -65,7 +63,7 @@ final class Transience {
         return broken;
     }
 
-    /** Whether the two sides do not agree on TLS; trying again changes nothing. A handshake that was cut off is something else. */
+    /** Returns whether TLS failed permanently. An interrupted handshake does not count. */
     static boolean isDistrust(Throwable cause) {
         if (cause instanceof CertificateException || cause instanceof SSLPeerUnverifiedException) {
             return true;

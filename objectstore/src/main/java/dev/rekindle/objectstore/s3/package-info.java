@@ -1,9 +1,8 @@
 /**
- * A bucket of Amazon S3, or of what speaks its protocol, as an {@link dev.rekindle.objectstore.ObjectStore}.
+ * An {@link dev.rekindle.objectstore.ObjectStore} for Amazon S3 and compatible stores.
  *
- * <p>An object becomes visible by one request that replaces nothing ({@code If-None-Match: *}), and whatever that request's
- * answer was, a HEAD decides what is true: every upload carries a random attempt id in its metadata, so an object can be told
- * from somebody else's even where the answer was lost. Nothing is believed because of a status code alone.
+ * <p>One create-only request ({@code If-None-Match: *}) publishes an object, and a HEAD always verifies the outcome. A
+ * random attempt ID in the metadata identifies the object even if the response was lost.
  */
 @NullMarked
 package dev.rekindle.objectstore.s3;

@@ -2,13 +2,13 @@ package dev.rekindle.objectstore.text;
 
 import java.nio.charset.StandardCharsets;
 
-/** Takes off what editors, shells and other systems leave around a value: line ends, byte order marks, white space and quotes. */
+/** Strips what editors and shells leave around a value: line endings, byte order marks, white space and quotes. */
 public final class TypedText {
     private static final char BYTE_ORDER_MARK = '\uFEFF';
 
     private TypedText() {}
 
-    /** A value that neither begins nor ends with white space or quotes: a region, a URL, the path of a file. */
+    /** Strips surrounding white space and quotes from a value such as a region, URL or file path. */
     public static String value(String text) {
         int start = 0;
         int end = text.length();
@@ -22,7 +22,10 @@ public final class TypedText {
         return isQuoted(bare) ? value(bare.substring(1, bare.length() - 1)) : bare;
     }
 
-    /** A password or a path, of which spaces and quotes may be a part: only line ends behind it and a byte order mark before it go. */
+    /**
+     * Strips only a byte order mark and trailing line endings, for passwords and paths that may contain spaces or
+     * quotes.
+     */
     public static String withoutLineEnd(String text) {
         int start = !text.isEmpty() && text.charAt(0) == BYTE_ORDER_MARK ? 1 : 0;
         int end = text.length();
@@ -32,7 +35,7 @@ public final class TypedText {
         return text.substring(start, end);
     }
 
-    /** The text of a file: UTF-8, or UTF-16 where its byte order mark says so, as PowerShell writes it. */
+    /** Decodes UTF-8, or UTF-16 with a byte order mark, which PowerShell writes. */
     public static String decode(byte[] bytes) {
         boolean utf16 = bytes.length >= 2
                 && ((bytes[0] == (byte) 0xFF && bytes[1] == (byte) 0xFE)
@@ -41,7 +44,7 @@ public final class TypedText {
         return !text.isEmpty() && text.charAt(0) == BYTE_ORDER_MARK ? text.substring(1) : text;
     }
 
-    /** Format characters are the marks and the spaces of no width that come along when text is copied from a page. */
+    /** Includes format characters such as zero-width spaces, which come with text copied from web pages. */
     private static boolean isBlank(char c) {
         return Character.isWhitespace(c) || Character.isSpaceChar(c) || Character.getType(c) == Character.FORMAT;
     }

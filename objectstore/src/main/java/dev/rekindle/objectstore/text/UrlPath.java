@@ -2,14 +2,14 @@ package dev.rekindle.objectstore.text;
 
 import java.util.HexFormat;
 
-/** A path as a part of a URL that a person may paste into a shell. Letters stay as they are, also those beyond ASCII. */
+/** Escapes a URL path so that it can be pasted into a shell. Non-ASCII letters are kept. */
 public final class UrlPath {
-    /** What means something else in a URL, or in a shell. */
+    /** Characters that are special in a URL or a shell. */
     private static final String SPECIAL = "%?#\"'\\`$&;|<>()*!";
 
     private UrlPath() {}
 
-    /** The path with %20 and the like where it has to be. */
+    /** Percent-encodes special characters. */
     public static String escaped(String path) {
         var text = new StringBuilder();
         for (int i = 0; i < path.length(); i++) {

@@ -1,4 +1,4 @@
-/** Text as people type, paste or pipe it. */
+/** Normalizes text that users type, paste or pipe. */
 @NullMarked
 package dev.rekindle.objectstore.text;
 

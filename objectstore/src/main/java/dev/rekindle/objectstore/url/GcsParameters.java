@@ -13,9 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The parameters of {@code gs://}: {@code endpoint}, {@code ca}, {@code proxy}, {@code project}, {@code credentials} (a service account's JSON key
- * file; else what the SDK finds), {@code anonymous=true}, {@code kms-key}, {@code customer-key-file}, {@code storage-class}. Like the SDK it
- * follows {@code STORAGE_EMULATOR_HOST}, to which nobody's credentials are sent.
+ * The parameters of {@code gs://}: {@code endpoint}, {@code ca}, {@code proxy}, {@code project}, {@code credentials} (a
+ * service account key file; default credentials otherwise), {@code anonymous=true}, {@code kms-key}, {@code
+ * customer-key-file}, {@code storage-class}. Like the SDK, it honours {@code STORAGE_EMULATOR_HOST} and sends no
+ * default credentials there.
  */
 final class GcsParameters {
     private static final String EMULATOR = "STORAGE_EMULATOR_HOST";
@@ -31,7 +32,7 @@ final class GcsParameters {
         Optional<Path> file = parameters.path("credentials");
         boolean anonymous = parameters.flag("anonymous").orElse(false);
         if (anonymous && file.isPresent()) {
-            throw new IllegalArgumentException("give either credentials or anonymous=true");
+            throw new IllegalArgumentException("specify either credentials or anonymous=true");
         }
         GcsConnection connection = endpoint.or(() -> emulator)
                 .map(GcsConnection.GOOGLE::withEndpoint)
@@ -49,7 +50,10 @@ final class GcsParameters {
         return parameters.text("storage-class").map(options::withStorageClass).orElse(options);
     }
 
-    /** What the SDK finds. It takes the name of a file as it is, so that one with a line end behind it is read here. */
+    /**
+     * Returns the default credentials. The SDK does not trim the key file's path, so a path that needs trimming is read
+     * here.
+     */
     private static GcsCredentials ambient(Map<String, String> environment) {
         String typed = environment.getOrDefault(KEY_FILE, "");
         String file = TypedText.value(typed);
@@ -60,7 +64,7 @@ final class GcsParameters {
         Optional<String> managed = parameters.text("kms-key");
         Optional<String> customer = parameters.secretIn("customer-key-file");
         if (managed.isPresent() && customer.isPresent()) {
-            throw new IllegalArgumentException("give either kms-key or customer-key-file");
+            throw new IllegalArgumentException("specify either kms-key or customer-key-file");
         }
         return managed.<GcsEncryption>map(GcsEncryption.ManagedKey::new)
                 .or(() -> customer.map(GcsEncryption.CustomerKey::new))

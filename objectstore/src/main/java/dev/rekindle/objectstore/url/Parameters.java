@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** What stands behind the question mark of a store's URL. Remembers what was asked for, so that a misspelt parameter is not passed over. */
+/** The query parameters of a store URL. Tracks which were read, to reject misspelled ones. */
 public final class Parameters {
     private static final int MAX_KEY_BYTES = 4096;
 
@@ -39,7 +39,7 @@ public final class Parameters {
             }
             int equals = pair.indexOf('=');
             if (equals < 1) {
-                throw new IllegalArgumentException("a parameter of a store's URL is written name=value");
+                throw new IllegalArgumentException("a store URL parameter must be name=value");
             }
             String name = URLDecoder.decode(pair.substring(0, equals), StandardCharsets.UTF_8);
             String value = URLDecoder.decode(pair.substring(equals + 1), StandardCharsets.UTF_8);
@@ -61,19 +61,18 @@ public final class Parameters {
             try {
                 return new URI(value);
             } catch (URISyntaxException _) {
-                // Its message would repeat the value, and a proxy's has a password in it.
+                // The cause would quote the value, which may contain a proxy password.
                 throw wrong(name, "a URL");
             }
         });
     }
 
-    /** Where a store is, in the parameter that says so for all of them. */
     Optional<URI> endpoint() {
         return text("endpoint").map(value -> {
             try {
                 return EndpointUrl.parse(value);
             } catch (IllegalArgumentException e) {
-                throw new IllegalArgumentException("the parameter endpoint is wrong: " + e.getMessage(), e);
+                throw new IllegalArgumentException("the parameter endpoint is invalid: " + e.getMessage(), e);
             }
         });
     }
@@ -91,7 +90,7 @@ public final class Parameters {
         FALSE
     }
 
-    /** One of an enum's constants, in lower case and with {@code -} for {@code _}. */
+    /** Parses an enum constant, written in lower case with {@code -} for {@code _}. */
     <E extends Enum<E>> Optional<E> choice(String name, Class<E> type) {
         return text(name)
                 .map(value -> Arrays.stream(type.getEnumConstants())
@@ -108,7 +107,7 @@ public final class Parameters {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** A number of days, as {@code 30d}. */
+    /** Parses a number of days, such as {@code 30d}. */
     Optional<Duration> days(String name) {
         return text(name).map(value -> {
             if (!value.matches("[0-9]{1,5}d")) {
@@ -118,7 +117,7 @@ public final class Parameters {
         });
     }
 
-    /** The first line of a file that holds a secret. */
+    /** Reads a secret from the first line of a file. */
     Optional<String> secretIn(String name) {
         return path(name).map(file -> {
             try {
@@ -131,23 +130,23 @@ public final class Parameters {
                         .orElse(""));
             } catch (IOException e) {
                 throw new IllegalArgumentException(
-                        "the file that " + name + " names cannot be read ("
+                        "the file in " + name + " cannot be read ("
                                 + e.getClass().getSimpleName() + ")",
                         e);
             }
         });
     }
 
-    /** Refuses what nobody asked for. */
+    /** Rejects parameters that were never read. */
     void refuseUnread(String scheme) {
         if (!unread.isEmpty()) {
             throw new IllegalArgumentException("unknown parameter '" + unread.first() + "' for " + scheme
-                    + (known.isEmpty() ? ", which takes none" : "; known are " + String.join(", ", known)));
+                    + (known.isEmpty() ? ", which takes none" : "; valid parameters: " + String.join(", ", known)));
         }
     }
 
     private static IllegalArgumentException wrong(String name, String expected) {
-        return new IllegalArgumentException("the parameter " + name + " is to be " + expected);
+        return new IllegalArgumentException("the parameter " + name + " must be " + expected);
     }
 
     @Override
@@ -160,7 +159,7 @@ public final class Parameters {
         return values.hashCode();
     }
 
-    /** Names alone. */
+    /** Omits the values. */
     @Override
     public String toString() {
         return values.keySet().toString();

@@ -22,11 +22,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The parameters of {@code s3://}: where the store is ({@code endpoint}, {@code region}, {@code addressing}, {@code ca}, {@code proxy}), who we are
- * ({@code profile}; {@code role} with {@code token-file}; {@code access-key-file} with {@code secret-key-file} and {@code session-token-file};
- * {@code machine-credentials}), and how objects are written ({@code checksums}, {@code create-only}, {@code sse}, {@code kms-key},
- * {@code bucket-key}, {@code customer-key-file}, {@code storage-class}, {@code lock} with {@code lock-for}). What is not given comes from the
- * variables that the SDK knows.
+ * The parameters of {@code s3://}. Missing values come from the SDK's environment variables.
+ *
+ * <ul>
+ *   <li>Connection: {@code endpoint}, {@code region}, {@code addressing}, {@code ca}, {@code proxy}.
+ *   <li>Credentials: {@code profile}; {@code role} with {@code token-file}; {@code access-key-file} with {@code
+ *       secret-key-file} and {@code session-token-file}; {@code machine-credentials}.
+ *   <li>Writing: {@code checksums}, {@code create-only}, {@code sse}, {@code kms-key}, {@code bucket-key}, {@code
+ *       customer-key-file}, {@code storage-class}, {@code lock} with {@code lock-for}.
+ * </ul>
  */
 final class S3Parameters {
     private static final String USUAL_REGION = "us-east-1";
@@ -71,7 +75,6 @@ final class S3Parameters {
                 new EndpointRules(usual.addresses(), usual.plain(), machine.orElse(usual.machine())));
     }
 
-    /** The file of certificates that the SDK's variable names. */
     static Optional<Path> authority(Map<String, String> environment) {
         return new Variables(environment).first(Path::of, "AWS_CA_BUNDLE");
     }
@@ -84,14 +87,14 @@ final class S3Parameters {
         Optional<Path> secret = parameters.path("secret-key-file");
         Optional<Path> session = parameters.path("session-token-file");
         if (role.isPresent() != token.isPresent()) {
-            throw new IllegalArgumentException("role and token-file belong together");
+            throw new IllegalArgumentException("role and token-file must be set together");
         }
         if (access.isPresent() != secret.isPresent() || (session.isPresent() && access.isEmpty())) {
-            throw new IllegalArgumentException("access-key-file and secret-key-file belong together");
+            throw new IllegalArgumentException("access-key-file and secret-key-file must be set together");
         }
         long ways = Stream.of(profile, role, access).filter(Optional::isPresent).count();
         if (ways > 1) {
-            throw new IllegalArgumentException("give one of profile, role and access-key-file");
+            throw new IllegalArgumentException("specify only one of profile, role and access-key-file");
         }
         if (profile.isPresent()) {
             return new S3Credentials.Profile(profile.get());
@@ -121,7 +124,7 @@ final class S3Parameters {
         Optional<String> customerKey = parameters.secretIn("customer-key-file");
         if (customerKey.isPresent()) {
             if (sse.isPresent() || kmsKey.isPresent()) {
-                throw new IllegalArgumentException("give either customer-key-file or sse");
+                throw new IllegalArgumentException("specify either customer-key-file or sse");
             }
             return new Encryption.CustomerKey(new Secret(customerKey.get()));
         }
@@ -138,7 +141,7 @@ final class S3Parameters {
         Optional<Retention.Mode> mode = parameters.choice("lock", Retention.Mode.class);
         Optional<Duration> life = parameters.days("lock-for");
         if (mode.isPresent() != life.isPresent()) {
-            throw new IllegalArgumentException("lock and lock-for belong together: lock=governance&lock-for=30d");
+            throw new IllegalArgumentException("lock and lock-for must be set together: lock=governance&lock-for=30d");
         }
         return mode.flatMap(who -> life.map(time -> new Retention(who, time)));
     }

@@ -18,13 +18,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Where backups are, as a URL that a person wrote. No credential is part of it: those come from where the SDKs look for them, or from files that a
- * parameter names.
+ * A store URL from a user. It contains no credentials: they come from the SDK's default sources or from files given as
+ * parameters.
  *
- * @param scheme which kind of store
- * @param bucket of S3 and GCS; empty for files
- * @param path without the first {@code /} for buckets, absolute for files; empty for a whole bucket
- * @param parameters by name, decoded
+ * @param bucket empty for files
+ * @param path absolute for files, without the leading {@code /} for buckets; empty for a whole bucket
  */
 public record StoreUrl(Scheme scheme, String bucket, String path, Parameters parameters) {
 
@@ -44,18 +42,18 @@ public record StoreUrl(Scheme scheme, String bucket, String path, Parameters par
         }
     }
 
-    /** A store that is open at a directory, and the name of one object in it. */
+    /** An open store and the key of one object in it. */
     public record Opened(ObjectStore store, ObjectKey key) {}
 
     private static final String FORMS = "s3://bucket/path, gs://bucket/path or file:///path";
 
-    /** Whether a text names a store and not a plain file or a web address. */
+    /** Returns whether the text has a store scheme, as opposed to being a file path or an HTTP URL. */
     public static boolean isOne(String text) {
         String lower = text.toLowerCase(Locale.ROOT);
         return Set.of(Scheme.values()).stream().anyMatch(scheme -> lower.startsWith(scheme.prefix));
     }
 
-    /** Parses; fails with {@link IllegalArgumentException} that says what is wrong and repeats no parameter's value. */
+    /** Parses a URL. The {@link IllegalArgumentException} for an invalid one quotes no parameter values. */
     public static StoreUrl parse(String typed) {
         String text = TypedText.value(typed);
         String lower = text.toLowerCase(Locale.ROOT);
@@ -64,10 +62,10 @@ public record StoreUrl(Scheme scheme, String bucket, String path, Parameters par
                 return parse(scheme, text.substring(scheme.prefix.length()));
             }
         }
-        throw new IllegalArgumentException("this names no store; write " + FORMS);
+        throw new IllegalArgumentException("this is not a store URL; write " + FORMS);
     }
 
-    /** A directory of this machine. */
+    /** Returns the URL of a local directory. */
     public static StoreUrl of(Path directory) {
         return new StoreUrl(Scheme.FILE, "", directory(directory.toString()), Parameters.parse(""));
     }
@@ -78,13 +76,13 @@ public record StoreUrl(Scheme scheme, String bucket, String path, Parameters par
         Parameters parameters = Parameters.parse(question < 0 ? "" : rest.substring(question + 1));
         int slash = place.indexOf('/');
         String host = slash < 0 ? place : place.substring(0, slash);
-        // A secret key may have a '/' in it, and then its '@' stands in what looks like the path; no bucket has a ':'.
+        // A '/' in a secret key moves the '@' into the apparent path. No bucket name contains ':'.
         if (host.contains("@") || (host.contains(":") && place.contains("@"))) {
             throw new IllegalArgumentException(
-                    "a store's URL names no user; credentials come from the environment or from files");
+                    "a store URL must not contain a user; credentials come from the environment or from files");
         }
         if (place.contains("#")) {
-            throw new IllegalArgumentException("a '#' in a store's URL is written %23");
+            throw new IllegalArgumentException("a '#' in a store URL must be written as %23");
         }
         String path =
                 slash < 0 ? "" : URLDecoder.decode(place.substring(slash).replace("+", "%2B"), StandardCharsets.UTF_8);
@@ -97,29 +95,27 @@ public record StoreUrl(Scheme scheme, String bucket, String path, Parameters par
             }
             case FILE -> {
                 if ((!host.isEmpty() && !host.equals("localhost")) || path.isEmpty()) {
-                    throw new IllegalArgumentException(
-                            "a directory is written with three slashes: file:///var/backups/");
+                    throw new IllegalArgumentException("a file URL needs three slashes: file:///var/backups/");
                 }
                 yield new StoreUrl(scheme, "", path, parameters);
             }
         };
     }
 
-    /** Whether it says by its last {@code /}, or by having no path, that it is a directory. */
+    /** Returns whether the path is empty or ends in {@code /}. */
     public boolean isDirectory() {
         return path.isEmpty() || path.endsWith("/");
     }
 
-    /** The same with this object below it, which is then a directory. */
+    /** Returns the URL of an object in this directory. */
     public StoreUrl below(String name) {
         return new StoreUrl(scheme, bucket, directory(path) + name, parameters);
     }
 
     /**
-     * Opens the store at this place, taken as a directory: keys are relative to it. Fails with {@link IllegalArgumentException} for parameters
-     * that make no sense.
+     * Opens the store with this path as its root. Throws {@link IllegalArgumentException} for invalid parameters.
      *
-     * @param environment variables of the process, which the SDKs' own conventions refer to
+     * @param environment the process environment, for the SDKs' standard variables
      */
     public ObjectStore openDirectory(Map<String, String> environment) throws ObjectStoreException {
         String at = directory(path);
@@ -137,10 +133,10 @@ public record StoreUrl(Scheme scheme, String bucket, String path, Parameters par
         }
     }
 
-    /** Opens the directory that this object lies in. Fails with {@link IllegalArgumentException} when it is a directory itself. */
+    /** Opens the object's parent directory. Throws {@link IllegalArgumentException} if this URL is a directory. */
     public Opened openObject(Map<String, String> environment) throws ObjectStoreException {
         if (isDirectory()) {
-            throw new IllegalArgumentException(this + " is a directory; name one object in it");
+            throw new IllegalArgumentException(this + " is a directory; specify one object in it");
         }
         int slash = path.lastIndexOf('/');
         ObjectKey key = new ObjectKey(path.substring(slash + 1));
@@ -148,14 +144,14 @@ public record StoreUrl(Scheme scheme, String bucket, String path, Parameters par
         return new Opened(parent.openDirectory(environment), key);
     }
 
-    /** The certificates that the store's own must lead to, where the URL or a variable that its SDK follows names a file of them. */
+    /** Returns the CA file from the URL or from the SDK's environment variable, if any. */
     public Optional<Path> authority(Map<String, String> environment) {
         return parameters
                 .path("ca")
                 .or(() -> scheme == Scheme.S3 ? S3Parameters.authority(environment) : Optional.empty());
     }
 
-    /** Whether it asks that what is put there be locked against deletion. */
+    /** Returns whether the URL requests an object lock. */
     public boolean locks() {
         return parameters.text("lock").isPresent();
     }
@@ -164,7 +160,7 @@ public record StoreUrl(Scheme scheme, String bucket, String path, Parameters par
         return path.isEmpty() || path.endsWith("/") ? path : path + "/";
     }
 
-    /** Without its parameters, and such that {@link #parse} and a shell read the same path again. */
+    /** Omits the parameters and escapes the path for {@link #parse} and shells. */
     @Override
     public String toString() {
         return scheme.prefix + bucket + (bucket.isEmpty() || path.isEmpty() ? "" : "/") + UrlPath.escaped(path);

@@ -5,10 +5,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** The variables of a process that say where a store is. A value that makes no sense is refused under the variable's name, since nobody typed it just now. */
+/**
+ * Environment variables that configure a store. Errors name the variable, because the user may not know that it is set.
+ */
 record Variables(Map<String, String> values) {
 
-    /** The first of these that is set, as {@code reader} understands it. */
+    /** Parses the first variable that is set. */
     <T> Optional<T> first(Function<String, T> reader, String... names) {
         for (String name : names) {
             String value = TypedText.value(values.getOrDefault(name, ""));
@@ -16,14 +18,14 @@ record Variables(Map<String, String> values) {
                 try {
                     return Optional.of(reader.apply(value));
                 } catch (IllegalArgumentException e) {
-                    throw new IllegalArgumentException("the variable " + name + " is wrong: " + e.getMessage(), e);
+                    throw new IllegalArgumentException("the variable " + name + " is invalid: " + e.getMessage(), e);
                 }
             }
         }
         return Optional.empty();
     }
 
-    /** Names alone: a value may be a secret. */
+    /** Omits the values, which may be secrets. */
     @Override
     public String toString() {
         return values.keySet().toString();

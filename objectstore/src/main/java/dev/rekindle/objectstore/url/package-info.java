@@ -1,5 +1,5 @@
 /**
- * Stores as people name them:
+ * Parses store URLs:
  *
  * <pre>
  *  s3://bucket/prefix/?endpoint=https://minio.example:9000&amp;region=eu-west-1
