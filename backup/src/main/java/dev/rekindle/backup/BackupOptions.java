@@ -4,6 +4,7 @@ import dev.rekindle.backup.encoding.ObjectEncoding;
 import dev.rekindle.backup.etcd.StreamLimits;
 import dev.rekindle.backup.member.MemberDiscovery;
 import dev.rekindle.backup.spool.Spool;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -15,6 +16,7 @@ import java.util.Optional;
  *     network store or an encoded object, the hash is skipped.
  * @param spool a disk buffer for a slow store; without it, etcd waits
  */
+@RecordBuilder
 public record BackupOptions(
         StreamLimits stream,
         Comparison comparison,
@@ -23,7 +25,8 @@ public record BackupOptions(
         long rowBudgetBytes,
         ObjectEncoding encoding,
         Quorum quorum,
-        Optional<Spool> spool) {
+        Optional<Spool> spool)
+        implements BackupOptionsBuilder.With {
 
     /** Whether a quorum must confirm that the source has the latest data. */
     public enum Quorum {
@@ -61,41 +64,10 @@ public record BackupOptions(
         }
     }
 
-    /** The same with these stream limits. */
-    public BackupOptions withStream(StreamLimits limits) {
-        return new BackupOptions(limits, comparison, hashTimeout, discovery, rowBudgetBytes, encoding, quorum, spool);
-    }
-
-    /** The same with or without comparing. */
-    public BackupOptions withComparison(Comparison choice) {
-        return new BackupOptions(stream, choice, hashTimeout, discovery, rowBudgetBytes, encoding, quorum, spool);
-    }
-
-    /** The same with another way to find members. */
-    public BackupOptions withDiscovery(MemberDiscovery choice) {
-        return new BackupOptions(stream, comparison, hashTimeout, choice, rowBudgetBytes, encoding, quorum, spool);
-    }
-
-    /** The same with another encoding. */
-    public BackupOptions withEncoding(ObjectEncoding choice) {
-        return new BackupOptions(stream, comparison, hashTimeout, discovery, rowBudgetBytes, choice, quorum, spool);
-    }
-
     /** Returns a copy for a surviving member of a cluster without quorum, which skips the comparison. */
     public BackupOptions ofSurvivor() {
-        return new BackupOptions(
-                stream,
-                Comparison.SKIP,
-                hashTimeout,
-                MemberDiscovery.NAMED_ONLY,
-                rowBudgetBytes,
-                encoding,
-                Quorum.SURVIVOR,
-                spool);
-    }
-
-    /** The same with a spool. */
-    public BackupOptions withSpool(Optional<Spool> choice) {
-        return new BackupOptions(stream, comparison, hashTimeout, discovery, rowBudgetBytes, encoding, quorum, choice);
+        return withComparison(Comparison.SKIP)
+                .withDiscovery(MemberDiscovery.NAMED_ONLY)
+                .withQuorum(Quorum.SURVIVOR);
     }
 }

@@ -1,6 +1,7 @@
 package dev.rekindle.backup;
 
 import dev.rekindle.backup.BackupException.Reason;
+import dev.rekindle.backup.encoding.Sha256;
 import dev.rekindle.objectstore.ByteRange;
 import dev.rekindle.objectstore.Checksum;
 import dev.rekindle.objectstore.ObjectStore;
@@ -8,10 +9,8 @@ import dev.rekindle.objectstore.StoredObject;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ReadableByteChannel;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 
 /** Verifies a stored object by the size and checksum that the store reports. Reads it back if there is no checksum. */
@@ -54,20 +53,12 @@ final class StoredProof {
     }
 
     private String sha256(StoredObject object) throws IOException {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            readBack(object, digest::update);
-            return HexFormat.of().formatHex(digest.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
+        var digest = new Sha256();
+        readBack(object, digest::update);
+        return digest.hex();
     }
 
-    private interface Sink {
-        void accept(ByteBuffer bytes);
-    }
-
-    private void readBack(StoredObject object, Sink sink) throws IOException {
+    private void readBack(StoredObject object, Consumer<ByteBuffer> sink) throws IOException {
         ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
         try (ReadableByteChannel channel = store.read(object.key(), object.version(), ByteRange.ALL)) {
             while (channel.read(buffer) >= 0) {

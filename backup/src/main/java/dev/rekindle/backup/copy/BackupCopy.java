@@ -9,6 +9,7 @@ import dev.rekindle.backup.catalogue.ManifestReader;
 import dev.rekindle.backup.catalogue.ManifestReader.Reading;
 import dev.rekindle.backup.copy.CopyException.Reason;
 import dev.rekindle.backup.copy.CopyResult.Proof;
+import dev.rekindle.backup.encoding.Sha256;
 import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.backup.manifest.ManifestContent;
 import dev.rekindle.backup.manifest.SignatureCheck.BadSignature;
@@ -24,11 +25,7 @@ import dev.rekindle.objectstore.Upload;
 import dev.rekindle.snapshot.ScanOptions;
 import dev.rekindle.snapshot.SnapshotScanner;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.ReadableByteChannel;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongConsumer;
@@ -182,17 +179,12 @@ public final class BackupCopy {
     }
 
     private void copyBytes(ReadableByteChannel in, Upload upload, Source source) throws IOException {
-        MessageDigest digest = sha256();
-        try (var fan = new ChunkFan(List.of(
-                new Branch("copy-digest", (ByteBuffer chunk) -> digest.update(chunk)),
-                new Branch("copy-upload", upload::write)))) {
+        var digest = new Sha256();
+        try (var fan = new ChunkFan(
+                List.of(new Branch("copy-digest", digest::update), new Branch("copy-upload", upload::write)))) {
             fan.sendAll(in::read, progress);
         }
-        requireEqual(
-                source,
-                "object.sha256",
-                source.described().object().sha256(),
-                HexFormat.of().formatHex(digest.digest()));
+        requireEqual(source, "object.sha256", source.described().object().sha256(), digest.hex());
     }
 
     private static void requireName(CopyRequest request, Source source) throws CopyException {
@@ -231,13 +223,5 @@ public final class BackupCopy {
 
     private String name(ObjectKey key) {
         return from.location() + key;
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
     }
 }

@@ -9,9 +9,6 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 
 /** Helpers for public and private key files. No message quotes their content. */
 final class KeyFile {
@@ -38,13 +35,7 @@ final class KeyFile {
 
     @AccessesPartialKey
     static String id(HpkePublicKey key) {
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256")
-                    .digest(key.getPublicKeyBytes().toByteArray());
-            return HexFormat.of().formatHex(digest, 0, ID_BYTES);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is not available", e);
-        }
+        return Sha256.hexOf(key.getPublicKeyBytes().toByteArray()).substring(0, 2 * ID_BYTES);
     }
 
     static EncodingException notAKey(String name, String kind) {

@@ -30,8 +30,7 @@ public final class RecipientKey {
         if (json.contains(KeyFile.PRIVATE)) {
             throw new EncodingException(
                     Reason.BAD_KEY_FILE,
-                    name + " contains a private key, which a backup must not have; specify the matching public "
-                            + "key");
+                    name + " contains a private key, which a backup must not have; specify the matching public key");
         }
         try {
             return of(TinkJsonProtoKeysetFormat.parseKeysetWithoutSecret(json, HybridConfig2026.get()), name);

@@ -19,6 +19,13 @@ public final class Sha256 {
         }
     }
 
+    /** Returns the digest of an array in hex. */
+    public static String hexOf(byte[] bytes) {
+        var digest = new Sha256();
+        digest.update(ByteBuffer.wrap(bytes));
+        return digest.hex();
+    }
+
     /** Consumes the remaining bytes of the buffer. */
     public void update(ByteBuffer bytes) {
         size += bytes.remaining();

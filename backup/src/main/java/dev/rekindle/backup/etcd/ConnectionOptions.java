@@ -1,6 +1,7 @@
 package dev.rekindle.backup.etcd;
 
 import dev.rekindle.objectstore.net.AddressPolicy;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -14,13 +15,15 @@ import java.util.Optional;
  * @param callTimeout applies to all calls except the snapshot stream and HashKV
  * @param flowControlWindow the HTTP/2 stream window in bytes
  */
+@RecordBuilder
 public record ConnectionOptions(
         TlsFiles tls,
         Optional<Login> login,
         Duration connectTimeout,
         Duration callTimeout,
         int flowControlWindow,
-        Guard guard) {
+        Guard guard)
+        implements ConnectionOptionsBuilder.With {
 
     /**
      * No login, the JDK's CAs and a 1 MiB window. Connecting gets 5 s, so that a lost node causes little delay. A call
@@ -60,23 +63,13 @@ public record ConnectionOptions(
         }
     }
 
-    /** The same with this guard. */
-    public ConnectionOptions withGuard(Guard limits) {
-        return new ConnectionOptions(tls, login, connectTimeout, callTimeout, flowControlWindow, limits);
-    }
-
-    /** The same with these files. */
-    public ConnectionOptions withTls(TlsFiles files) {
-        return new ConnectionOptions(files, login, connectTimeout, callTimeout, flowControlWindow, guard);
-    }
-
     /** Returns a copy with this login. */
     public ConnectionOptions withLogin(Login user) {
-        return new ConnectionOptions(tls, Optional.of(user), connectTimeout, callTimeout, flowControlWindow, guard);
+        return withLogin(Optional.of(user));
     }
 
     /** Returns a copy with these timeouts. */
     public ConnectionOptions withTimeouts(Duration connect, Duration call) {
-        return new ConnectionOptions(tls, login, connect, call, flowControlWindow, guard);
+        return withConnectTimeout(connect).withCallTimeout(call);
     }
 }

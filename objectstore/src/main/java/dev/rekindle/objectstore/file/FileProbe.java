@@ -105,7 +105,7 @@ final class FileProbe {
         }
     }
 
-    /** One call that is to succeed. */
+    /** A store operation under test. */
     private interface Attempt {
         Object run() throws IOException;
     }

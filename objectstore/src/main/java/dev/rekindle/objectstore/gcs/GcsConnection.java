@@ -2,6 +2,7 @@ package dev.rekindle.objectstore.gcs;
 
 import dev.rekindle.objectstore.net.AddressPolicy;
 import dev.rekindle.objectstore.net.EndpointUrl;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -15,12 +16,10 @@ import java.util.Optional;
  *     proxy.
  * @param addresses the allowed addresses, checked after every name resolution
  */
+@RecordBuilder
 public record GcsConnection(
-        URI endpoint,
-        Optional<Path> authorities,
-        Optional<URI> proxy,
-        AddressPolicy addresses,
-        GcsDeadlines deadlines) {
+        URI endpoint, Optional<Path> authorities, Optional<URI> proxy, AddressPolicy addresses, GcsDeadlines deadlines)
+        implements GcsConnectionBuilder.With {
 
     /** Google's public endpoint with the JDK's CAs, no proxy, {@link AddressPolicy#PERSONAL} and default timeouts. */
     public static final GcsConnection GOOGLE = new GcsConnection(
@@ -44,29 +43,14 @@ public record GcsConnection(
         });
     }
 
-    /** The same by another endpoint. */
-    public GcsConnection withEndpoint(URI other) {
-        return new GcsConnection(other, authorities, proxy, addresses, deadlines);
-    }
-
     /** Returns a copy that also trusts the CAs of a PEM file. */
     public GcsConnection withAuthorities(Path pem) {
-        return new GcsConnection(endpoint, Optional.of(pem), proxy, addresses, deadlines);
+        return withAuthorities(Optional.of(pem));
     }
 
     /** Returns a copy that connects through a proxy. */
     public GcsConnection withProxy(URI address) {
-        return new GcsConnection(endpoint, authorities, Optional.of(address), addresses, deadlines);
-    }
-
-    /** The same with another rule for addresses. */
-    public GcsConnection withAddresses(AddressPolicy other) {
-        return new GcsConnection(endpoint, authorities, proxy, other, deadlines);
-    }
-
-    /** The same with other deadlines. */
-    public GcsConnection withDeadlines(GcsDeadlines other) {
-        return new GcsConnection(endpoint, authorities, proxy, addresses, other);
+        return withProxy(Optional.of(address));
     }
 
     /** Returns whether the endpoint is a Google host: public, restricted, private or Private Service Connect. */

@@ -2,6 +2,7 @@ package dev.rekindle.objectstore.gcs;
 
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.text.UrlPath;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Optional;
 
 /**
@@ -13,6 +14,7 @@ import java.util.Optional;
  * @param storageClass for new objects, e.g. {@code NEARLINE}; empty for the bucket's default
  * @param pageSize objects per listing page, 1 to 1000
  */
+@RecordBuilder
 public record GcsOptions(
         String bucket,
         ObjectPrefix prefix,
@@ -21,7 +23,8 @@ public record GcsOptions(
         GcsConnection connection,
         GcsEncryption encryption,
         Optional<String> storageClass,
-        int pageSize) {
+        int pageSize)
+        implements GcsOptionsBuilder.With {
     private static final int LARGEST_PAGE = 1000;
 
     public GcsOptions {
@@ -67,36 +70,19 @@ public record GcsOptions(
                 LARGEST_PAGE);
     }
 
-    /** The same below a prefix. */
-    public GcsOptions withPrefix(ObjectPrefix other) {
-        return new GcsOptions(bucket, other, project, credentials, connection, encryption, storageClass, pageSize);
-    }
-
     /** Returns a copy that bills a project. */
     public GcsOptions withProject(String name) {
-        return new GcsOptions(
-                bucket, prefix, Optional.of(name), credentials, connection, encryption, storageClass, pageSize);
+        return withProject(Optional.of(name));
     }
 
     /** Replaces credentials and connection in one step, because they are validated together. */
     public GcsOptions withAccess(GcsCredentials who, GcsConnection how) {
-        return new GcsOptions(bucket, prefix, project, who, how, encryption, storageClass, pageSize);
-    }
-
-    /** The same with another key. */
-    public GcsOptions withEncryption(GcsEncryption other) {
-        return new GcsOptions(bucket, prefix, project, credentials, connection, other, storageClass, pageSize);
+        return with().credentials(who).connection(how).build();
     }
 
     /** Returns a copy with a storage class for new objects. */
     public GcsOptions withStorageClass(String name) {
-        return new GcsOptions(
-                bucket, prefix, project, credentials, connection, encryption, Optional.of(name), pageSize);
-    }
-
-    /** The same with pages of another size. */
-    public GcsOptions withPageSize(int size) {
-        return new GcsOptions(bucket, prefix, project, credentials, connection, encryption, storageClass, size);
+        return withStorageClass(Optional.of(name));
     }
 
     /** Returns {@code gs://bucket/prefix/}, for messages. */

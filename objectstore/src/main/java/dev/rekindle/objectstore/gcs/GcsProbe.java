@@ -177,7 +177,7 @@ final class GcsProbe {
                 : new Finding(Check.CLOCK, Verdict.GOOD, "the clocks differ by " + Math.abs(seconds) + " s");
     }
 
-    /** One call. */
+    /** A store operation under test. */
     private interface Attempt {
         Object run() throws IOException;
     }

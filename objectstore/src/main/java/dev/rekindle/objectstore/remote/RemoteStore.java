@@ -68,13 +68,7 @@ public final class RemoteStore implements ObjectStore {
 
     @Override
     public ReadableByteChannel read(ObjectKey key, ObjectVersion version, ByteRange range) throws ObjectStoreException {
-        StoredObject object = head(key)
-                .orElseThrow(
-                        () -> new ObjectStoreException(Kind.NOT_FOUND, "no object at " + key + " in " + location()));
-        if (!object.version().equals(version)) {
-            throw new ObjectStoreException(
-                    Kind.CHANGED, "the version of " + key + " in " + location() + " is not the requested one");
-        }
+        StoredObject object = requireVersion(key, version);
         if (range.offset() > object.size()) {
             throw new ObjectStoreException(
                     Kind.INVALID_RANGE,
@@ -109,14 +103,7 @@ public final class RemoteStore implements ObjectStore {
 
     @Override
     public ReadTicket ticket(ObjectKey key, ObjectVersion version, Duration life) throws ObjectStoreException {
-        Optional<StoredObject> found = head(key);
-        if (found.isEmpty()) {
-            throw new ObjectStoreException(Kind.NOT_FOUND, "no object at " + key + " in " + location());
-        }
-        if (!found.get().version().equals(version)) {
-            throw new ObjectStoreException(
-                    Kind.CHANGED, "the version of " + key + " in " + location() + " is not the requested one");
-        }
+        requireVersion(key, version);
         Duration granted = life.compareTo(LONGEST_TICKET) < 0 ? life : LONGEST_TICKET;
         Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
         return new ReadTicket(
@@ -144,6 +131,17 @@ public final class RemoteStore implements ObjectStore {
         Query query = Query.of("prefix", prefix.value()).with("seconds", String.valueOf(age.toSeconds()));
         return calls.ask(new Call("sweep", "POST", "/sweep", query), Wire.Swept.class)
                 .removed();
+    }
+
+    private StoredObject requireVersion(ObjectKey key, ObjectVersion version) throws ObjectStoreException {
+        StoredObject object = head(key)
+                .orElseThrow(
+                        () -> new ObjectStoreException(Kind.NOT_FOUND, "no object at " + key + " in " + location()));
+        if (!object.version().equals(version)) {
+            throw new ObjectStoreException(
+                    Kind.CHANGED, "the version of " + key + " in " + location() + " is not the requested one");
+        }
+        return object;
     }
 
     private static Query key(ObjectKey key) {

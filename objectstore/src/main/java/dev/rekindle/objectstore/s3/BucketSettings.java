@@ -65,8 +65,7 @@ final class BucketSettings {
                         : new Finding(
                                 Check.VERSIONING,
                                 Verdict.WARNING,
-                                "older versions are not kept; enable versioning, so that a deleted backup can be"
-                                        + " recovered"));
+                                "older versions are not kept; enable versioning, so that a deleted backup can be recovered"));
     }
 
     private Finding objectLock() throws ObjectStoreException {

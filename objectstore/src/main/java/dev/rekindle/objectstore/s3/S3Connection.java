@@ -4,6 +4,7 @@ import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.net.AddressPolicy;
 import dev.rekindle.objectstore.net.EndpointUrl;
 import dev.rekindle.objectstore.net.NameResolution;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -18,13 +19,15 @@ import java.util.regex.Pattern;
  * @param proxy {@code http://[user:password@]host:port}; empty to connect directly, regardless of the environment. The
  *     proxy resolves names, so the address policy then applies only to the proxy.
  */
+@RecordBuilder
 public record S3Connection(
         String region,
         Optional<URI> endpoint,
         Addressing addressing,
         Optional<Path> authority,
         Optional<URI> proxy,
-        EndpointRules rules) {
+        EndpointRules rules)
+        implements S3ConnectionBuilder.With {
 
     /** Hosts that some resolvers read as an address: decimal, octal or hexadecimal numbers. */
     private static final Pattern NUMBERS = Pattern.compile("(?i)(0x[0-9a-f]*|[0-9]+)(\\.(0x[0-9a-f]*|[0-9]+))*\\.?");
@@ -90,15 +93,7 @@ public record S3Connection(
 
     /** Returns a copy with an endpoint that the SDK can connect to. */
     S3Connection reachable(NameResolution names) throws ObjectStoreException {
-        return endpoint.isEmpty()
-                ? this
-                : new S3Connection(
-                        region,
-                        Optional.of(EndpointUrl.reachable(endpoint.get(), names)),
-                        addressing,
-                        authority,
-                        proxy,
-                        rules);
+        return endpoint.isEmpty() ? this : withEndpoint(Optional.of(EndpointUrl.reachable(endpoint.get(), names)));
     }
 
     /** Returns the settings for Amazon S3 in a region. */
@@ -114,29 +109,15 @@ public record S3Connection(
 
     /** Returns the settings for an S3-compatible store, with path-style addressing. */
     public static S3Connection endpoint(URI endpoint, String region) {
-        return new S3Connection(
-                region,
-                Optional.of(endpoint),
-                Addressing.PATH,
-                Optional.empty(),
-                Optional.empty(),
-                EndpointRules.PERSONAL);
-    }
-
-    public S3Connection withAddressing(Addressing other) {
-        return new S3Connection(region, endpoint, other, authority, proxy, rules);
+        return aws(region).withEndpoint(Optional.of(endpoint)).withAddressing(Addressing.PATH);
     }
 
     public S3Connection withAuthority(Path pem) {
-        return new S3Connection(region, endpoint, addressing, Optional.of(pem), proxy, rules);
+        return withAuthority(Optional.of(pem));
     }
 
     public S3Connection withProxy(URI other) {
-        return new S3Connection(region, endpoint, addressing, authority, Optional.of(other), rules);
-    }
-
-    public S3Connection withRules(EndpointRules other) {
-        return new S3Connection(region, endpoint, addressing, authority, proxy, other);
+        return withProxy(Optional.of(other));
     }
 
     /** Omits the proxy's user and password. */

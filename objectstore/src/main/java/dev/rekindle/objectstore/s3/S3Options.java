@@ -1,6 +1,7 @@
 package dev.rekindle.objectstore.s3;
 
 import dev.rekindle.objectstore.ObjectPrefix;
+import io.soabase.recordbuilder.core.RecordBuilder;
 
 /**
  * Options of an {@link S3Store}. {@code toString} shows no secrets.
@@ -8,6 +9,7 @@ import dev.rekindle.objectstore.ObjectPrefix;
  * @param prefix keys are relative to it
  * @param pageSize objects per listing page, 1 to 1000
  */
+@RecordBuilder
 public record S3Options(
         String bucket,
         ObjectPrefix prefix,
@@ -15,7 +17,8 @@ public record S3Options(
         S3Credentials credentials,
         S3Writing writing,
         S3Deadlines deadlines,
-        int pageSize) {
+        int pageSize)
+        implements S3OptionsBuilder.With {
 
     private static final int MAX_PAGE = 1000;
 
@@ -40,29 +43,5 @@ public record S3Options(
                 S3Writing.DEFAULTS,
                 S3Deadlines.DEFAULTS,
                 MAX_PAGE);
-    }
-
-    public S3Options withPrefix(ObjectPrefix other) {
-        return new S3Options(bucket, other, connection, credentials, writing, deadlines, pageSize);
-    }
-
-    public S3Options withConnection(S3Connection other) {
-        return new S3Options(bucket, prefix, other, credentials, writing, deadlines, pageSize);
-    }
-
-    public S3Options withCredentials(S3Credentials other) {
-        return new S3Options(bucket, prefix, connection, other, writing, deadlines, pageSize);
-    }
-
-    public S3Options withWriting(S3Writing other) {
-        return new S3Options(bucket, prefix, connection, credentials, other, deadlines, pageSize);
-    }
-
-    public S3Options withDeadlines(S3Deadlines other) {
-        return new S3Options(bucket, prefix, connection, credentials, writing, other, pageSize);
-    }
-
-    public S3Options withPageSize(int other) {
-        return new S3Options(bucket, prefix, connection, credentials, writing, deadlines, other);
     }
 }

@@ -174,7 +174,7 @@ final class S3Probe {
                         : "the store's clock matches the local clock");
     }
 
-    /** One call that is to succeed. */
+    /** A store operation under test. */
     private interface Trial {
         Object run() throws IOException;
     }

@@ -1,5 +1,6 @@
 package dev.rekindle.objectstore.s3;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -9,12 +10,14 @@ import java.util.Optional;
  * @param storageClass e.g. {@code STANDARD_IA}; empty for the bucket's default
  * @param retention the object lock for each object; empty for the bucket's default
  */
+@RecordBuilder
 public record S3Writing(
         Encryption encryption,
         Optional<String> storageClass,
         Optional<Retention> retention,
         Checksums checksums,
-        CreateOnly createOnly) {
+        CreateOnly createOnly)
+        implements S3WritingBuilder.With {
 
     /** The bucket's defaults, with the strictest checks that the store accepts. */
     public static final S3Writing DEFAULTS = new S3Writing(
@@ -65,28 +68,16 @@ public record S3Writing(
         }
     }
 
-    public S3Writing withEncryption(Encryption other) {
-        return new S3Writing(other, storageClass, retention, checksums, createOnly);
-    }
-
     public S3Writing withStorageClass(String other) {
-        return new S3Writing(encryption, Optional.of(other), retention, checksums, createOnly);
+        return withStorageClass(Optional.of(other));
     }
 
     public S3Writing withRetention(Retention other) {
-        return new S3Writing(encryption, storageClass, Optional.of(other), checksums, createOnly);
+        return withRetention(Optional.of(other));
     }
 
     /** Returns a copy for temporary objects. */
     S3Writing withoutRetention() {
-        return new S3Writing(encryption, storageClass, Optional.empty(), checksums, createOnly);
-    }
-
-    public S3Writing withChecksums(Checksums other) {
-        return new S3Writing(encryption, storageClass, retention, other, createOnly);
-    }
-
-    public S3Writing withCreateOnly(CreateOnly other) {
-        return new S3Writing(encryption, storageClass, retention, checksums, other);
+        return withRetention(Optional.empty());
     }
 }

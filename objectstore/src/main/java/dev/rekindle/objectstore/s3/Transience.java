@@ -73,10 +73,6 @@ final class Transience {
     }
 
     private static String code(SdkServiceException service) {
-        return service instanceof AwsServiceException aws
-                        && aws.awsErrorDetails() != null
-                        && aws.awsErrorDetails().errorCode() != null
-                ? aws.awsErrorDetails().errorCode()
-                : "";
+        return service instanceof AwsServiceException aws ? S3Errors.code(aws) : "";
     }
 }

@@ -36,18 +36,18 @@ final class GcsParameters {
         }
         GcsConnection connection = endpoint.or(() -> emulator)
                 .map(GcsConnection.GOOGLE::withEndpoint)
-                .orElse(GcsConnection.GOOGLE);
-        connection = parameters.path("ca").map(connection::withAuthorities).orElse(connection);
-        connection = parameters.uri("proxy").map(connection::withProxy).orElse(connection);
+                .orElse(GcsConnection.GOOGLE)
+                .withAuthorities(parameters.path("ca"))
+                .withProxy(parameters.uri("proxy"));
         boolean toEmulator = endpoint.isEmpty() && emulator.isPresent();
         GcsCredentials credentials = file.<GcsCredentials>map(GcsCredentials.ServiceAccountFile::new)
                 .orElseGet(() -> anonymous || toEmulator ? new GcsCredentials.None() : ambient(environment));
-        GcsOptions options = GcsOptions.of(bucket)
+        return GcsOptions.of(bucket)
                 .withPrefix(prefix)
                 .withAccess(credentials, connection)
-                .withEncryption(encryption(parameters));
-        options = parameters.text("project").map(options::withProject).orElse(options);
-        return parameters.text("storage-class").map(options::withStorageClass).orElse(options);
+                .withEncryption(encryption(parameters))
+                .withProject(parameters.text("project"))
+                .withStorageClass(parameters.text("storage-class"));
     }
 
     /**

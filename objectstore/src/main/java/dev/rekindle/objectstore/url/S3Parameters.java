@@ -66,13 +66,11 @@ final class S3Parameters {
         Optional<URI> proxy = parameters.uri("proxy");
         Optional<MachineCredentials> machine = parameters.choice("machine-credentials", MachineCredentials.class);
         EndpointRules usual = EndpointRules.PERSONAL;
-        return new S3Connection(
-                region,
-                endpoint,
-                addressing.orElse(connection.addressing()),
-                authority,
-                proxy,
-                new EndpointRules(usual.addresses(), usual.plain(), machine.orElse(usual.machine())));
+        return connection
+                .withAddressing(addressing.orElse(connection.addressing()))
+                .withAuthority(authority)
+                .withProxy(proxy)
+                .withRules(new EndpointRules(usual.addresses(), usual.plain(), machine.orElse(usual.machine())));
     }
 
     static Optional<Path> authority(Map<String, String> environment) {
@@ -108,13 +106,13 @@ final class S3Parameters {
     }
 
     private static S3Writing writing(Parameters parameters) {
-        S3Writing usual = S3Writing.DEFAULTS;
-        return new S3Writing(
-                encryption(parameters),
-                parameters.text("storage-class"),
-                retention(parameters),
-                parameters.choice("checksums", Checksums.class).orElse(usual.checksums()),
-                parameters.choice("create-only", CreateOnly.class).orElse(usual.createOnly()));
+        S3Writing defaults = S3Writing.DEFAULTS;
+        return defaults.withEncryption(encryption(parameters))
+                .withStorageClass(parameters.text("storage-class"))
+                .withRetention(retention(parameters))
+                .withChecksums(parameters.choice("checksums", Checksums.class).orElse(defaults.checksums()))
+                .withCreateOnly(
+                        parameters.choice("create-only", CreateOnly.class).orElse(defaults.createOnly()));
     }
 
     private static Encryption encryption(Parameters parameters) {
