@@ -17,7 +17,7 @@ class BackupKeysTest {
             daily-20261121T101500Z.manifest.json,      2026-11-21T10:15:00Z
             a-20200101T000000Z-20261121T101500Z.db.gz, 2026-11-21T10:15:00Z
             """)
-    void readsTheTimeInAName(String key, Instant time) {
+    void parsesTimestamp(String key, Instant time) {
         assertThat(BackupKeys.stamp(new ObjectKey(key))).hasValue(time);
     }
 
@@ -30,7 +30,7 @@ class BackupKeysTest {
                 "20261121T101500Z.db",
                 "x-20261121T101500Zz.db"
             })
-    void findsNoTimeWhereThereIsNone(String key) {
+    void returnsEmptyWithoutTimestamp(String key) {
         assertThat(BackupKeys.stamp(new ObjectKey(key))).isEmpty();
     }
 
@@ -46,13 +46,13 @@ class BackupKeysTest {
             a.db.zip,    false, ''
             a.dbx,       false, ''
             """)
-    void tellsASnapshotAndItsEncodingByTheName(String key, boolean snapshot, String encoding) {
+    void detectsSnapshotAndEncodingByName(String key, boolean snapshot, String encoding) {
         assertThat(BackupKeys.isSnapshot(new ObjectKey(key))).isEqualTo(snapshot);
         assertThat(BackupKeys.encoding(new ObjectKey(key))).isEqualTo(encoding);
     }
 
     @Test
-    void namesEveryObjectThatAManifestMayBeOf() {
+    void listsPossibleObjectsOfManifest() {
         assertThat(BackupKeys.objectsOf(new ObjectKey("ns/a.manifest.json")))
                 .extracting(ObjectKey::value)
                 .containsExactlyInAnyOrder(
@@ -69,12 +69,12 @@ class BackupKeysTest {
     @ParameterizedTest
     @ValueSource(
             strings = {".manifest.json", "..manifest.json", "...manifest.json", "a/.manifest.json", "a.manifest.jsonx"})
-    void doesNotTakeANameThatNoBackupCanHaveForAManifest(String key) {
+    void rejectsInvalidManifestNames(String key) {
         assertThat(BackupKeys.isManifest(new ObjectKey(key))).isFalse();
     }
 
     @Test
-    void findsTheWayFromASignatureToItsManifestAndBack() {
+    void mapsBetweenSignatureAndManifest() {
         var manifest = new ObjectKey("ns/a.manifest.json");
 
         ObjectKey signature = BackupKeys.signatureOf(manifest);
@@ -93,7 +93,7 @@ class BackupKeysTest {
         "prod/rekindle-drill-notes.db,                false",
         "my-rekindle-drill-x/b.db,                    false"
     })
-    void tellsTheDirectoryOfADrillByItsName(String key, boolean ofADrill) {
+    void detectsDrillDirectory(String key, boolean ofADrill) {
         assertThat(BackupKeys.isOfADrill(new ObjectKey(key))).isEqualTo(ofADrill);
     }
 }

@@ -51,7 +51,7 @@ class BackupPipelineTest {
     private Path directory;
 
     @Test
-    void laysObjectAndManifestSideBySide() throws IOException {
+    void storesObjectAndManifest() throws IOException {
         try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start();
                 FileStore store = FileStore.open(directory)) {
             SnapshotSaveTest.fill(etcd.api(), 10);
@@ -73,7 +73,7 @@ class BackupPipelineTest {
     }
 
     @Test
-    void letsGoOfEtcdBeforeASlowStoreHasTakenEverything() throws IOException {
+    void releasesEtcdBeforeSlowUploadEnds() throws IOException {
         Path spool = Files.createDirectory(directory.resolve("spool"));
         var options = BackupOptions.DEFAULTS.withSpool(Optional.of(new Spool(spool, 1_000_000_000)));
         List<Long> spooled = new ArrayList<>();
@@ -107,7 +107,7 @@ class BackupPipelineTest {
     }
 
     @Test
-    void signsItsManifestWhereItHasAKey() throws IOException {
+    void signsManifestIfKeyIsGiven() throws IOException {
         TestKey key = TestKey.in(directory, "key");
         try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start();
                 FileStore store = FileStore.open(Files.createDirectory(directory.resolve("store")))) {
@@ -125,7 +125,7 @@ class BackupPipelineTest {
     }
 
     @Test
-    void withdrawsAnObjectThatTheStoreHoldsOtherwise() throws IOException {
+    void deletesMismatchedObject() throws IOException {
         try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start();
                 FileStore files = FileStore.open(directory)) {
             assertWithdrawn(etcd, files, head -> copy(head, head.size() - 1, head.checksum()), "size");
@@ -145,7 +145,7 @@ class BackupPipelineTest {
     }
 
     @Test
-    void readsBackWhatAStoreKeepsNoChecksumOf() throws IOException {
+    void readsBackIfStoreHasNoChecksum() throws IOException {
         try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start();
                 FileStore files = FileStore.open(directory)) {
             var lying = new AlteredStore(files, UnaryOperator.identity(), AlteredStore.Reads.DAMAGED);
@@ -158,7 +158,7 @@ class BackupPipelineTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "..", "a/b", "UPPER", "a\nb", "-a", "a_b"})
-    void refusesNamesThatKubernetesWouldNotAccept(String name) {
+    void rejectsInvalidKubernetesNames(String name) {
         for (List<String> names :
                 List.of(List.of(name, "main", "daily"), List.of("ns", name, "daily"), List.of("ns", "main", name))) {
             assertThatThrownBy(() -> BackupKeys.of(ObjectPrefix.ROOT, names.get(0), names.get(1), names.get(2), TIME))
@@ -211,7 +211,7 @@ class BackupPipelineTest {
         return new StoredObject(head.key(), head.version(), size, checksum, head.metadata(), head.lastModified());
     }
 
-    /** A directory that answers otherwise than it stores, as a store with a fault does. */
+    /** A faulty store that returns something other than what it stored. */
     private static final class AlteredStore extends ForwardingStore {
 
         /** Whether what is read is what was stored. */
@@ -242,7 +242,7 @@ class BackupPipelineTest {
         }
     }
 
-    /** A directory that takes a mebibyte of an object and then no more until it is released. */
+    /** A store that blocks after 1 MiB until it is released. */
     private static final class HoldingStore extends ForwardingStore {
         private Optional<HeldUpload> upload = Optional.empty();
 
@@ -265,7 +265,7 @@ class BackupPipelineTest {
         }
     }
 
-    /** One bit of everything read is another. */
+    /** Flips one bit of the data read. */
     private record Flipped(ReadableByteChannel channel) implements ReadableByteChannel {
         @Override
         public int read(ByteBuffer target) throws IOException {

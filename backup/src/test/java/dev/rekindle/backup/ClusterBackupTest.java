@@ -33,11 +33,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Several members: the snapshot comes from a fit one, and a member that differs is found and named. */
+/** Tests member selection and mismatch detection in multi-member clusters. */
 class ClusterBackupTest {
     private static final String TARGET = "the-value-in-which-a-bit-will-flip";
 
-    /** For members that never answer. The first calls of a JVM may take longer, so a test that uses it backs up before, too. */
+    /** For unresponsive members. A JVM's first calls may take longer, so tests take a warm-up backup first. */
     private static final ConnectionOptions HASTY =
             ConnectionOptions.DEFAULTS.withTimeouts(Duration.ofSeconds(30), Duration.ofSeconds(3));
 
@@ -46,7 +46,7 @@ class ClusterBackupTest {
 
     @ParameterizedTest
     @EnumSource
-    void takesTheSnapshotOfAFollowerWithWhomAllAgree(EtcdVersion version) throws IOException {
+    void backsUpFollowerThatMatchesAllMembers(EtcdVersion version) throws IOException {
         try (EtcdCluster cluster = EtcdCluster.start(version, 3, directory.resolve("etcd"))) {
             awaitEverywhere(cluster, SnapshotSaveTest.fill(cluster.member(0).api(), 50));
             var chosen = new ArrayList<Candidate>();
@@ -68,7 +68,7 @@ class ClusterBackupTest {
     }
 
     @Test
-    void asksMembersThatNobodyNamedAndTakesNoSnapshotFromThem() throws IOException {
+    void comparesAdvertisedMembersWithoutSelectingThem() throws IOException {
         try (EtcdCluster cluster = EtcdCluster.start(EtcdVersion.V3_6, 3, directory.resolve("etcd"))) {
             awaitEverywhere(cluster, SnapshotSaveTest.fill(cluster.member(0).api(), 10));
             EtcdProcess leader = cluster.leader();
@@ -112,7 +112,7 @@ class ClusterBackupTest {
         }
     }
 
-    /** etcd 3.5 compares its members every second here, and raises the alarm for member id 0, since it does not know whose data is damaged. */
+    /** etcd 3.5 checks for corruption every second here. It cannot identify the member, so the alarm has ID 0. */
     @Test
     void backsUpACorruptClusterOnlyFromAMajorityThatAgrees() throws IOException {
         try (EtcdCluster cluster = checkingEverySecond(EtcdVersion.V3_5, "--experimental-corrupt-check-time=1s")) {
@@ -139,7 +139,7 @@ class ClusterBackupTest {
 
     /** From 3.6 on the alarm names the member that differs from the leader. */
     @Test
-    void takesNoSnapshotFromAMemberWithTheAlarmCorrupt() throws IOException {
+    void skipsMemberWithCorruptAlarm() throws IOException {
         try (EtcdCluster cluster = checkingEverySecond(EtcdVersion.V3_6, "--corrupt-check-time=1s")) {
             EtcdProcess damaged = follower(cluster);
             flipABit(damaged);
@@ -172,7 +172,7 @@ class ClusterBackupTest {
                 assertThat(both.manifest().source().memberName()).isEqualTo("m1");
                 assertThat(verdicts(both)).containsExactlyInAnyOrder(Verdict.EQUAL, Verdict.UNKNOWN);
                 assertThatThrownBy(() -> save(List.of(learner.clientUrl()), BackupOptions.DEFAULTS))
-                        .hasMessageContaining("learner; name a voting member")
+                        .hasMessageContaining("learner; specify a voting member")
                         .isInstanceOfSatisfying(
                                 EtcdException.class, e -> assertThat(e.kind()).isEqualTo(EtcdException.Kind.LEARNER));
             }
@@ -180,7 +180,7 @@ class ClusterBackupTest {
     }
 
     @Test
-    void passesOverAMemberThatHangs() throws Exception {
+    void skipsUnresponsiveMember() throws Exception {
         try (EtcdCluster cluster = EtcdCluster.start(EtcdVersion.V3_6, 3, directory.resolve("etcd"))) {
             SnapshotSaveTest.fill(cluster.member(0).api(), 10);
             EtcdProcess leader = cluster.leader();
@@ -206,7 +206,7 @@ class ClusterBackupTest {
     }
 
     @Test
-    void refusesAMemberThatIsCutOffFromTheOthers() throws IOException {
+    void rejectsPartitionedMember() throws IOException {
         try (EtcdCluster cluster = EtcdCluster.start(EtcdVersion.V3_6, 3, directory.resolve("etcd"))) {
             SnapshotSaveTest.fill(cluster.member(0).api(), 10);
             EtcdProcess alone = cluster.member(0);
@@ -232,12 +232,12 @@ class ClusterBackupTest {
         try (EtcdProcess one = EtcdProcess.of(EtcdVersion.V3_6).start();
                 EtcdProcess other = EtcdProcess.of(EtcdVersion.V3_6).start()) {
             assertThatThrownBy(() -> save(urls(List.of(one, other)), BackupOptions.DEFAULTS))
-                    .hasMessageContaining("name the endpoints of one cluster");
+                    .hasMessageContaining("specify the endpoints of one cluster");
         }
     }
 
     @Test
-    void goesToAnotherMemberWhenTheFirstDiesMidStream() throws IOException {
+    void retriesOnAnotherMemberIfFirstDies() throws IOException {
         try (EtcdCluster cluster = EtcdCluster.start(EtcdVersion.V3_6, 3, directory.resolve("etcd"))) {
             String value = "v".repeat(500_000);
             long revision = 0;
@@ -311,7 +311,7 @@ class ClusterBackupTest {
                 .allSatisfy(member -> assertThat(member.api().revision()).isEqualTo(revision));
     }
 
-    /** In every copy of the value that the file has, stale pages included; the member is stopped meanwhile. */
+    /** Stops the member and flips a bit in every copy of the value, including stale pages. */
     private static void flipABit(EtcdProcess member) throws IOException {
         // A follower may not have applied what its leader has acknowledged; a linearizable read waits until it has.
         assertThat(member.api().get("target")).isPresent();

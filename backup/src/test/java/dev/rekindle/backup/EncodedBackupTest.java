@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A real etcd into a directory, encoded in every way; and what lies there then. */
+/** Backs up a real etcd to a directory with every encoding. */
 class EncodedBackupTest {
     private static final Instant TIME = Instant.parse("2026-11-21T10:15:00.250Z");
     private static final PrivateKeys OPERATOR = PrivateKeys.generate();
@@ -56,7 +56,7 @@ class EncodedBackupTest {
 
     @ParameterizedTest
     @MethodSource("encodings")
-    void storesASnapshotThatComesBackProved(ObjectEncoding encoding) throws IOException {
+    void storedSnapshotDecodesAndVerifies(ObjectEncoding encoding) throws IOException {
         BackupKeys keys = keys().encoded(encoding);
         try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start();
                 FileStore store = FileStore.open(directory)) {
@@ -107,13 +107,13 @@ class EncodedBackupTest {
     }
 
     @Test
-    void demandsANameThatTellsWhatItTakesToReadTheObject() throws IOException {
+    void requiresEncodingSuffix() throws IOException {
         var encoding = new ObjectEncoding(Compression.GZIP, Optional.of(BOTH));
         try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start();
                 FileStore store = FileStore.open(directory)) {
             assertThatThrownBy(() -> run(etcd, store, keys(), BackupOptions.DEFAULTS.withEncoding(encoding)))
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageContaining("has to end with .gz.enc");
+                    .hasMessageContaining("must end with .gz.enc");
         }
     }
 

@@ -17,11 +17,11 @@ import java.nio.channels.ReadableByteChannel;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Another store, with faults where a test overrides it. */
+/** Delegates to a store. Tests override methods to inject faults. */
 public class ForwardingStore implements ObjectStore {
     private final ObjectStore store;
 
-    /** The same as that store. */
+    /** Wraps a store. */
     public ForwardingStore(ObjectStore store) {
         this.store = store;
     }

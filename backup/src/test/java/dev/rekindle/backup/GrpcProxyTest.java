@@ -17,7 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** etcd's own grpc-proxy, which names itself as the only member, without an id. */
+/** Tests etcd's grpc-proxy, which lists itself as the only member, without an ID. */
 class GrpcProxyTest {
     @Test
     void savesThroughAProxyThatAdvertisesItself(@TempDir Path directory) throws IOException {

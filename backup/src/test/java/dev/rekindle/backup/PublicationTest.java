@@ -39,7 +39,7 @@ class PublicationTest {
     private TestKey key;
     private Manifest manifest;
 
-    /** The machine stops: nothing after it runs, not even what catches exceptions. */
+    /** Simulates a crash that bypasses exception handlers. */
     private static final class Crash extends Error {
         private static final long serialVersionUID = 1L;
     }
@@ -54,7 +54,7 @@ class PublicationTest {
     }
 
     @Test
-    void neverLeavesAManifestThatHasNoSignatureYet() throws IOException {
+    void writesSignatureBeforeManifest() throws IOException {
         var crashing = new ForwardingStore(store) {
             @Override
             public Upload create(ObjectKey asked, Metadata metadata, long bytes) throws ObjectStoreException {
@@ -75,7 +75,7 @@ class PublicationTest {
     }
 
     @Test
-    void takesAManifestForWrittenWhenTheAnswerWasLostAndTheStoreHasIt() throws IOException {
+    void acceptsStoredManifestAfterLostResponse() throws IOException {
         new Publication(losingAnswers(), Optional.of(key.signer())).write(KEYS, manifest);
 
         assertThat(new CatalogueReader(store, Optional.empty())
@@ -86,7 +86,7 @@ class PublicationTest {
     }
 
     @Test
-    void refusesAStrayManifestThatStandsWhereTheAnswerWasLost() throws IOException {
+    void rejectsForeignManifestAfterLostResponse() throws IOException {
         new StoredBackups(store).putObject(KEYS.manifest().value(), "another manifest");
         var losing = new ForwardingStore(store) {
             @Override
@@ -99,9 +99,9 @@ class PublicationTest {
                 .hasMessage("the answer was lost");
     }
 
-    /** Its attempt stood still while another did its work; and where a bucket keeps no versions, equal bytes have one name. */
+    /** One attempt stalls while another finishes. In an unversioned bucket, equal content has the same version. */
     @Test
-    void leavesAnObjectThatTheManifestOfAnotherAttemptNames() throws IOException {
+    void keepsObjectReferencedByAnotherAttempt() throws IOException {
         var publication = new Publication(store, Optional.empty());
         publication.write(KEYS, manifest);
         StoredObject stored = store.head(KEYS.object()).orElseThrow();
@@ -111,9 +111,9 @@ class PublicationTest {
         assertThat(store.head(KEYS.object())).isPresent();
     }
 
-    /** Two copies of one backup have one manifest and one signature; the later attempt must not take the earlier one's away. */
+    /** Two copies of a backup share manifest and signature, so the later attempt must not delete them. */
     @Test
-    void leavesTheSignatureOfTheSameManifestWhereItIsThereAlready() throws IOException {
+    void keepsSignatureOfIdenticalManifest() throws IOException {
         new Publication(store, Optional.of(key.signer())).write(KEYS, manifest);
         var away = new ForwardingStore(store) {
             @Override
@@ -140,7 +140,7 @@ class PublicationTest {
         };
     }
 
-    /** Publishes and says that nobody knows. */
+    /** Publishes and then reports an unknown outcome. */
     private record Losing(Upload upload) implements Upload {
         @Override
         public ObjectKey key() {

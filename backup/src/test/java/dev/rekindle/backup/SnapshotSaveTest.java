@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** One member: what is saved is what etcd holds, and a fault on the way leaves nothing. */
+/** Tests a single member: the snapshot matches etcd, and a failure leaves no files. */
 class SnapshotSaveTest {
     static final ConnectionOptions PATIENT =
             ConnectionOptions.DEFAULTS.withTimeouts(Duration.ofSeconds(30), Duration.ofMinutes(1));
@@ -50,7 +50,7 @@ class SnapshotSaveTest {
 
     @ParameterizedTest
     @EnumSource
-    void savesWhatEtcdHolds(EtcdVersion version) throws IOException {
+    void savesEtcdContent(EtcdVersion version) throws IOException {
         try (EtcdProcess etcd = EtcdProcess.of(version).start()) {
             long revision = fill(etcd.api(), 300);
             etcd.api().delete("key7");
@@ -95,7 +95,7 @@ class SnapshotSaveTest {
     }
 
     @Test
-    void savesOverTlsAsAUserWhereAuthenticationIsOn(@TempDir Path certificates) throws IOException {
+    void savesWithTlsAndAuthentication(@TempDir Path certificates) throws IOException {
         TestCertificates tls = TestCertificates.create(certificates);
         try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).tls(tls).start()) {
             fill(etcd.api(), 10);
@@ -150,7 +150,7 @@ class SnapshotSaveTest {
     }
 
     @Test
-    void readsTheFileAgainWhereTheRowsDoNotFitTheBudget() throws IOException {
+    void rereadsFileIfRowsExceedBudget() throws IOException {
         var options = new BackupOptions(
                 StreamLimits.DEFAULTS,
                 BackupOptions.Comparison.COMPARE,
@@ -174,7 +174,7 @@ class SnapshotSaveTest {
     }
 
     @Test
-    void asksNobodyWhenToldNotTo(@EtcdBinary EtcdProcess etcd) throws IOException {
+    void skipsComparisonIfConfigured(@EtcdBinary EtcdProcess etcd) throws IOException {
         fill(etcd.api(), 10);
 
         SavedSnapshot saved = new SnapshotSave(BackupListener.SILENT, InstantSource.system())
@@ -200,7 +200,7 @@ class SnapshotSaveTest {
     }
 
     @Test
-    void losesToAFileThatAppearsMeanwhile(@EtcdBinary EtcdProcess etcd) throws IOException {
+    void failsIfFileIsCreatedConcurrently(@EtcdBinary EtcdProcess etcd) throws IOException {
         assertTaken(() -> save(etcd, event -> {
             if (event instanceof BackupEvent.Proved) {
                 write("snapshot.db");
@@ -212,7 +212,7 @@ class SnapshotSaveTest {
     }
 
     @Test
-    void withdrawsASnapshotWhoseManifestCannotBeWritten(@EtcdBinary EtcdProcess etcd) throws IOException {
+    void deletesSnapshotIfManifestWriteFails(@EtcdBinary EtcdProcess etcd) throws IOException {
         assertTaken(() -> save(etcd, event -> {
             if (event instanceof BackupEvent.Published) {
                 write("snapshot.db.manifest.json");
@@ -239,7 +239,7 @@ class SnapshotSaveTest {
 
     @Test
     void leavesNothingWhenTheStreamStalls() throws IOException {
-        // Long enough for a busy etcd to come as far as the fault.
+        // Long enough for a busy etcd to reach the fault.
         var patience = Duration.ofSeconds(5);
         var quick = BackupOptions.DEFAULTS.withStream(new StreamLimits(Duration.ofMinutes(5), patience, 8));
         try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start()) {
@@ -275,7 +275,7 @@ class SnapshotSaveTest {
     }
 
     @Test
-    void saysThatTheDirectoryIsMissing(@EtcdBinary EtcdProcess etcd) throws IOException {
+    void reportsMissingDirectory(@EtcdBinary EtcdProcess etcd) throws IOException {
         var request = new SnapshotSaveRequest(
                 endpoints(List.of(etcd.clientUrl())),
                 PATIENT,
@@ -326,7 +326,7 @@ class SnapshotSaveTest {
         }
     }
 
-    /** So many small keys, one written again; returns the revision. */
+    /** Writes small keys, overwrites one and returns the revision. */
     static long fill(EtcdApi api, int keys) {
         for (int i = 0; i < keys; i++) {
             api.put("key" + i, "value" + i);

@@ -43,14 +43,14 @@ public final class StoredBackups {
         return Files.readAllBytes(SnapshotShape.ONE_KEY.of(EtcdVersion.V3_6).file());
     }
 
-    /** {@code <prefix>ns/main/daily-<stamp>.db} and all that belongs to it. */
+    /** Stores a complete backup at {@code <prefix>ns/main/daily-<stamp>.db}. */
     public BackupKeys put(String prefix, Instant started) throws IOException {
         BackupKeys keys = BackupKeys.of(new ObjectPrefix(prefix), "ns", "main", "daily", started);
         put(keys, snapshot(), started);
         return keys;
     }
 
-    /** An object of these bytes, which must be a snapshot, and its manifest. */
+    /** Stores a snapshot and its manifest. */
     public Manifest put(BackupKeys keys, byte[] snapshot, Instant started) throws IOException {
         SnapshotReport report = scan(snapshot);
         Manifest manifest = manifest(putObject(keys.object(), snapshot), report, started);
@@ -58,7 +58,7 @@ public final class StoredBackups {
         return manifest;
     }
 
-    /** An object alone. */
+    /** Stores an object without a manifest. */
     public StoredObject putObject(ObjectKey key, byte[] bytes) throws IOException {
         try (Upload upload = store.create(key, Metadata.NONE, bytes.length)) {
             upload.write(ByteBuffer.wrap(bytes));
@@ -66,12 +66,12 @@ public final class StoredBackups {
         }
     }
 
-    /** An object alone, of text. */
+    /** Stores a text object without a manifest. */
     public StoredObject putObject(String key, String text) throws IOException {
         return putObject(new ObjectKey(key), text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** What a pipeline writes down for this object. */
+    /** Returns the manifest that a pipeline would write. */
     public static Manifest manifest(StoredObject stored, SnapshotReport report, Instant started) {
         return new Manifest(
                 Manifest.FORMAT,
@@ -88,7 +88,7 @@ public final class StoredBackups {
                 new Manifest.Tool("rekindle", "test"));
     }
 
-    /** What a scan says of a snapshot. */
+    /** Scans a snapshot. */
     public static SnapshotReport scan(byte[] snapshot) throws IOException {
         var scanner = new SnapshotScanner(ScanOptions.snapshot().collectingRows(32L << 20));
         scanner.update(ByteBuffer.wrap(snapshot));

@@ -1,4 +1,4 @@
-/** Backups of real etcd clusters, whole and under fault. */
+/** Backups of real etcd clusters, with and without faults. */
 @NullMarked
 package dev.rekindle.backup;
 

@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.Map;
 import javax.net.ssl.SSLContext;
 
-/** Stands in for the services that hand out credentials in AWS and Google Cloud. Prints each request that it grants. Its ports are fixed: it has a network of its own. */
+/**
+ * Fakes the credential services of AWS and Google Cloud and prints each granted request. Its ports are fixed because it
+ * runs in its own network namespace.
+ */
 final class IdentityServices implements AutoCloseable {
     private static final int PORT = 1080;
     private static final int TLS_PORT = 1443;
@@ -27,7 +30,7 @@ final class IdentityServices implements AutoCloseable {
     static final String TOKEN = "who-i-am";
     static final Duration LIFE = Duration.ofMinutes(15);
 
-    /** What is answered to a request that has {@code proof} in a header or in its body. */
+    /** The response to a request that has {@code proof} in a header or in its body. */
     private record Route(String proof, String answer) {}
 
     private final Map<String, Route> routes;

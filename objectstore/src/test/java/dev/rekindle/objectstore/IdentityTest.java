@@ -28,8 +28,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Identities without keys. The SDKs' own code gets credentials of 15 minutes from {@link IdentityServices}, stores an object, and issues a ticket. Each case is a
- * process in a network namespace that has only loopback, so a wrong default reaches nothing.
+ * Tests keyless identities. The real SDKs get 15-minute credentials from {@link IdentityServices}, store an object and
+ * issue a ticket. Each case runs in a loopback-only network namespace, so a wrong default reaches nothing.
  */
 class IdentityTest {
     private static final String SERVICES = "http://" + IdentityServices.ADDRESS;
@@ -48,19 +48,19 @@ class IdentityTest {
     }
 
     @Test
-    void irsa() throws IOException {
+    void usesIrsa() throws IOException {
         assertSignsIn(
                 "POST /",
                 run(S3, "AWS_ROLE_ARN=" + ROLE, "AWS_WEB_IDENTITY_TOKEN_FILE=" + token, "AWS_REGION=us-east-1"));
     }
 
     @Test
-    void aNamedRole() throws IOException {
+    void assumesConfiguredRole() throws IOException {
         assertSignsIn("POST /", run(S3 + "&role=" + ROLE + "&token-file=" + token));
     }
 
     @Test
-    void podIdentity() throws IOException {
+    void usesPodIdentity() throws IOException {
         assertSignsIn(
                 "GET /v1/credentials",
                 run(
@@ -70,33 +70,33 @@ class IdentityTest {
     }
 
     @Test
-    void theRoleOfAnInstance() throws IOException {
+    void usesInstanceRole() throws IOException {
         assertSignsIn("GET /latest/meta-data/iam/security-credentials/node", run(S3));
     }
 
     @Test
-    void anSsoProfile() throws IOException {
+    void usesSsoProfile() throws IOException {
         logInWithSso(Instant.now().plus(Duration.ofHours(8)));
 
         assertSignsIn("GET /federation/credentials", run(S3 + "&profile=ops"));
     }
 
     @Test
-    void anSsoProfileWhoseSessionHasEnded() throws IOException {
+    void reportsExpiredSsoSession() throws IOException {
         logInWithSso(Instant.now().minus(Duration.ofHours(1)));
 
         assertThat(run("s3://backups/?region=us-east-1", "AWS_PROFILE=ops").err())
                 .contains("run aws sso login");
     }
 
-    /** GKE's workload identity is such a server, too. */
+    /** GKE workload identity uses the same protocol. */
     @Test
-    void googlesMetadataServer() throws IOException {
+    void usesGoogleMetadataServer() throws IOException {
         assertSignsIn("GET /computeMetadata/v1/instance/service-accounts/default/token", run(GCS));
     }
 
     @Test
-    void googlesWorkloadIdentityFederation() throws IOException {
+    void usesGoogleWorkloadIdentityFederation() throws IOException {
         Path account =
                 Files.writeString(home.resolve("account.json"), """
                 {"type": "external_account", "subject_token_type": "urn:ietf:params:oauth:token-type:jwt",
@@ -111,7 +111,7 @@ class IdentityTest {
         assertThat(result.orFail().out().lines()).contains(request);
     }
 
-    /** The files that {@code aws sso login} leaves. The cache is named by the SHA-1 of the session's name. */
+    /** Writes the files of {@code aws sso login}. The cache file is named by the SHA-1 of the session name. */
     private void logInWithSso(Instant until) throws IOException {
         Path cache = Files.createDirectories(home.resolve(".aws/sso/cache"));
         Files.writeString(home.resolve(".aws/config"), """

@@ -33,7 +33,7 @@ class ObjectKeyTest {
                 "\ud800",
                 "a\u007f"
             })
-    void refusesAHostileKeyBeforeAnyIo(String key) {
+    void rejectsMaliciousKeyBeforeIo(String key) {
         assertThatThrownBy(() -> new ObjectKey(key))
                 .isInstanceOf(IllegalArgumentException.class)
                 .message()
@@ -57,7 +57,7 @@ class ObjectKeyTest {
     }
 
     @Test
-    void requiresPrefixesToEndAtASlash() {
+    void requiresTrailingSlashInPrefix() {
         assertThatThrownBy(() -> new ObjectPrefix("etcd-a")).hasMessageContaining("must end in '/'");
         assertThatThrownBy(() -> new ObjectPrefix("/")).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> new ObjectPrefix("../")).isInstanceOf(IllegalArgumentException.class);
@@ -68,7 +68,7 @@ class ObjectKeyTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"a\r\nx-amz-acl: public-read", "", "ü", "\u0000"})
-    void refusesMetadataThatCouldForgeAHeader(String value) {
+    void rejectsHeaderInjectionInMetadata(String value) {
         assertThatThrownBy(() -> new Metadata("text/plain", Map.of("note", value)))
                 .isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> new Metadata(value, Map.of())).isInstanceOf(IllegalArgumentException.class);
@@ -79,7 +79,7 @@ class ObjectKeyTest {
     }
 
     @Test
-    void refusesAChecksumThatIsNone() {
+    void rejectsInvalidChecksum() {
         assertThat(Checksum.crc32c(0xe3069283L).toString()).isEqualTo("crc32c:e3069283");
         assertThatThrownBy(() -> new Checksum(Checksum.Algorithm.SHA256, "abc"))
                 .hasMessageContaining("64 lower-case hex");

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.DynamicTest;
  */
 public final class ObjectStoreContract {
 
-    /** Makes an empty store for one test. */
+    /** Creates an empty store for one test. */
     @FunctionalInterface
     public interface Factory {
         ObjectStore empty() throws Exception;
@@ -42,9 +42,9 @@ public final class ObjectStoreContract {
         void run(ObjectStore store) throws Exception;
     }
 
-    /** What a store does not promise. Its tests then show what it does instead. */
+    /** A known limitation of a store. The contract then tests the alternative behaviour. */
     public enum Limit {
-        /** A ticket is the URL of a file, which delivers whatever stands at its path; its holder needs the object's digest. */
+        /** A ticket is a file URL that does not pin the version; its holder needs the object's digest. */
         TICKETS_NAME_A_PATH,
         /** It may list {@code x/} before {@code x.db}, as SeaweedFS 4.18 does. */
         SORTS_BY_DIRECTORY,
@@ -62,14 +62,14 @@ public final class ObjectStoreContract {
         this(factory, Optional.empty(), limits);
     }
 
-    /** For a store whose certificate holders of tickets have to be told of. */
+    /** For a store whose ticket holders need a custom CA. */
     public ObjectStoreContract(Factory factory, Optional<SSLContext> trust, Limit... limits) {
         this.factory = factory;
         this.trust = trust;
         this.limits = Set.of(limits);
     }
 
-    /** One test for each sentence of the contract. */
+    /** Returns one test for each rule of the contract. */
     public Stream<DynamicTest> tests() {
         return Stream.of(
                 test("storesWhatWasWrittenInManyPieces", ObjectStoreContract::storesWhatWasWrittenInManyPieces),

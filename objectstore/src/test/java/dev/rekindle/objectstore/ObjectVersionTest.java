@@ -19,7 +19,7 @@ class ObjectVersionTest {
         "tag,      '',       false",
         "id@tag,   '',       false"
     })
-    void agreesWithWhatCanBeTheSameObject(String version, String noted, boolean agrees) {
+    void matchesEquivalentVersions(String version, String noted, boolean agrees) {
         assertThat(new ObjectVersion(version).agreesWith(noted)).isEqualTo(agrees);
     }
 }

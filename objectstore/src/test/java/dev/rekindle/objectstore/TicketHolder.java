@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
-/** Reads what a ticket leads to, as the init container does: with the JDK and nothing else. */
+/** Downloads with a ticket using only the JDK, like the init container. */
 final class TicketHolder {
     private TicketHolder() {}
 

@@ -1,4 +1,4 @@
-/** The contract that every store passes, and what files promise beyond it. */
+/** The contract that every store passes, and tests of the common types. */
 @NullMarked
 package dev.rekindle.objectstore;
 

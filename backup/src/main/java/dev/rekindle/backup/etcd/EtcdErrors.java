@@ -106,7 +106,7 @@ final class EtcdErrors {
                                 text,
                                 "database space exceeded",
                                 Kind.NO_SPACE,
-                                "the database quota is exceeded (alarm NOSPACE); compact, defragment and disarm"),
+                                "the database quota is used up (alarm NOSPACE); compact, defragment and disarm"),
                         when(text, "too many requests", Kind.BUSY, "the server is overloaded; try again later"),
                         when(
                                 text,

@@ -100,7 +100,7 @@ class CatalogueReaderTest {
     }
 
     @Test
-    void neverTouchesAPrefixThatOnlyBeginsTheSame() throws IOException {
+    void ignoresSiblingPrefix() throws IOException {
         backups.put("a/", MONDAY);
         backups.put("ab/", TUESDAY);
 
@@ -110,7 +110,7 @@ class CatalogueReaderTest {
     }
 
     @Test
-    void neverTakesABackupOfADrillForOneOfTheDirectoryThatTheDrillRunsIn() throws IOException {
+    void excludesDrillBackups() throws IOException {
         BackupKeys monday = backups.put("", MONDAY);
         String drill = BackupKeys.drill(TUESDAY, "0a1b2c3d").value();
         BackupKeys ofADrill = backups.put(drill, TUESDAY);
@@ -130,7 +130,7 @@ class CatalogueReaderTest {
     }
 
     @Test
-    void dropsWhatAStoreListsBesideThePrefixAndWhatItListsTwice() throws IOException {
+    void ignoresDuplicatesAndKeysOutsidePrefix() throws IOException {
         backups.put("a/", MONDAY);
         backups.put("ab/", TUESDAY);
         var careless = new ForwardingStore(store) {
@@ -151,7 +151,7 @@ class CatalogueReaderTest {
     }
 
     @Test
-    void pairsEveryWayToNameASnapshot() throws IOException {
+    void matchesAllSnapshotNameForms() throws IOException {
         for (String name : List.of("one.db", "two.db.gz", "three.db.enc", "four.db.gz.enc")) {
             var object = new ObjectKey("x/" + name);
             var manifest = new ObjectKey("x/" + name.substring(0, name.indexOf('.')) + ".manifest.json");
@@ -166,7 +166,7 @@ class CatalogueReaderTest {
     }
 
     @Test
-    void givesAManifestTheObjectThatItNames() throws IOException {
+    void matchesManifestToReferencedObject() throws IOException {
         var compressed = new ObjectKey("x/daily.db.gz");
         backups.put(
                 new BackupKeys(compressed, new ObjectKey("x/daily.manifest.json")), StoredBackups.snapshot(), MONDAY);
@@ -179,7 +179,7 @@ class CatalogueReaderTest {
     }
 
     @Test
-    void readsAStoreThatIsOpenedAboveOrBelowWhereItWasWritten() throws IOException {
+    void readsStoreOpenedAtAnotherDepth() throws IOException {
         backups.put("", MONDAY);
 
         try (FileStore above = FileStore.open(directory);
@@ -195,7 +195,7 @@ class CatalogueReaderTest {
     }
 
     @Test
-    void namesWhatIsNoBackup() throws IOException {
+    void classifiesNonBackups() throws IOException {
         BackupKeys noManifest = backups.put("", MONDAY);
         Files.delete(store.path(noManifest.manifest()));
         BackupKeys noObject = backups.put("", MONDAY.plusSeconds(1));
@@ -232,7 +232,7 @@ class CatalogueReaderTest {
     }
 
     @Test
-    void namesAManifestOfAnotherObject() throws IOException {
+    void reportsMismatchedManifest() throws IOException {
         BackupKeys monday = backups.put("", MONDAY);
         BackupKeys tuesday = backups.put("", TUESDAY);
         Files.copy(
@@ -250,7 +250,7 @@ class CatalogueReaderTest {
 
         assertThat(state(catalogue, monday.object())).isInstanceOf(Complete.class);
         assertThat(state(catalogue, tuesday.object()).explanation())
-                .isEqualTo("its manifest is of another object: object.key: expected " + monday.object() + ", found "
+                .isEqualTo("its manifest describes another object: object.key: expected " + monday.object() + ", found "
                         + tuesday.object());
         assertThat(entry(catalogue.entries(), tuesday.object().value()).time())
                 .as("the time is the object's own, not that of the other backup")
@@ -279,7 +279,7 @@ class CatalogueReaderTest {
     }
 
     @Test
-    void tellsGoodMissingAndBadSignaturesApart() throws IOException {
+    void distinguishesValidMissingAndBadSignatures() throws IOException {
         TestKey key = TestKey.in(directory, "key");
         TestKey other = TestKey.in(directory, "other");
         BackupKeys signed = new StoredBackups(store, Optional.of(key.signer())).put("", MONDAY);
@@ -303,7 +303,7 @@ class CatalogueReaderTest {
     }
 
     @Test
-    void callsOneManifestThatMayNotBeReadUnreadableAndGoesOn() throws IOException {
+    void continuesAfterUnreadableManifest() throws IOException {
         BackupKeys denied = backups.put("", MONDAY);
         backups.put("", TUESDAY);
         var store = failingToRead(denied.manifest(), Kind.DENIED);
@@ -340,7 +340,7 @@ class CatalogueReaderTest {
 
         assertThatThrownBy(() -> new CatalogueReader(endless, Optional.empty()).read(ObjectPrefix.ROOT))
                 .isInstanceOf(ObjectStoreException.class)
-                .hasMessageContaining("does not go on");
+                .hasMessageContaining("makes no progress");
     }
 
     @Test

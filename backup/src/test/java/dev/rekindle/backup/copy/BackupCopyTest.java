@@ -93,7 +93,7 @@ class BackupCopyTest {
     }
 
     @Test
-    void provesTheBytesOfWhatItCannotLookInto() throws IOException {
+    void verifiesDigestOfEncodedObject() throws IOException {
         BackupKeys sealed = sealed("x/daily", ".db.gz.enc");
         BackupKeys target = keys("y/daily", ".db.gz.enc");
 
@@ -104,7 +104,7 @@ class BackupCopyTest {
     }
 
     @Test
-    void refusesAnyDamageOfTheSourceAndShowsNothing() throws IOException {
+    void rejectsDamagedSourceAndPublishesNothing() throws IOException {
         byte[] good = Files.readAllBytes(from.path(source.object()));
         for (int at = 0; at < good.length; at += 97) {
             byte[] damaged = good.clone();
@@ -119,16 +119,16 @@ class BackupCopyTest {
     }
 
     @Test
-    void refusesASoundSnapshotThatIsNotTheOneOfTheManifest() throws IOException {
+    void rejectsValidSnapshotThatDiffersFromManifest() throws IOException {
         byte[] other =
                 Files.readAllBytes(SnapshotShape.ONE_KEY.of(EtcdVersion.V3_5).file());
         Files.write(from.path(source.object()), other);
 
-        assertRefused(source, DROP, Reason.SOURCE_DIFFERS, "is not what its manifest says");
+        assertRefused(source, DROP, Reason.SOURCE_DIFFERS, "does not match its manifest");
     }
 
     @Test
-    void refusesDamagedBytesThatItCannotLookInto() throws IOException {
+    void rejectsDamagedEncodedObject() throws IOException {
         BackupKeys sealed = sealed("x/daily", ".db.enc");
         byte[] bytes = Files.readAllBytes(from.path(sealed.object()));
         bytes[bytes.length - 1] ^= 1;
@@ -150,7 +150,7 @@ class BackupCopyTest {
     }
 
     @Test
-    void refusesABackupThatIsNotWhole() throws IOException {
+    void rejectsIncompleteBackup() throws IOException {
         Path manifest = from.path(source.manifest());
         Files.writeString(manifest, "{}");
         assertRefused(source, DROP, Reason.SOURCE_INCOMPLETE, "is not a manifest");
@@ -160,7 +160,7 @@ class BackupCopyTest {
     }
 
     @Test
-    void refusesAManifestWhoseLaterFieldsACopyWouldLose() throws IOException {
+    void rejectsManifestWithUnknownFields() throws IOException {
         Path manifest = from.path(source.manifest());
         Files.writeString(manifest, Files.readString(manifest).replaceFirst("\\{", "{\n  \"keptIn\": \"a vault\","));
 
@@ -168,7 +168,7 @@ class BackupCopyTest {
     }
 
     @Test
-    void neverReplacesWhatStandsAtTheDestination() throws IOException {
+    void neverOverwritesDestination() throws IOException {
         for (ObjectKey taken : List.of(TARGET.object(), TARGET.manifest())) {
             StoredObject there = new StoredBackups(to).putObject(taken, "mine".getBytes(StandardCharsets.UTF_8));
 
@@ -184,7 +184,7 @@ class BackupCopyTest {
     }
 
     @Test
-    void withdrawsACopyThatTheDestinationHoldsOtherwise() throws IOException {
+    void deletesMismatchedCopy() throws IOException {
         var lying = new ForwardingStore(to) {
             @Override
             public Optional<StoredObject> head(ObjectKey key) throws ObjectStoreException {
@@ -221,7 +221,7 @@ class BackupCopyTest {
     }
 
     @Test
-    void finishesACopyThatWasCutOffBeforeItsManifest() throws IOException {
+    void finishesInterruptedCopy() throws IOException {
         StoredObject left =
                 new StoredBackups(to).putObject(TARGET.object(), Files.readAllBytes(from.path(source.object())));
 
@@ -236,7 +236,7 @@ class BackupCopyTest {
     }
 
     @Test
-    void finishesNoCopyThatHoldsSomethingElse() throws IOException {
+    void doesNotFinishMismatchedCopy() throws IOException {
         byte[] damaged = Files.readAllBytes(from.path(source.object()));
         damaged[damaged.length / 2] ^= 1;
         StoredObject left = new StoredBackups(to).putObject(TARGET.object(), damaged);
@@ -250,10 +250,10 @@ class BackupCopyTest {
     }
 
     @Test
-    void refusesToLoseASignatureUnlessItIsTold() throws IOException {
+    void dropsSignatureOnlyIfAllowed() throws IOException {
         BackupKeys signed = signed(TestKey.in(directory, "key"));
 
-        assertRefused(signed, new CopySignature.Refuse(), Reason.SIGNATURE, "its signature does not hold for a copy");
+        assertRefused(signed, new CopySignature.Refuse(), Reason.SIGNATURE, "its signature is not valid for a copy");
         copy(signed, TARGET, DROP);
 
         assertThat(to.head(TARGET.signature())).isEmpty();
@@ -282,7 +282,7 @@ class BackupCopyTest {
     }
 
     @Test
-    void vouchesForNothingThatTheVerifierRefuses() throws IOException {
+    void doesNotSignUnverifiedSource() throws IOException {
         TestKey key = TestKey.in(directory, "key");
         TestKey other = TestKey.in(directory, "other");
         BackupKeys signed = signed(key);
@@ -316,7 +316,7 @@ class BackupCopyTest {
         Files.writeString(manifest, original.replace("\"3.6.16\"", "\"3.6.17\""));
 
         assertThatThrownBy(() -> copyOf(recorded, vouching))
-                .hasMessageContaining("was written anew: expected version " + recorded)
+                .hasMessageContaining("was rewritten: expected version " + recorded)
                 .isInstanceOfSatisfying(
                         CopyException.class, e -> assertThat(e.reason()).isEqualTo(Reason.SOURCE_DIFFERS));
         assertNothingVisible();
@@ -336,10 +336,10 @@ class BackupCopyTest {
     }
 
     @Test
-    void keepsTheSuffixThatSaysWhatIsInside() {
+    void requiresSameEncodingSuffix() {
         assertThatThrownBy(() -> new CopyRequest(keys("x/daily", ".db.gz"), keys("x/daily", ".db"), DROP))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("keeps the .gz and .enc");
+                .hasMessageContaining("must keep the .gz and .enc");
     }
 
     private CopyResult copy(BackupKeys source, BackupKeys target, CopySignature signature) throws IOException {
@@ -368,7 +368,7 @@ class BackupCopyTest {
         return new StoredBackups(from, Optional.of(key.signer())).put("signed/", TIME);
     }
 
-    /** Bytes that are no snapshot, with a manifest that has their size and digest. */
+    /** Stores opaque bytes with a manifest that has their size and digest. */
     private BackupKeys sealed(String name, String suffix) throws IOException {
         BackupKeys keys = keys(name, suffix);
         new StoredBackups(from).put(keys, StoredBackups.snapshot(), TIME);

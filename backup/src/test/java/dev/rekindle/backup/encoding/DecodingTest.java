@@ -26,13 +26,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What was encoded comes back; what was changed does not. */
+/** Tests round trips and the detection of modified objects. */
 class DecodingTest {
     private static final byte[] PLAIN = EncodedObject.content(3_500_000);
 
     @ParameterizedTest
     @ValueSource(ints = {1, 1000, 1_048_519, 1_048_520, 1_048_521, 1_048_576, 2_097_152, 5_000_000})
-    void givesBackWhatWasStored(int size) throws IOException {
+    void roundTrips(int size) throws IOException {
         byte[] plain = EncodedObject.content(size);
 
         assertThat(EncodedObject.of(plain, ObjectEncoding.PLAIN).read()).isEqualTo(plain);
@@ -51,7 +51,7 @@ class DecodingTest {
     }
 
     @Test
-    void saysInTheManifestWhatItStored() throws IOException {
+    void recordsEncodingInManifest() throws IOException {
         EncodedObject object = EncodedObject.of(PLAIN, COMPRESSED_AND_ENCRYPTED);
 
         Manifest manifest = object.manifest();
@@ -70,7 +70,7 @@ class DecodingTest {
     }
 
     @Test
-    void encryptsEachObjectUnderAKeyOfItsOwn() throws IOException {
+    void usesNewKeyForEachObject() throws IOException {
         EncodedObject one = EncodedObject.of(PLAIN, ENCRYPTED);
         EncodedObject other = EncodedObject.of(PLAIN, ENCRYPTED);
 
@@ -80,14 +80,14 @@ class DecodingTest {
     }
 
     @Test
-    void refusesDamageThatTheStoreDoesNotSee() throws IOException {
+    void detectsDamageDespiteMatchingStoredDigest() throws IOException {
         for (ObjectEncoding encoding : new ObjectEncoding[] {ENCRYPTED, COMPRESSED, COMPRESSED_AND_ENCRYPTED}) {
             EncodedObject object = EncodedObject.of(PLAIN, encoding);
             byte[] bytes = object.bytes();
             var random = new SplittableRandom(7);
             for (int i = 0; i < 8; i++) {
                 byte[] flipped = bytes.clone();
-                // Behind the first member's header, of which gzip checks only a part.
+                // Skip the first member's header, which gzip checks only in part.
                 flipped[random.nextInt(10, bytes.length)] ^= (byte) (1 << random.nextInt(8));
                 assertRefused(object.holding(flipped));
                 assertRefused(object.holding(Arrays.copyOf(bytes, random.nextInt(1, bytes.length))));
@@ -97,7 +97,7 @@ class DecodingTest {
     }
 
     @Test
-    void refusesBytesBehindTheEnd() throws IOException {
+    void rejectsTrailingBytes() throws IOException {
         for (ObjectEncoding encoding : new ObjectEncoding[] {ENCRYPTED, COMPRESSED, COMPRESSED_AND_ENCRYPTED}) {
             EncodedObject object = EncodedObject.of(PLAIN, encoding);
             byte[] longer = Arrays.copyOf(object.bytes(), object.bytes().length + 1);
@@ -107,7 +107,7 @@ class DecodingTest {
     }
 
     @Test
-    void refusesWhatIsNotTheObjectOfTheManifest() throws IOException {
+    void rejectsObjectThatDiffersFromManifest() throws IOException {
         EncodedObject plain = EncodedObject.of(PLAIN, ObjectEncoding.PLAIN);
         byte[] flipped = PLAIN.clone();
         flipped[100] ^= 1;
@@ -118,7 +118,7 @@ class DecodingTest {
     }
 
     @Test
-    void stopsABombAtTheByteBehindTheDeclaredSize() throws IOException {
+    void stopsDecompressionBombAtDeclaredSize() throws IOException {
         var bomb = new ByteArrayOutputStream();
         try (var gzip = new GZIPOutputStream(bomb)) {
             gzip.write(new byte[64 << 20]);
@@ -137,7 +137,7 @@ class DecodingTest {
     }
 
     @Test
-    void tellsAFailureOfTheStoreFromDamage() throws IOException {
+    void distinguishesStoreFailureFromDamage() throws IOException {
         byte[] bytes = EncodedObject.of(PLAIN, COMPRESSED).bytes();
         Manifest manifest = EncodedObject.of(PLAIN, COMPRESSED).manifest();
 
@@ -159,7 +159,7 @@ class DecodingTest {
                 .withMessageStartingWith("ns/main/daily-20261121T101500Z.db");
     }
 
-    /** So many bytes, then a failure. */
+    /** Returns the bytes and then fails. */
     private record Failing(ByteBuffer bytes) implements ReadableByteChannel {
         @Override
         public int read(ByteBuffer target) throws IOException {

@@ -50,7 +50,7 @@ class DecryptedSourceTest {
     }
 
     @Test
-    void passesOnWhatTheStoreSays() throws IOException {
+    void propagatesStoreFailure() throws IOException {
         EncodedObject object = EncodedObject.of(PLAIN, EncodedObject.ENCRYPTED);
         var stored = new Stored(object.bytes());
         stored.gone = true;

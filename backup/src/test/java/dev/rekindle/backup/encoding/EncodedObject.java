@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
 
-/** An object as a backup makes it, in memory, and the manifest beside it. */
+/** An encoded object and its manifest, in memory. */
 final class EncodedObject {
     static final Instant STARTED = Instant.parse("2026-11-21T10:15:00.250Z");
     static final PrivateKeys OPERATOR = PrivateKeys.generate();
@@ -65,7 +65,7 @@ final class EncodedObject {
         }
     }
 
-    /** The plain bytes, proved. */
+    /** Decodes and verifies the object. */
     byte[] read(PrivateKeys... keys) throws IOException {
         return read(Channels.newChannel(new ByteArrayInputStream(bytes)), manifest, keys);
     }
@@ -81,7 +81,7 @@ final class EncodedObject {
         return plain.toByteArray();
     }
 
-    /** The same manifest beside other bytes, whose length and digest it knows. */
+    /** Replaces the bytes and updates their size and digest in the manifest. */
     EncodedObject holding(byte[] others) {
         var object =
                 new Manifest.StoredBytes(manifest.object().key(), "1", others.length, sha256(others), Optional.empty());

@@ -24,7 +24,7 @@ class GzipMembersTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, MEMBER - 1, MEMBER, MEMBER + 1, 9 * MEMBER, 20 * MEMBER + 77})
-    void makesOneFileForAnyGunzip(int size) throws IOException {
+    void writesStandardGzip(int size) throws IOException {
         byte[] content = EncodedObject.content(size);
 
         for (int threads : new int[] {1, 4}) {
@@ -36,14 +36,14 @@ class GzipMembersTest {
     }
 
     @Test
-    void makesTheSameBytesWithAnyNumberOfThreads() throws IOException {
+    void outputIsIndependentOfThreadCount() throws IOException {
         byte[] content = EncodedObject.content(10 * MEMBER + 5);
 
         assertThat(zip(content, 1)).isEqualTo(zip(content, 4));
     }
 
     @Test
-    void hasRoomForWhatCannotBeCompressed() throws IOException {
+    void handlesIncompressibleData() throws IOException {
         byte[] noise = new byte[3 * MEMBER];
         new SplittableRandom(3).nextBytes(noise);
 
@@ -53,7 +53,7 @@ class GzipMembersTest {
     }
 
     @Test
-    void holdsUpTheWriterWhenTheStoreIsSlow() throws Exception {
+    void blocksWriterIfStoreIsSlow() throws Exception {
         var release = new CountDownLatch(1);
         var taken = new AtomicLong();
         var gzip = new GzipMembers(new Blocked(release), 2);
@@ -79,7 +79,7 @@ class GzipMembersTest {
     }
 
     @Test
-    void passesOnWhatTheStoreFailsWith() throws IOException {
+    void propagatesStoreFailure() throws IOException {
         try (WritableByteChannel failing = new Failing()) {
             var gzip = new GzipMembers(failing, 2);
             assertThatThrownBy(() -> {
@@ -106,7 +106,7 @@ class GzipMembersTest {
         return bytes.toByteArray();
     }
 
-    /** Takes nothing until it is released. */
+    /** Blocks until it is released. */
     private record Blocked(CountDownLatch release) implements WritableByteChannel {
         @Override
         public int write(ByteBuffer source) {

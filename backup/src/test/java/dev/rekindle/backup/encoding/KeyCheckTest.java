@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Keys, who has them, and what they open. */
+/** Tests recipient keys and data key unwrapping. */
 class KeyCheckTest {
     private EncodedObject object = new EncodedObject(new byte[0], plain());
 
@@ -34,7 +34,7 @@ class KeyCheckTest {
     }
 
     @Test
-    void anyRecipientAloneHasTheKey() throws IOException {
+    void eachRecipientCanDecrypt() throws IOException {
         DataKey operators =
                 KeyCheck.dataKey(object.manifest(), List.of(OPERATOR)).orElseThrow();
         DataKey escrows = KeyCheck.dataKey(object.manifest(), List.of(PrivateKeys.generate(), ESCROW))
@@ -44,7 +44,7 @@ class KeyCheckTest {
     }
 
     @Test
-    void needsNoKeyForWhatIsNotEncrypted() throws IOException {
+    void needsNoKeyWithoutEncryption() throws IOException {
         Manifest compressed = EncodedObject.of(new byte[10], COMPRESSED).manifest();
 
         assertThat(KeyCheck.dataKey(compressed, List.of())).isEmpty();
@@ -52,7 +52,7 @@ class KeyCheckTest {
     }
 
     @Test
-    void saysWhoseKeyIsNeeded() {
+    void reportsRequiredKeys() {
         PrivateKeys stranger = PrivateKeys.generate();
 
         assertThat(refusal(object.manifest(), Reason.KEY_MISSING))
@@ -62,7 +62,7 @@ class KeyCheckTest {
     }
 
     @Test
-    void refusesAManifestThatSpeaksOfAnotherBackup() {
+    void rejectsManifestOfAnotherBackup() {
         assertThat(refusal(edited("\"cafe\"", "\"beef\""), Reason.MEANING_DIFFERS, OPERATOR))
                 .contains("cluster=cafe", "cluster=beef");
         refusal(
@@ -76,7 +76,7 @@ class KeyCheckTest {
     }
 
     @Test
-    void refusesAMeaningThatWasRewrittenToFit() {
+    void rejectsRewrittenAssociatedData() {
         UnaryOperator<String> rewrite = json -> json.replace("cafe", "beef");
 
         refusal(edited(rewrite), Reason.KEY_DAMAGED, OPERATOR);
@@ -128,11 +128,11 @@ class KeyCheckTest {
                 .withMessageContaining("at least 2");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new Recipients(List.of(one, OPERATOR.publicKey(), ESCROW.publicKey())))
-                .withMessageContaining("named twice");
+                .withMessageContaining("given twice");
     }
 
     @Test
-    void keysAreFiles(@TempDir Path directory) throws IOException {
+    void readsKeysFromFiles(@TempDir Path directory) throws IOException {
         Path secret = Files.writeString(directory.resolve("private.json"), OPERATOR.json());
         Path open = Files.writeString(
                 directory.resolve("public.json"), OPERATOR.publicKey().json());
@@ -144,10 +144,10 @@ class KeyCheckTest {
     }
 
     @Test
-    void refusesAPrivateKeyWhereAPublicOneIsEnough() {
+    void rejectsPrivateKeyAsRecipient() {
         assertThatExceptionOfType(EncodingException.class)
                 .isThrownBy(() -> RecipientKey.parse(OPERATOR.json(), "k.json"))
-                .withMessageContaining("k.json holds a private key");
+                .withMessageContaining("k.json contains a private key");
         assertThatExceptionOfType(EncodingException.class)
                 .isThrownBy(() -> PrivateKeys.parse(OPERATOR.publicKey().json(), "k.json"))
                 .withMessageContaining("k.json is not a private key");
@@ -164,7 +164,7 @@ class KeyCheckTest {
                 "{\"primaryKeyId\":1,\"key\":[]}",
                 "{\"primaryKeyId\":\"hunter2\"}"
             })
-    void refusesWhatIsNoKeyAndDoesNotRepeatIt(String text) {
+    void rejectsInvalidKeyWithoutQuotingIt(String text) {
         assertThatExceptionOfType(EncodingException.class)
                 .isThrownBy(() -> RecipientKey.parse(text, "k.json"))
                 .withMessageStartingWith("k.json is not a public key")
@@ -188,7 +188,7 @@ class KeyCheckTest {
     }
 
     @Test
-    void givesATicketWhatItNeeds() throws IOException {
+    void providesTicketValues() throws IOException {
         Optional<DataKey> key = KeyCheck.dataKey(object.manifest(), List.of(ESCROW));
 
         assertThat(TicketValues.of(object.manifest(), key))

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Hosts as resolvers take them. */
+/** Tests the host forms that resolvers accept. */
 class EndpointTest {
     @ParameterizedTest
     @CsvSource({
@@ -14,7 +14,7 @@ class EndpointTest {
         "http://[fe80::1%eth0]:2379,   http://[fe80::1%25eth0]:2379, [fe80::1]",
         "node.1:2379,                  http://node.1:2379,           node.1"
     })
-    void isReadPrintedAndReadAgain(String typed, String printed, String certified) {
+    void roundTrips(String typed, String printed, String certified) {
         Endpoint endpoint = Endpoint.parse(typed, Endpoint.Scheme.HTTP);
 
         assertThat(endpoint).hasToString(printed);

@@ -91,7 +91,7 @@ class EtcdConnectionTest {
 
     @ParameterizedTest
     @EnumSource
-    void tellsWhatAMemberSaysOfItself(EtcdVersion version) throws EtcdException {
+    void returnsMemberStatus(EtcdVersion version) throws EtcdException {
         try (EtcdProcess etcd = EtcdProcess.of(version)
                         .flags("--quota-backend-bytes=123456789")
                         .start();
@@ -99,7 +99,7 @@ class EtcdConnectionTest {
             long revision = connection.kv().put(KEY, utf8("one"));
 
             if (version.atLeast(EtcdVersion.V3_6)) {
-                // Before that, etcd tells the version that it guesses from what else is in the database.
+                // Until then, etcd infers the version from other database content.
                 String written = version.minor() + ".0";
                 Await.until(
                         "etcd to write its storage version",
@@ -133,7 +133,7 @@ class EtcdConnectionTest {
 
     @ParameterizedTest
     @EnumSource
-    void hashesAndCompactsAndSaysWhatCannotBeHashed(EtcdVersion version) throws EtcdException {
+    void hashesCompactsAndReportsUnavailableRevisions(EtcdVersion version) throws EtcdException {
         try (EtcdProcess etcd = EtcdProcess.of(version).start();
                 EtcdConnection connection = connect(etcd)) {
             EtcdMaintenance maintenance = connection.maintenance();

@@ -25,14 +25,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each failure that people meet, on a real etcd: what kind it is, and that the message says where and what to do. */
+/** Checks the kind and message of common failures against a real etcd. */
 class EtcdErrorsTest {
     private static final ConnectionOptions PLAIN =
             ConnectionOptions.DEFAULTS.withTimeouts(Duration.ofSeconds(30), Duration.ofMinutes(1));
     private static final String PASSWORD = "canary-2f9d";
 
     @Test
-    void saysThatNobodyListens() {
+    void reportsRefusedConnection() {
         try (LoopbackPort port = LoopbackPort.reserve()) {
             assertFailure(
                     "http://127.0.0.1:" + port.number(), PLAIN, EtcdException.Kind.UNREACHABLE, "connection refused");
@@ -40,7 +40,7 @@ class EtcdErrorsTest {
     }
 
     @Test
-    void saysThatAnotherServerAnswers() throws IOException {
+    void reportsNonEtcdServer() throws IOException {
         HttpServer web = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         web.start();
         try {
@@ -48,30 +48,30 @@ class EtcdErrorsTest {
                     "http://127.0.0.1:" + web.getAddress().getPort(),
                     PLAIN,
                     EtcdException.Kind.UNEXPECTED,
-                    "does not speak etcd's protocol");
+                    "does not use etcd's protocol");
         } finally {
             web.stop(0);
         }
     }
 
     @Test
-    void saysThatANameDoesNotResolve() {
+    void reportsUnresolvableName() {
         assertFailure("http://nowhere.invalid:2379", PLAIN, EtcdException.Kind.UNREACHABLE, "does not resolve");
     }
 
     @Test
-    void saysThatNobodyAnswers() throws IOException {
+    void reportsTimeout() throws IOException {
         try (var silent = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
             assertFailure(
                     "http://127.0.0.1:" + silent.getLocalPort(),
                     PLAIN.withTimeouts(Duration.ofSeconds(30), Duration.ofMillis(700)),
                     EtcdException.Kind.TIMEOUT,
-                    "no answer in time");
+                    "the request timed out; the member");
         }
     }
 
     @Test
-    void tellsTheWaysInWhichTlsFails(@TempDir Path directory) throws IOException {
+    void distinguishesTlsFailures(@TempDir Path directory) throws IOException {
         TestCertificates certificates = TestCertificates.create(directory);
         try (EtcdProcess etcd =
                 EtcdProcess.of(EtcdVersion.V3_6).tls(certificates).start()) {
@@ -83,17 +83,18 @@ class EtcdErrorsTest {
                     url,
                     PLAIN.withTls(files(certificates.strangeAuthority(), certificates.client())),
                     EtcdException.Kind.TLS,
-                    "not signed by a trusted authority");
+                    "not signed by a trusted CA");
             assertClientRefused(url, TlsFiles.trusting(certificates.authority()));
             assertClientRefused(url, files(certificates.authority(), certificates.strangeClient()));
             assertClientRefused(url, files(certificates.authority(), certificates.expiredClient()));
-            assertFailure(url, PLAIN.withTls(named(good, "etcd.example")), EtcdException.Kind.TLS, "not for this name");
+            assertFailure(
+                    url, PLAIN.withTls(named(good, "etcd.example")), EtcdException.Kind.TLS, "not valid for this name");
             assertFailure(url.replace("https:", "http:"), PLAIN, EtcdException.Kind.UNREACHABLE, "https://");
         }
     }
 
     @Test
-    void tellsAnExpiredServerCertificate(@TempDir Path directory) throws IOException {
+    void reportsExpiredServerCertificate(@TempDir Path directory) throws IOException {
         TestCertificates certificates = TestCertificates.create(directory).withExpiredServer();
         try (EtcdProcess etcd =
                 EtcdProcess.of(EtcdVersion.V3_6).tls(certificates).launch()) {
@@ -109,18 +110,15 @@ class EtcdErrorsTest {
     }
 
     @Test
-    void tellsThatAPortSpeaksNoTls() throws IOException {
+    void reportsPortWithoutTls() throws IOException {
         try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start()) {
             assertFailure(
-                    etcd.clientUrl().replace("http:", "https:"),
-                    PLAIN,
-                    EtcdException.Kind.TLS,
-                    "no TLS is spoken there");
+                    etcd.clientUrl().replace("http:", "https:"), PLAIN, EtcdException.Kind.TLS, "does not use TLS");
         }
     }
 
     @Test
-    void namesATlsFileThatCannotBeUsed(@TempDir Path directory) throws IOException {
+    void reportsUnusableTlsFile(@TempDir Path directory) throws IOException {
         Path text = Files.writeString(directory.resolve("ca.pem"), "not a certificate");
         Path missing = directory.resolve("missing.pem");
 
@@ -135,7 +133,7 @@ class EtcdErrorsTest {
 
     @ParameterizedTest
     @EnumSource
-    void tellsTheWaysInWhichALoginFails(EtcdVersion version) throws EtcdException {
+    void distinguishesLoginFailures(EtcdVersion version) throws EtcdException {
         try (EtcdProcess etcd = EtcdProcess.of(version).start()) {
             etcd.api().auth().addUser("reader", PASSWORD);
             etcd.api().auth().enable(PASSWORD);
@@ -156,7 +154,7 @@ class EtcdErrorsTest {
 
     @ParameterizedTest
     @EnumSource
-    void goesOnWithoutATokenWhereAuthenticationIsOff(EtcdVersion version) throws EtcdException {
+    void continuesWithoutTokenIfAuthIsDisabled(EtcdVersion version) throws EtcdException {
         try (EtcdProcess etcd = EtcdProcess.of(version).start()) {
             assertThat(hash(etcd.clientUrl(), login("root", PASSWORD)).compacted())
                     .isEmpty();
@@ -165,7 +163,7 @@ class EtcdErrorsTest {
 
     @ParameterizedTest
     @EnumSource
-    void logsInAgainWhenEtcdHasForgottenTheToken(EtcdVersion version) throws EtcdException {
+    void renewsExpiredToken(EtcdVersion version) throws EtcdException {
         try (EtcdProcess etcd = EtcdProcess.of(version).start()) {
             etcd.api().auth().enable(PASSWORD);
             try (EtcdConnection connection = open(etcd.clientUrl(), login("root", PASSWORD))) {
@@ -187,7 +185,7 @@ class EtcdErrorsTest {
         TestCertificates certificates = TestCertificates.create(directory);
         try (EtcdProcess etcd =
                 EtcdProcess.of(EtcdVersion.V3_6).tls(certificates).start()) {
-            // Not by the gateway, which serves no certificate users.
+            // The gateway does not support certificate users.
             for (String step :
                     List.of("user add root:" + PASSWORD, "role add root", "user grant-role root root", "auth enable")) {
                 etcd.etcdctl().run(step.split(" ", -1)).orFail();
@@ -213,7 +211,7 @@ class EtcdErrorsTest {
                 "h:x",
                 "[::1"
             })
-    void refusesAnEndpointThatIsNone(String text) {
+    void rejectsInvalidEndpoint(String text) {
         assertThatThrownBy(() -> Endpoint.parse(text, Endpoint.Scheme.HTTP))
                 .isInstanceOf(IllegalArgumentException.class)
                 .message()

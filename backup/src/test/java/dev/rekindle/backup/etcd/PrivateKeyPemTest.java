@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PrivateKeyPemTest {
-    /** PKCS#8 of a 2048-bit RSA key puts so many bytes before the PKCS#1 key. */
+    /** The length of the PKCS#8 header of a 2048-bit RSA key. */
     private static final int PKCS8_HEADER = 26;
 
     @TempDir
@@ -50,7 +50,7 @@ class PrivateKeyPemTest {
     }
 
     @Test
-    void readsSec1WithTheParametersThatOpensslPutsBefore() throws GeneralSecurityException, IOException {
+    void readsSec1WithLeadingParameters() throws GeneralSecurityException, IOException {
         KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
         generator.initialize(new ECGenParameterSpec("secp256r1"));
         var key = (ECPrivateKey) generator.generateKeyPair().getPrivate();
@@ -62,7 +62,7 @@ class PrivateKeyPemTest {
     }
 
     @Test
-    void refusesAnEncryptedKeyAndSaysHowToConvertIt() throws IOException {
+    void rejectsEncryptedKeyWithConversionHint() throws IOException {
         Path file = pem("ENCRYPTED PRIVATE KEY", new byte[100]);
 
         assertThatThrownBy(() -> PrivateKeyPem.read(file)).hasMessageContaining("openssl pkcs8 -topk8 -nocrypt");

@@ -16,7 +16,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
-/** A member that streams what no healthy etcd streams, because a healthy one cannot be made to. */
+/** A fake member that sends streams that a real etcd cannot be made to send. */
 final class ScriptedMember implements AutoCloseable {
     private final Server server;
     private final AtomicInteger sent = new AtomicInteger();
@@ -50,7 +50,7 @@ final class ScriptedMember implements AutoCloseable {
         });
     }
 
-    /** Sends exactly these and then nothing more, ever. */
+    /** Sends these messages and then hangs. */
     static ScriptedMember hanging(SnapshotResponse... messages) {
         return new ScriptedMember(out -> {
             for (SnapshotResponse message : messages) {
@@ -59,7 +59,7 @@ final class ScriptedMember implements AutoCloseable {
         });
     }
 
-    /** Sends 32 KiB messages as fast as the reader asks, of a database of so many bytes, and counts them. */
+    /** Streams a database of the given size in 32 KiB messages on demand, and counts them. */
     static ScriptedMember pulled(long databaseBytes) {
         var counter = new AtomicInteger();
         ScriptedMember[] self = new ScriptedMember[1];
@@ -94,7 +94,7 @@ final class ScriptedMember implements AutoCloseable {
         return sent.get();
     }
 
-    /** Counts to zero when the client gives up the call. */
+    /** Opens when the client cancels the call. */
     CountDownLatch cancelled() {
         return cancelled;
     }

@@ -66,14 +66,14 @@ class SnapshotMessageTest {
     @ParameterizedTest
     @CsvSource({
         "1a05aabb,             a field of 5 bytes",
-        "1a,                   a number ends early",
+        "1a,                   truncated varint",
         "1affffffffffffffffff01, a field of 18446744073709551615 bytes",
-        "10ffffffffffffffffffff01, a number of more than 10 bytes",
+        "10ffffffffffffffffffff01, a varint of more than 10 bytes",
         "0b,                   wire type 3",
         "2a030000,             a field of 3 bytes",
         "10011a05aabb,        a field of 5 bytes",
     })
-    void refusesWhatIsMalformed(String hex, String expected) {
+    void rejectsMalformedMessages(String hex, String expected) {
         byte[] wire = HexFormat.of().parseHex(hex);
 
         assertThatThrownBy(() -> SnapshotMessage.read(new ByteArrayInputStream(wire)))

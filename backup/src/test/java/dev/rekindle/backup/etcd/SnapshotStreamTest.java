@@ -26,12 +26,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 class SnapshotStreamTest {
     private static final Duration DEADLINE = Duration.ofMinutes(1);
     private static final StreamLimits PATIENT = new StreamLimits(Duration.ofMinutes(5), DEADLINE, 8);
-    /** For what hangs, once it has begun: a busy machine must come as far as that. */
+    /** For stalled streams; long enough for a busy machine to start one. */
     private static final StreamLimits QUICK = new StreamLimits(Duration.ofMinutes(5), Duration.ofSeconds(5), 8);
 
     @ParameterizedTest
     @EnumSource
-    void readsToTheEndThatComesAfterNothingRemains(EtcdVersion version) throws Exception {
+    void readsTrailerAfterLastDataMessage(EtcdVersion version) throws Exception {
         try (EtcdProcess etcd = EtcdProcess.of(version).start();
                 EtcdConnection connection = EtcdConnectionTest.connect(etcd)) {
             fill(connection, 20);
@@ -65,7 +65,7 @@ class SnapshotStreamTest {
     }
 
     @Test
-    void failsAtTheEmptyMessagesOfAServerThatCannotReadItsDatabase() throws Exception {
+    void failsOnEmptyMessages() throws Exception {
         assertFailure(
                 ScriptedMember.hanging(message(4096, 4096), message(4096, 0), message(4096, 0)),
                 EtcdException.Kind.STALLED,
@@ -81,11 +81,11 @@ class SnapshotStreamTest {
         assertFailure(
                 ScriptedMember.ending(message(0, 4096), message(0, 33)),
                 EtcdException.Kind.UNEXPECTED,
-                "behind its announced end");
+                "exceeds its announced size");
         assertFailure(
                 ScriptedMember.ending(message(0, 4096), message(0, 32), message(0, 1)),
                 EtcdException.Kind.UNEXPECTED,
-                "behind its announced end");
+                "exceeds its announced size");
         assertFailure(
                 ScriptedMember.ending(message(-1, 4096)),
                 EtcdException.Kind.UNEXPECTED,
@@ -94,7 +94,7 @@ class SnapshotStreamTest {
     }
 
     @Test
-    void givesUpAStreamThatHangsAndCancelsTheCall() throws Exception {
+    void cancelsStalledStream() throws Exception {
         try (ScriptedMember member = ScriptedMember.hanging(message(4096, 4096))) {
             assertThatThrownBy(() -> readFrom(member, QUICK))
                     .hasMessageContaining("no progress for")
@@ -105,7 +105,7 @@ class SnapshotStreamTest {
     }
 
     @Test
-    void endsAtTheDeadlineOfTheWhole() throws Exception {
+    void failsAtOverallDeadline() throws Exception {
         var limits = new StreamLimits(Duration.ofMillis(600), Duration.ofSeconds(30), 8);
         try (ScriptedMember member = ScriptedMember.hanging(message(4096, 4096))) {
             assertThatThrownBy(() -> readFrom(member, limits))
@@ -115,7 +115,7 @@ class SnapshotStreamTest {
     }
 
     @Test
-    void letsAServerSendNoMoreThanTheReaderAsksFor() throws Exception {
+    void appliesBackpressure() throws Exception {
         long database = 256L << 20;
         var options = new ConnectionOptions(TlsFiles.SYSTEM, Optional.empty(), DEADLINE, DEADLINE, 64 << 10);
         try (ScriptedMember member = ScriptedMember.pulled(database);
@@ -126,7 +126,8 @@ class SnapshotStreamTest {
                 assertThat(stream.read(first)).isPositive();
             }
 
-            // A mebibyte read, eight messages ahead, two windows on the way: the other 250 MiB stay with the server.
+            // 1 MiB is read, eight messages are buffered and two windows are in flight. The other 250 MiB stay on the
+            // server.
             Await.until("the server to stop sending", DEADLINE, stableAt(member));
             assertThat(member.sent()).isBetween(32, 64);
         }
@@ -148,14 +149,14 @@ class SnapshotStreamTest {
     }
 
     @Test
-    void saysThatTheConnectionBroke() throws Exception {
+    void reportsLostConnection() throws Exception {
         try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start();
                 EtcdConnection direct = EtcdConnectionTest.connect(etcd)) {
             fill(direct, 100);
             try (TcpFaultProxy proxy = before(etcd).arm(TcpFault.close(Direction.TO_CLIENT, 1_000_000));
                     EtcdConnection connection = open(proxy)) {
                 assertThatThrownBy(() -> readAll(connection.snapshot(PATIENT)))
-                        .hasMessageContaining("connection broke")
+                        .hasMessageContaining("connection was lost")
                         .isInstanceOfSatisfying(
                                 EtcdException.class,
                                 e -> assertThat(e.kind()).isEqualTo(EtcdException.Kind.UNREACHABLE));
@@ -226,7 +227,7 @@ class SnapshotStreamTest {
         return EtcdConnection.open(Endpoint.parse(proxy.url(), Endpoint.Scheme.HTTP), ConnectionOptions.DEFAULTS);
     }
 
-    /** So many values of 100 kB. */
+    /** Writes values of 100 kB each. */
     private static void fill(EtcdConnection connection, int values) throws EtcdException {
         String value = "v".repeat(100_000);
         for (int i = 0; i < values; i++) {

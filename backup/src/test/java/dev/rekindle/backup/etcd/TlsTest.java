@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** PEM files as people keep them, and what is said of those that do not fit. Nothing is connected to. */
+/** Tests PEM file layouts and their error messages, without connecting. */
 class TlsTest {
     private static final Endpoint ETCD = Endpoint.parse("https://127.0.0.1:2379", Endpoint.Scheme.HTTPS);
 
@@ -40,7 +40,7 @@ class TlsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"%k%c%a", "%a%k%c", "\uFEFF%c%k", "Bag Attributes\n    friendlyName: x\n%c\n%k"})
-    void everythingMayStandInOneFile(String order) throws IOException {
+    void readsCombinedPemFile(String order) throws IOException {
         String text = order.replace("%k", Files.readString(client.key()))
                 .replace("%c", Files.readString(client.certificate()))
                 .replace("%a", Files.readString(trusted));
@@ -50,21 +50,23 @@ class TlsTest {
     }
 
     @Test
-    void filesThatDoNotFitAreNamed() {
+    void reportsWrongFiles() {
         PemPair other = authority.issue(directory, "other", Validity.now());
 
-        assertRefused(files(trusted, client.certificate(), other.key()), "other", "client", "made together");
+        assertRefused(files(trusted, client.certificate(), other.key()), "other", "client", "matching pair");
         assertRefused(
                 files(trusted, client.key(), client.certificate()),
-                client.key() + " holds a private key and not",
+                client.key() + " contains a private key instead of",
                 "--cert");
         assertRefused(
-                files(client.key(), client.certificate(), client.key()), "holds a private key and not", "--cacert");
+                files(client.key(), client.certificate(), client.key()),
+                "contains a private key instead of",
+                "--cacert");
     }
 
-    /** A member may have another authority for clients, so this is only said where it refuses one. */
+    /** A member may use a separate client CA, so this hint appears only after a rejection. */
     @Test
-    void aClientOfAnotherAuthorityIsSuspected() {
+    void hintsAtClientCertificateOfAnotherCa() {
         Path strange = TestAuthority.create("other-ca").write(directory.resolve("."));
 
         assertThat(Tls.doubt(files(strange, client.certificate(), client.key())))
@@ -72,11 +74,11 @@ class TlsTest {
         assertThat(Tls.doubt(files(trusted, client.certificate(), client.key())))
                 .isEmpty();
         assertThat(Tls.doubt(TlsFiles.trusting(client.certificate())))
-                .hasValueSatisfying(doubt -> assertThat(doubt).endsWith("CN=client, which is no authority"));
+                .hasValueSatisfying(doubt -> assertThat(doubt).endsWith("CN=client, which is not a CA"));
     }
 
     @Test
-    void aNameWithAnUnderscoreIsLookedForInTheCertificate() throws Exception {
+    void verifiesHostNameWithUnderscore() throws Exception {
         X509Certificate[] member = {
             certificate(authority.issue(directory, Subject.of("m").at(List.of("etcd_1", "*.my_net")), Validity.now()))
         };

@@ -11,8 +11,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * What the backups of an etcd that was restored say about which of them is the latest. Each is written as its cluster's id and its revision, the oldest first; a
- * restore gives a new id, and raises the revision by 1000 unless it was told not to.
+ * Tests which backup is the latest after restores. Backups are written as cluster ID and revision, oldest first. A
+ * restore changes the ID and by default bumps the revision by 1000.
  */
 class RestoredEtcdTest {
     private static final Instant BEGINNING = Instant.parse("2031-03-12T02:00:00Z");
@@ -30,7 +30,7 @@ class RestoredEtcdTest {
         "two clusters in one directory,             a10 b10 a20 b20,                   true",
         "two clusters of which one was restored,    a10 b10 a20 b20 c1020 b30,         true",
     })
-    void asksWhichIsMeantOnlyWhereTheNewestIsInDoubt(String name, String backups, boolean inDoubt) {
+    void reportsAmbiguityOnlyIfNewestIsDoubtful(String name, String backups, boolean inDoubt) {
         List<Taken> newestFirst = newestFirst(backups);
 
         assertThat(TwoClusters.ofNewest(newestFirst).isPresent()
@@ -42,7 +42,7 @@ class RestoredEtcdTest {
     /** A restore raised the revisions of {@code b} far beyond those of the states that came later. */
     @ParameterizedTest
     @CsvSource({"a10 b1010 b1020 a15 a16 a3, a16", "a10 a20 b12, a20", "a10 b1010 c1005 c1008 a1, c1008"})
-    void namesTheLastBackupOfBeforeAndNotTheHighest(String backups, String before) {
+    void reportsLastBackupBeforeRegressionInsteadOfHighest(String backups, String before) {
         assertThat(Setback.among(newestFirst(backups)).map(Setback::before).map(Taken::name))
                 .isEqualTo(Optional.of(before));
     }

@@ -6,20 +6,20 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Revisions of one cluster never go back, unless its data did. */
+/** A cluster's revision decreases only if its data was reset or restored. */
 class SetbackTest {
     private static final Instant NIGHT = Instant.parse("2031-03-12T02:00:00Z");
 
     @Test
-    void isToldByANewestBackupThatKnowsLess() {
+    void detectsLowerRevisionInNewestBackup() {
         assertThat(Setback.among(List.of(
                         taken("c", 7200, "cafe", 3), taken("b", 3600, "cafe", 900), taken("a", 0, "cafe", 100))))
-                .hasValueSatisfying(setback ->
-                        assertThat(setback.explanation()).contains("c is at revision 3", "b, which is older, at 900"));
+                .hasValueSatisfying(setback -> assertThat(setback.explanation())
+                        .contains("c is at revision 3", "b, which is older, is at 900"));
     }
 
     @Test
-    void isNotToldOfWhatGoesOn() {
+    void ignoresNormalProgress() {
         assertThat(Setback.among(List.of())).isEmpty();
         assertThat(Setback.among(List.of(taken("b", 3600, "cafe", 900), taken("a", 0, "cafe", 900))))
                 .as("nothing was written")
@@ -33,7 +33,7 @@ class SetbackTest {
     }
 
     @Test
-    void isToldOfAnotherClusterToo() {
+    void detectsRegressionAcrossClusters() {
         assertThat(Setback.among(List.of(taken("empty", 3600, "cafe", 3), taken("restored", 0, "beef", 1_000_000_900))))
                 .as("a new one after the loss of a restored one")
                 .isPresent();

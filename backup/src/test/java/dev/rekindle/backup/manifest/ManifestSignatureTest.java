@@ -114,7 +114,7 @@ class ManifestSignatureTest {
     }
 
     @Test
-    void refusesAMissingSignatureOnlyWhereOneIsRequired() throws IOException {
+    void rejectsMissingSignatureOnlyIfRequired() throws IOException {
         List<Path> keys = List.of(TestKey.in(directory, "key").publicPem());
 
         assertThat(ManifestVerifier.of(keys, Demand.IF_PRESENT).check(MANIFEST, Optional.empty(), "m.json"))
@@ -139,7 +139,7 @@ class ManifestSignatureTest {
                 "{\"format\":1,\"algorithm\":\"Ed25519\",\"keyId\":\"0123456789abcdef\",\"signature\":\"?\"}",
                 "{\"format\":1,\"algorithm\":\"Ed25519\",\"keyId\":\"../\",\"signature\":\"AA==\"}"
             })
-    void callsWhatIsNoSignatureABadOne(String text) throws IOException {
+    void reportsMalformedSignatureAsBad(String text) throws IOException {
         ManifestVerifier verifier =
                 ManifestVerifier.of(List.of(TestKey.in(directory, "key").publicPem()), Demand.IF_PRESENT);
 
@@ -150,7 +150,7 @@ class ManifestSignatureTest {
     }
 
     @Test
-    void refusesKeyFilesThatHoldNoEd25519Key() throws IOException {
+    void rejectsFilesWithoutEd25519Key() throws IOException {
         TestKey rsa = TestKey.in(directory, "rsa", "RSA");
         TestKey ed448 = TestKey.in(directory, "ed448", "Ed448");
         TestKey good = TestKey.in(directory, "good");

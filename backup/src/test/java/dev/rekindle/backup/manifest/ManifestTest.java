@@ -64,7 +64,7 @@ class ManifestTest {
             "format": 1            | "format": 2              | format is 2, which needs an encoding
             "size": 24576          | "size": "24576"          | object.size: it has the wrong type
             "size": 24576          | "size": 2.5              | object.size: it has the wrong type
-            "size": 24576          | "size": 0                | object.size is positive
+            "size": 24576          | "size": 0                | object.size must be positive
             "size": 24576          | "size": 1, "size": 2    | Duplicate
             "sha256": "5feceb      | "sha256": "5FECEB        | object.sha256 is not lower-case hex
             "sha256": "5feceb66    | "sha256": "              | 64 hex digits
@@ -74,7 +74,7 @@ class ManifestTest {
             "started": "2026       | "started": "yesterday    | time.started: it has the wrong type
             "started": "2026       | "started": "2036         | time.finished is before
             """)
-    void namesWhatIsWrongWithAManifest(String from, String to, String expected) throws IOException {
+    void reportsInvalidManifestField(String from, String to, String expected) throws IOException {
         String damaged = golden().replaceFirst(Pattern.quote(from), to);
         assertThat(damaged).isNotEqualTo(golden());
 
@@ -91,11 +91,11 @@ class ManifestTest {
             "format": 2           | "format": 1           | format is 1, which has no encoding
             "gzip"                | "zstd"                | encoding.compression is not gzip
             "AES256_GCM_HKDF_1MB" | "ROT13"               | encoding.encryption.scheme is not AES256_GCM_HKDF_1MB
-            "size": 24576         | "size": 0             | encoding.plain.size is positive
+            "size": 24576         | "size": 0             | encoding.plain.size must be positive
             "plain"               | "other"               | encoding.plain: it is missing
             "recipients"          | "others"              | encoding.encryption.recipients: it is missing
             """)
-    void namesWhatIsWrongWithAnEncoding(String from, String to, String expected) throws IOException {
+    void reportsInvalidEncodingField(String from, String to, String expected) throws IOException {
         String damaged = golden(2).replaceFirst(Pattern.quote(from), to);
         assertThat(damaged).isNotEqualTo(golden(2));
 
@@ -105,7 +105,7 @@ class ManifestTest {
     }
 
     @Test
-    void refusesWhatIsNoManifest(@TempDir Path directory) throws IOException {
+    void rejectsNonManifest(@TempDir Path directory) throws IOException {
         for (String text :
                 List.of("", "null", "[]", "{}", "{", "hello", "1", "\"x\"", "[".repeat(100_000), golden() + "{}")) {
             Path file = Files.writeString(directory.resolve("m.json"), text);
@@ -137,14 +137,14 @@ class ManifestTest {
     }
 
     @Test
-    void comparesASnapshotWithWhatTheObjectDecodesTo() {
+    void comparesDecodedSnapshot() {
         assertThat(encoded().verify(report(24576, 42, Optional.empty()))).isEmpty();
         assertThat(encoded().verify(report(4242, 42, Optional.empty())))
                 .containsExactly(new Difference("encoding.plain.size", "24576", "4242"));
     }
 
     @Test
-    void comparesTheHashOnlyWhereBothSidesHaveOne() {
+    void comparesHashOnlyIfBothHaveOne() {
         assertThat(manifest().verify(report(24576, 42, Optional.empty()))).isEmpty();
     }
 
@@ -164,7 +164,7 @@ class ManifestTest {
     }
 
     @Test
-    void schemaDescribesEveryFieldAndDemandsTheOnesThatAreAlwaysThere() throws IOException {
+    void schemaListsAllFieldsAndRequiredOnes() throws IOException {
         var json = new ObjectMapper();
         JsonNode schema =
                 json.readTree(Path.of("../docs/reference/manifest.schema.json").toFile());

@@ -1,4 +1,4 @@
-/** Pure verdicts and formats, without a server. */
+/** Tests of the manifest format and signatures, without a server. */
 @NullMarked
 package dev.rekindle.backup.manifest;
 

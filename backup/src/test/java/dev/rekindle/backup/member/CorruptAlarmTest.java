@@ -37,7 +37,7 @@ class CorruptAlarmTest {
         "E E E U U, true",
         "E E U U U, false",
     })
-    void wantsMoreThanHalfOfTheMembersToAgree(String verdicts, boolean permitted) {
+    void requiresMajority(String verdicts, boolean permitted) {
         CrossMemberResult result = result(verdicts);
 
         Optional<String> objection =
@@ -49,16 +49,16 @@ class CorruptAlarmTest {
     }
 
     @Test
-    void saysWhoDoesNotAgreeAndWhy() {
+    void reportsDisagreeingMembers() {
         assertThat(CorruptAlarm.objection(cluster(3, 0, OF_NOBODY), SOURCE, result("E U U")))
                 .contains(
-                        "etcd has raised the alarm CORRUPT: the data of some member is damaged, and etcd does not know of which;"
+                        "etcd has raised the alarm CORRUPT and cannot identify the damaged member;"
                                 + " a backup needs more than half of the members to agree, and 1 of 3 do"
                                 + " (not m2 2: no answer, m3 3: no answer); bring the others back, or replace the damaged member");
     }
 
     @Test
-    void countsNoLearner() {
+    void ignoresLearners() {
         assertThat(CorruptAlarm.objection(cluster(3, 2, OF_NOBODY), SOURCE, result("E E U U U")))
                 .isEmpty();
         assertThat(CorruptAlarm.objection(cluster(1, 1, OF_NOBODY), true))
@@ -66,7 +66,7 @@ class CorruptAlarmTest {
     }
 
     @Test
-    void refusesWhereNobodyWillCompareOrNobodyCan() {
+    void rejectsSkippedOrImpossibleComparison() {
         assertThat(CorruptAlarm.objection(cluster(3, 0, OF_NOBODY), true)).isEmpty();
         assertThat(CorruptAlarm.objection(cluster(3, 0, OF_NOBODY), false))
                 .hasValueSatisfying(objection -> assertThat(objection).contains("do not skip their comparison"));
@@ -75,7 +75,7 @@ class CorruptAlarmTest {
     }
 
     @Test
-    void leavesOtherAlarmsToOthers() {
+    void ignoresOtherAlarms() {
         var alarms =
                 new EtcdAlarm[] {new EtcdAlarm(2, EtcdAlarm.Type.CORRUPT), new EtcdAlarm(0, EtcdAlarm.Type.NOSPACE)};
 

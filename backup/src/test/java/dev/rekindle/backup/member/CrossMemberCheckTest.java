@@ -47,7 +47,7 @@ class CrossMemberCheckTest {
     }
 
     @Test
-    void callsAnAnswerFromAnotherCompactionUnknownAndNotDifferent() throws IOException {
+    void treatsOtherCompactRevisionAsUnknown() throws IOException {
         CrossMemberResult result = judge(hash(1, GOOD, -1), hash(2, BAD, 45));
 
         assertThat(result.members().get(1).verdict()).isEqualTo(Verdict.UNKNOWN);
@@ -63,7 +63,7 @@ class CrossMemberCheckTest {
     }
 
     @Test
-    void findsTheSourceInTheMinorityWhereItDoesNotAnswerItself() throws IOException {
+    void detectsUnresponsiveSourceInMinority() throws IOException {
         assertThat(judge(silent(1), hash(2, BAD, -1), hash(3, BAD, -1)).finding())
                 .isEqualTo(Finding.SOURCE_DIFFERS);
     }
@@ -76,7 +76,7 @@ class CrossMemberCheckTest {
     }
 
     @Test
-    void namesAMinorityThatIsNotTheSource() throws IOException {
+    void reportsDifferingMinority() throws IOException {
         CrossMemberResult result = judge(hash(1, GOOD, -1), hash(2, GOOD, -1), hash(3, BAD, -1));
 
         assertThat(result.finding()).isEqualTo(Finding.OTHERS_DIFFER);
@@ -92,7 +92,7 @@ class CrossMemberCheckTest {
     }
 
     @Test
-    void doesNotCountMembersThatDifferFromEachOtherAsOneVoice() throws IOException {
+    void countsDifferingMembersSeparately() throws IOException {
         CrossMemberResult result =
                 judge(hash(1, GOOD, -1), hash(2, GOOD, -1), hash(3, BAD, -1), hash(4, WORSE, -1), silent(5));
 
@@ -100,7 +100,7 @@ class CrossMemberCheckTest {
     }
 
     @Test
-    void saysThatNothingWasCompared() throws IOException {
+    void reportsNotCompared() throws IOException {
         CrossMemberResult result = judge(silent(1), silent(2));
 
         assertThat(result.finding()).isEqualTo(Finding.NOT_COMPARED);
@@ -110,7 +110,7 @@ class CrossMemberCheckTest {
     }
 
     @Test
-    void comparesOldServersAsWellWhereKeysAreLive() throws IOException {
+    void comparesOldServersIfKeysAreLive() throws IOException {
         assertThat(judge(old(1, GOOD_AT_40, 40), old(2, BAD, 40), old(3, GOOD_AT_40, 40))
                         .finding())
                 .isEqualTo(Finding.OTHERS_DIFFER);
@@ -118,7 +118,7 @@ class CrossMemberCheckTest {
     }
 
     @Test
-    void holdsAnOldRuleForTombstonesAgainstTheSourceWhereNoKeyIsLive() throws IOException {
+    void comparesOldServersWithSourceIfNoKeyIsLive() throws IOException {
         var empty = new SnapshotHashes() {
             @Override
             public Optional<HashKv> compactedAt(long compactRevision) throws IOException {

@@ -25,9 +25,9 @@ class MemberChoiceTest {
     private static final long LEADER = 1;
 
     /**
-     * What etcd 3.5 answers when a member's data differs: {@code "alarms":[{"alarm":"CORRUPT"}]}, so for member id 0. Etcd 3.6 names the member:
-     * {@code "alarms":[{"memberID":"10245748394167183613","alarm":"CORRUPT"}]}. {@code ClusterBackupTest} damages members of real clusters, and
-     * requires just these answers.
+     * etcd 3.5 reports corruption for member ID 0: {@code "alarms":[{"alarm":"CORRUPT"}]}. etcd 3.6 names the member:
+     * {@code "alarms":[{"memberID":"10245748394167183613","alarm":"CORRUPT"}]}. {@code ClusterBackupTest} confirms both
+     * on real clusters.
      */
     static final EtcdAlarm OF_NOBODY = new EtcdAlarm(0, EtcdAlarm.Type.CORRUPT);
 
@@ -40,7 +40,7 @@ class MemberChoiceTest {
     }
 
     @Test
-    void takesTheLeaderWhereThereIsNobodyElse() {
+    void fallsBackToLeader() {
         assertThat(chosen(choose(voter(LEADER, AGREED)))).hasValue(LEADER);
     }
 
@@ -50,7 +50,7 @@ class MemberChoiceTest {
     }
 
     @Test
-    void choosesTheSameAmongEquals() {
+    void breaksTiesDeterministically() {
         assertThat(chosen(choose(voter(0x8000000000000000L, AGREED), voter(7, AGREED), voter(9, AGREED))))
                 .hasValue(7L);
     }
@@ -78,12 +78,12 @@ class MemberChoiceTest {
     }
 
     @Test
-    void rejectsAMemberThatNobodyNamed() {
-        assertRejected(seen(2, Role.VOTER, LEADER, AGREED, Origin.ADVERTISED), "no endpoint was named");
+    void rejectsUnspecifiedMember() {
+        assertRejected(seen(2, Role.VOTER, LEADER, AGREED, Origin.ADVERTISED), "no endpoint was specified");
     }
 
     @Test
-    void rejectsAMemberWithTheAlarmCorruptAndNoOther() {
+    void rejectsOnlyMemberWithCorruptAlarm() {
         MemberChoice choice =
                 MemberChoice.of(cluster(List.of(ofMember(2), new EtcdAlarm(3, EtcdAlarm.Type.NOSPACE))), Map.of());
 
@@ -91,9 +91,9 @@ class MemberChoiceTest {
         assertThat(choice.explanation()).isEqualTo("m2 2: it has the alarm CORRUPT");
     }
 
-    /** Whether there may be a backup at all is what {@link CorruptAlarm} decides. */
+    /** {@link CorruptAlarm} decides whether a backup is allowed at all. */
     @Test
-    void rejectsNobodyWhereEtcdDoesNotKnowWhoIsCorrupt() {
+    void ignoresCorruptAlarmWithoutMemberId() {
         MemberChoice choice = MemberChoice.of(cluster(List.of(OF_NOBODY)), Map.of());
 
         assertThat(chosen(choice)).hasValue(2L);
@@ -110,9 +110,9 @@ class MemberChoiceTest {
         assertThat(choice.explanation()).isEqualTo("m2 2: its data differs");
     }
 
-    /** Members are made fit, and some then get defects: those with one are rejected, and of the others one is chosen. */
+    /** Gives random members defects. Those must be rejected, and one of the others selected. */
     @Test
-    void neverChoosesAnUnfitMemberInTwentyThousandSeededTopologies() {
+    void neverSelectsIneligibleMemberInRandomTopologies() {
         for (long seed = 0; seed < 20_000; seed++) {
             var random = new Random(seed);
             var members = new ArrayList<MemberView>();
@@ -142,7 +142,7 @@ class MemberChoiceTest {
         }
     }
 
-    /** Each of them alone makes a member unfit. */
+    /** Each defect makes a member ineligible. */
     private enum Defect {
         SILENT,
         LEARNER,
@@ -158,7 +158,7 @@ class MemberChoiceTest {
                 .collect(Collectors.toCollection(() -> EnumSet.noneOf(Defect.class)));
     }
 
-    /** One that is ahead by so many revisions, but for its defects. */
+    /** Returns a member that is {@code ahead} revisions ahead, with the given defects. */
     private static MemberView member(long id, Set<Defect> defects, long ahead) {
         MemberView view = seen(
                 id,

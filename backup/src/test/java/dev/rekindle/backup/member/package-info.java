@@ -1,4 +1,4 @@
-/** Pure verdicts and formats, without a server. */
+/** Tests of member selection and comparison, without a server. */
 @NullMarked
 package dev.rekindle.backup.member;
 

@@ -27,7 +27,7 @@ class CandidatesFileTest {
     private Path directory;
 
     @Test
-    void remembersOnePassForTheNext() throws IOException {
+    void persistsCandidates() throws IOException {
         var file = new CandidatesFile(directory.resolve("candidates.json"));
 
         file.write(Candidates.NONE);
@@ -40,7 +40,7 @@ class CandidatesFileTest {
     }
 
     @Test
-    void beginsWithoutAFile() throws IOException {
+    void returnsNoneWithoutFile() throws IOException {
         assertThat(new CandidatesFile(directory.resolve("candidates.json")).read())
                 .isEqualTo(Candidates.NONE);
     }
@@ -57,12 +57,12 @@ class CandidatesFileTest {
                 "{\"format\":1,\"plannedAt\":\"2026-11-26T12:00:00Z\",\"candidates\":[{}]}",
                 "{\"format\":1,\"plannedAt\":\"2026-11-26T12:00:00Z\",\"candidates\":[{\"manifest\":\"../x\",\"version\":\"1\"}]}"
             })
-    void refusesAFileThatHoldsSomethingElse(String text) throws IOException {
+    void rejectsInvalidFile(String text) throws IOException {
         Path file = Files.writeString(directory.resolve("candidates.json"), text);
 
         assertThatThrownBy(() -> new CandidatesFile(file).read())
                 .isInstanceOf(IOException.class)
                 .hasMessageStartingWith(file.toString())
-                .hasMessageContaining("remove it to begin anew");
+                .hasMessageContaining("delete it to start over");
     }
 }

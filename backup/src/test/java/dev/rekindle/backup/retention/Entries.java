@@ -15,15 +15,15 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Catalogue entries out of nothing, for a plan looks at nothing else. */
+/** Builds catalogue entries without a store, which a plan does not need. */
 final class Entries {
-    /** Bytes of the object of each. */
+    /** The size of each object. */
     static final long OBJECT_BYTES = 1000;
 
     /** A manifest of cluster 1 at revision 1. */
     static final Manifest MANIFEST = manifestOf("1", 1, Instant.EPOCH);
 
-    /** Another, at revision 2. */
+    /** A manifest at revision 2. */
     static final Manifest LATER_MANIFEST = manifestOf("1", 2, Instant.EPOCH);
 
     private static final SignatureCheck NOT_CHECKED = new SignatureCheck.NotChecked();
@@ -72,7 +72,7 @@ final class Entries {
         return entry(name, new BackupState.Complete(manifestOf(cluster, 1, time)), time, time);
     }
 
-    /** The same at that revision. */
+    /** A verified backup of that cluster at that revision. */
     static CatalogueEntry completeOf(String cluster, long revision, String name, Instant time) {
         return entry(name, new BackupState.Complete(manifestOf(cluster, revision, time)), time, time);
     }
@@ -82,7 +82,7 @@ final class Entries {
         return entry(name, new BackupState.Complete(manifestOf("1", revision, time)), time, time);
     }
 
-    /** Any entry; the parts that are there follow from the state. */
+    /** An entry with the parts that its state implies. */
     static CatalogueEntry entry(String name, BackupState state, Instant time, Instant stored) {
         return switch (state) {
             case BackupState.ObjectWithoutManifest _, BackupState.OfADrill _, BackupState.Foreign _ ->

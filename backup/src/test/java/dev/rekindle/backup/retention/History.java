@@ -20,7 +20,7 @@ import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
 
-/** A store as some seed makes it: a policy, what lies there, what the clocks say, and what a pass before found. */
+/** A random scenario from a seed: policy, entries, clock skew and the previous pass. */
 record History(
         RetentionPolicy policy, List<CatalogueEntry> entries, Instant now, Optional<Duration> skew, Passes passes) {
 
@@ -43,7 +43,7 @@ record History(
         var entries = new ArrayList<CatalogueEntry>();
         int count = random.nextInt(14);
         int spreadHours = 1 + random.nextInt(random.nextBoolean() ? 100 : 3000);
-        // Ripe histories have no young backup, so that a removal is likely; the others test the guards.
+        // Histories without recent backups make deletions likely; the others test the guards.
         Duration youngest = random.nextBoolean() ? Duration.ofHours(25) : Duration.ZERO;
         for (int i = 0; i < count; i++) {
             entries.add(entry(random, i, NOW.minus(youngest), spreadHours));
@@ -62,7 +62,7 @@ record History(
         BackupState state = random.nextInt(8) > 0
                 ? new BackupState.Complete(random.nextInt(10) > 0 ? Entries.MANIFEST : Entries.LATER_MANIFEST)
                 : STATES.get(random.nextInt(STATES.size()));
-        // Another tool's names have no such time.
+        // Names of other tools have no timestamp.
         boolean ours = !(state instanceof BackupState.ObjectWithoutManifest) || number % 2 == 0;
         return Entries.entry(ours ? name + "-20261118T010000Z" : name, state, time, stored);
     }
@@ -93,7 +93,7 @@ record History(
         };
     }
 
-    /** Of the pass before some marks are right, some of another version, some of what is gone. */
+    /** The previous pass has valid candidates, some of another version, and some that no longer exist. */
     private static Passes passes(Random random, List<CatalogueEntry> entries) {
         if (random.nextInt(3) == 0) {
             return new Passes.Only();
@@ -115,7 +115,7 @@ record History(
         return RetentionPlan.of(policy, entries, now, skew, passes);
     }
 
-    /** The same store and policy, with other entries, for somebody who has said yes and may remove any number. */
+    /** Plans other entries with the same policy, in a single pass without a deletion limit. */
     RetentionPlan planAll(List<CatalogueEntry> remaining) {
         Guards guards = policy.guards();
         var boundless = policy.with(

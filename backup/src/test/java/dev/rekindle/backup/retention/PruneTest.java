@@ -44,7 +44,7 @@ class PruneTest {
     private static final RetentionPolicy NEWEST =
             RetentionPolicy.EVERYTHING.with(Keep.last(1)).with(new Guards(1, Duration.ZERO, Duration.ofMinutes(5), 10));
 
-    /** Later than everything here; the files themselves are as young as the test. */
+    /** In the future, because the test has only just created the files. */
     private final Instant now = Instant.now().plus(Duration.ofHours(1));
 
     private final Instant start = now.minus(Duration.ofDays(9)).truncatedTo(ChronoUnit.SECONDS);
@@ -58,7 +58,7 @@ class PruneTest {
     private BackupKeys older;
     private BackupKeys newest;
 
-    /** The machine stops: nothing after it runs, not even what catches exceptions. */
+    /** Simulates a crash that bypasses exception handlers. */
     private static final class Crash extends Error {
         private static final long serialVersionUID = 1L;
     }
@@ -94,7 +94,7 @@ class PruneTest {
     }
 
     @Test
-    void finishesInTheNextRunWhatACrashCutOffAfterAnyDelete() throws IOException {
+    void nextRunFinishesInterruptedDeletion() throws IOException {
         for (int done = 1; done <= 2; done++) {
             Candidates before = plan().candidates();
             var crashing = crashingAfter(done);
@@ -117,7 +117,7 @@ class PruneTest {
     }
 
     @Test
-    void neverLeavesAnObjectWithoutItsManifestWhereverItStops() throws IOException {
+    void crashNeverLeavesObjectWithoutManifest() throws IOException {
         var crashing = crashingAfter(1);
 
         assertThatThrownBy(() -> new Prune(crashing, pruned -> {}).run(plan())).isInstanceOf(Crash.class);
@@ -129,7 +129,7 @@ class PruneTest {
     @EnumSource(
             value = Kind.class,
             names = {"DENIED", "UNSUPPORTED", "UNAVAILABLE", "OUTCOME_UNKNOWN"})
-    void reportsWhatCannotBeRemovedAndGoesOn(Kind kind) throws IOException {
+    void continuesAfterFailedDeletion(Kind kind) throws IOException {
         var locked = new ForwardingStore(store) {
             @Override
             public void delete(ObjectKey key, ObjectVersion version) throws ObjectStoreException {
@@ -151,7 +151,7 @@ class PruneTest {
     }
 
     @Test
-    void leavesAnObjectThatWasReplacedSinceThePlan() throws IOException {
+    void skipsReplacedObject() throws IOException {
         RetentionPlan plan = plan();
         Path file = store.path(oldest.object());
         Files.copy(file, directory.resolve("copy"));
@@ -160,28 +160,28 @@ class PruneTest {
         PruneReport report = new Prune(store, pruned -> {}).run(plan);
 
         assertThat(report.pruned().getFirst().outcome())
-                .isEqualTo(new PruneOutcome.Changed(oldest.object() + " is no longer what the plan saw; plan again"));
+                .isEqualTo(new PruneOutcome.Changed(oldest.object() + " has changed since the plan; plan again"));
         assertThat(keys()).contains(oldest.object(), oldest.manifest()).doesNotContain(older.object());
     }
 
     @Test
-    void leavesABackupWhoseManifestSaysSomethingElseByNow() throws IOException {
+    void skipsBackupWithChangedManifest() throws IOException {
         RetentionPlan plan = plan();
         Path file = store.path(oldest.manifest());
         var modified = Files.getLastModifiedTime(file);
         Files.writeString(file, Files.readString(file).replace("\"3.6.16\"", "\"3.5.16\""));
-        Files.setLastModifiedTime(file, modified); // the same version, to the store
+        Files.setLastModifiedTime(file, modified); // keeps the store's version unchanged
 
         PruneReport report = new Prune(store, pruned -> {}).run(plan);
 
         assertThat(report.pruned().getFirst().outcome())
-                .isEqualTo(
-                        new PruneOutcome.Changed(oldest.manifest() + " no longer says what the plan read; plan again"));
+                .isEqualTo(new PruneOutcome.Changed(
+                        oldest.manifest() + " has different content than at planning; plan again"));
         assertThat(keys()).contains(oldest.object());
     }
 
     @Test
-    void removesNothingWhenTheBackupThatStaysIsGone() throws IOException {
+    void deletesNothingIfRequiredBackupIsMissing() throws IOException {
         RetentionPlan plan = plan();
         Files.delete(store.path(newest.object()));
 
@@ -191,12 +191,12 @@ class PruneTest {
                 .hasSize(2)
                 .allSatisfy(each -> assertThat(each.outcome())
                         .isEqualTo(new PruneOutcome.Changed(
-                                newest.object() + ", which is to stay, is no longer what the plan saw; plan again")));
+                                newest.object() + ", which must be kept, has changed since the plan; plan again")));
         assertThat(keys()).contains(oldest.object(), older.object());
     }
 
     @Test
-    void leavesAManifestWhoseObjectHasComeBack() throws IOException {
+    void skipsManifestWhoseObjectReappeared() throws IOException {
         Files.move(store.path(oldest.object()), directory.resolve("aside"));
         RetentionPlan plan = plan();
         Files.move(directory.resolve("aside"), store.path(oldest.object()));
@@ -204,12 +204,12 @@ class PruneTest {
         PruneReport report = new Prune(store, pruned -> {}).run(plan);
 
         assertThat(report.pruned().getFirst().outcome())
-                .isEqualTo(new PruneOutcome.Changed(oldest.object() + " is there again; plan again"));
+                .isEqualTo(new PruneOutcome.Changed(oldest.object() + " has reappeared; plan again"));
         assertThat(keys()).contains(oldest.object(), oldest.manifest());
     }
 
     @Test
-    void followsNoPlanThatIsOlderThanAnotherRun() throws IOException {
+    void skipsPlanOutdatedByAnotherRun() throws IOException {
         RetentionPlan stale = plan();
         new Prune(store, pruned -> {}).run(plan());
 
@@ -221,7 +221,7 @@ class PruneTest {
     }
 
     @Test
-    void deletesNothingThatThePlanDidNotName() throws IOException {
+    void deletesOnlyPlannedObjects() throws IOException {
         StoredObject notes = backups.putObject("ns/main/notes.txt", "mine");
         ObjectKey lone =
                 BackupKeys.of(ObjectPrefix.ROOT, "ns", "main", "lone", start).object();

@@ -18,8 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Keeps the last backup of an etcd that was restored, by its rule, and beside it only what guards against an accident. A backup is written as its cluster's id and
- * its revision, the oldest first; {@code b} and {@code c} were made by restores, {@code f} by one that was rolled back.
+ * Tests which backups the guards keep after restores, in addition to the last one. Backups are written as cluster ID
+ * and revision, oldest first. Restores created {@code b} and {@code c}, and a rolled-back one created {@code f}.
  */
 class RetentionOfRestoredEtcdTest {
     private static final Instant NOW = Instant.parse("2026-11-26T12:00:00Z");
@@ -38,17 +38,17 @@ class RetentionOfRestoredEtcdTest {
         "rolled back after a backup was taken,    a10 a20 f1020 a21 a22,            a22,                false",
         "two clusters in one directory,           a10 d10 a20 d20 a30,              a10 d10 a20 d20 a30, true",
     })
-    void keepsWhatTheRulesSayWhereRestoresAreKnown(String name, String backups, String stays, boolean noted) {
+    void followsRulesIfRestoresAreKnown(String name, String backups, String stays, boolean noted) {
         RetentionPlan plan = plan(backups, KNOWN);
 
         assertThat(left(plan)).as(name).isEqualTo(stays);
-        assertThat(plan.notes().toString().contains("take turns")).as(name).isEqualTo(noted);
+        assertThat(plan.notes().toString().contains("alternate")).as(name).isEqualTo(noted);
     }
 
-    /** Where the resources are lost the backups could as well be of two clusters, and more stays. */
+    /** Without the resources, the backups could be from two clusters, so more are kept. */
     @ParameterizedTest
     @CsvSource({"a20 a2 b1020 a3 c2020 c2021, a20 a2 b1020 a3 c2021", "a10 a20 f1020 a21 a22, a20 f1020 a22"})
-    void keepsMoreWhereNobodyKnowsOfRestores(String backups, String stays) {
+    void keepsMoreIfRestoresAreUnknown(String backups, String stays) {
         assertThat(left(plan(backups, RestoredClusters.NONE_KNOWN))).isEqualTo(stays);
     }
 

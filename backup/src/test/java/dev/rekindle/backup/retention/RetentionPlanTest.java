@@ -28,7 +28,7 @@ class RetentionPlanTest {
     private static final Guards NO_GUARDS = new Guards(1, Duration.ZERO, Duration.ofMinutes(5), 1000);
     private static final RetentionPolicy NOTHING_YET = RetentionPolicy.EVERYTHING.with(NO_GUARDS);
 
-    /** On the left what there is, on the right what stays: times as in 2026, {@code MM-ddTHH:mm}, UTC. */
+    /** Columns: rules, existing backups, kept backups. Times are {@code MM-ddTHH:mm} in 2026, UTC. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             last 3                  | 11-20T02:00 11-21T02:00 11-22T02:00 11-23T02:00             | 11-21T02:00 11-22T02:00 11-23T02:00
@@ -52,14 +52,14 @@ class RetentionPlanTest {
             last 2 daily 3 weekly 2 | 11-21T02:00 11-22T02:00 11-23T02:00 11-25T02:00 11-25T14:00 11-26T02:00 | 11-22T02:00 11-23T02:00 11-25T14:00 11-26T02:00
             nothing                 | 01-01T00:00 11-25T02:00                                     | 01-01T00:00 11-25T02:00
             """)
-    void keepsWhatAnyRuleKeepsAndWhatLiesWithinAllLimits(String rules, String there, String stays) {
+    void keepsBackupsByAnyRuleOrWithinAllLimits(String rules, String there, String stays) {
         RetentionPlan plan = RetentionPlan.of(policy(rules), backups(there), NOW, Optional.empty(), new Passes.Only());
 
         assertThat(kept(plan)).isEqualTo(times(stays));
     }
 
     @Test
-    void beginsADayWhereTheTimeZoneSays() {
+    void usesTimeZoneForDays() {
         String there = "11-24T22:30 11-24T23:30 11-25T22:30";
         var berlin = new Keep(0, 0, 2, 0, 0, ZoneId.of("Europe/Berlin"));
         var utc = new Keep(0, 0, 2, 0, 0, ZoneOffset.UTC);
@@ -69,7 +69,7 @@ class RetentionPlanTest {
     }
 
     @Test
-    void tellsTheTwoHoursApartThatAChangeOfTheClockRepeats() {
+    void distinguishesRepeatedDstHour() {
         var berlin = new Keep(0, 3, 0, 0, 0, ZoneId.of("Europe/Berlin"));
         String there = "10-25T00:30 10-25T01:30 10-25T02:30 10-25T03:30";
 
@@ -106,7 +106,7 @@ class RetentionPlanTest {
     }
 
     @Test
-    void plansEachDirectoryByItself() {
+    void plansDirectoriesIndependently() {
         CatalogueEntry old = Entries.complete("ns/a/old", NOW.minus(Duration.ofDays(90)));
         CatalogueEntry recent = Entries.complete("ns/ab/recent", NOW.minus(Duration.ofDays(2)));
 
@@ -115,7 +115,7 @@ class RetentionPlanTest {
     }
 
     @Test
-    void neverTakesAnUnverifiedBackupForOneOfThoseToKeep() {
+    void countsOnlyVerifiedBackups() {
         Instant time = NOW.minus(Duration.ofDays(5));
         CatalogueEntry good = Entries.complete("good", time);
         CatalogueEntry newest = Entries.complete("newest", NOW.minus(Duration.ofDays(2)));
@@ -125,7 +125,7 @@ class RetentionPlanTest {
         RetentionPlan plan = onePass(NOTHING_YET.with(Keep.last(2)), List.of(newest, orphan, good));
 
         assertThat(plan.deletions()).isEmpty();
-        assertThat(decision(plan, orphan).explanation()).contains("without a manifest", "never removed");
+        assertThat(decision(plan, orphan).explanation()).contains("without a manifest", "never deleted");
         assertThat(decision(plan, orphan)).isInstanceOf(Decision.Hold.class);
     }
 
@@ -150,9 +150,9 @@ class RetentionPlanTest {
         }
     }
 
-    /** Its names have no time as ours do, and it may go on for ever. */
+    /** Its names have no timestamp in this format, and it may keep writing forever. */
     @Test
-    void isNotStoppedByAnotherToolThatWritesBesideIt() {
+    void isNotBlockedBySnapshotsOfAnotherTool() {
         var all = new ArrayList<>(backups("11-20T02:00 11-21T02:00"));
         all.add(Entries.entry("ns/main/saved-by-cron", new BackupState.ObjectWithoutManifest(), NOW, NOW));
 
@@ -168,7 +168,7 @@ class RetentionPlanTest {
     }
 
     @Test
-    void treatsABackupThatWasFoundWrongAsUnverified() {
+    void treatsSuspectBackupAsUnverified() {
         CatalogueEntry good = Entries.complete("good", NOW.minus(Duration.ofDays(9)));
         CatalogueEntry wrong = Entries.complete("wrong", NOW.minus(Duration.ofDays(3)));
 
@@ -192,15 +192,15 @@ class RetentionPlanTest {
     }
 
     @Test
-    void removesNothingWhereABackupIsDatedInTheFuture() {
+    void deletesNothingIfBackupIsDatedInFuture() {
         RetentionPlan plan = onePass(NOTHING_YET.with(Keep.last(1)), backups("11-20T02:00 11-21T02:00 12-24T02:00"));
 
         assertThat(plan.deletions()).isEmpty();
-        assertThat(plan.notes()).singleElement().asString().contains("2026-12-24T02:00:00Z", "set the clocks right");
+        assertThat(plan.notes()).singleElement().asString().contains("2026-12-24T02:00:00Z", "correct the clocks");
     }
 
     @Test
-    void keepsWhatIsYoungByAnyClockThatDatedIt() {
+    void appliesMinAgeToAllTimestamps() {
         var guarded = RetentionPolicy.EVERYTHING.with(Keep.last(1));
         Instant old = NOW.minus(Duration.ofDays(30));
         CatalogueEntry newest = Entries.complete("newest", NOW.minus(Duration.ofHours(1)));
@@ -227,7 +227,7 @@ class RetentionPlanTest {
     }
 
     @Test
-    void removesTheOldestFirstAndNoMoreThanARunMay() {
+    void deletesOldestFirstUpToLimit() {
         var policy = NOTHING_YET.with(Keep.last(1)).with(new Guards(1, Duration.ZERO, Duration.ofMinutes(5), 2));
         List<CatalogueEntry> backups = backups("11-04T00:00 11-01T00:00 11-02T00:00 11-05T00:00 11-03T00:00");
 
@@ -242,7 +242,7 @@ class RetentionPlanTest {
     }
 
     @Test
-    void removesInTheSecondPassWhatTheFirstFoundAndNothingElse() {
+    void secondPassDeletesOnlyCandidatesOfFirst() {
         var policy = NOTHING_YET.with(Keep.last(1));
         RetentionPlan first = RetentionPlan.of(
                 policy, backups("11-20T02:00 11-21T02:00"), NOW, Optional.empty(), new Passes.Second(Candidates.NONE));
@@ -262,7 +262,7 @@ class RetentionPlanTest {
     }
 
     @Test
-    void beginsAnewWhenTheClockWasSetBackBetweenThePasses() {
+    void ignoresCandidatesIfClockWasSetBack() {
         var policy = NOTHING_YET.with(Keep.last(1));
         List<CatalogueEntry> backups = backups("11-20T02:00 11-21T02:00");
         Candidates ofTheFuture = onePass(policy, backups).candidates();
@@ -274,7 +274,7 @@ class RetentionPlanTest {
     }
 
     @Test
-    void finishesARemovalThatWasCutOff() {
+    void finishesInterruptedDeletion() {
         var policy = NOTHING_YET.with(Keep.last(1));
         List<CatalogueEntry> backups = backups("11-20T02:00 11-21T02:00");
         Candidates before = onePass(policy, backups).candidates();
@@ -287,7 +287,7 @@ class RetentionPlanTest {
     }
 
     @Test
-    void finishesARemovalThatWasMadeForSpace() {
+    void finishesDeletionDueToSizeLimit() {
         var policy = NOTHING_YET.with(new Limits(Optional.empty(), OptionalLong.of(2020)));
         List<CatalogueEntry> backups = backups("11-20T02:00 11-21T02:00 11-22T02:00");
         CatalogueEntry rest = Entries.withoutItsObject(backups.getFirst());
@@ -298,7 +298,7 @@ class RetentionPlanTest {
     }
 
     @Test
-    void keepsTheTraceOfABackupThatWasLost() {
+    void keepsManifestOfLostBackup() {
         List<CatalogueEntry> backups = backups("11-20T02:00 11-21T02:00 11-22T02:00");
         CatalogueEntry lost = Entries.withoutItsObject(backups.get(1));
 
@@ -312,7 +312,7 @@ class RetentionPlanTest {
     }
 
     @Test
-    void saysWhenTheRulesKeepMoreThanTheSizeAllows() {
+    void warnsIfRulesExceedSizeLimit() {
         var policy = NOTHING_YET.with(Keep.last(3)).with(new Limits(Optional.empty(), OptionalLong.of(2020)));
 
         RetentionPlan plan = onePass(policy, backups("11-20T02:00 11-21T02:00 11-22T02:00"));
@@ -321,7 +321,7 @@ class RetentionPlanTest {
         assertThat(plan.notes()).singleElement().asString().contains("3030 bytes", "2020");
     }
 
-    /** {@code a} and {@code b} are clusters; the newest stands on the right. */
+    /** {@code a} and {@code b} are clusters; the newest backup is on the right. */
     @ParameterizedTest
     @CsvSource({
         "aaaa, 3, false",
@@ -333,7 +333,7 @@ class RetentionPlanTest {
         "abcb, 0, true",
         "aabbbaa, 4, true"
     })
-    void keepsTheLastOfEachTurnWhereTwoClustersTakeTurns(String clusters, int removed, boolean noted) {
+    void keepsLastBackupBeforeEachClusterSwitch(String clusters, int removed, boolean noted) {
         List<CatalogueEntry> entries = new ArrayList<>();
         for (int i = 0; i < clusters.length(); i++) {
             entries.add(Entries.completeOf(
@@ -343,13 +343,13 @@ class RetentionPlanTest {
         RetentionPlan plan = onePass(NOTHING_YET.with(Keep.last(1)), entries);
 
         assertThat(plan.deletions()).hasSize(removed);
-        assertThat(plan.notes().toString().contains("two etcd clusters take turns"))
+        assertThat(plan.notes().toString().contains("two etcd clusters alternate"))
                 .isEqualTo(noted);
     }
 
-    /** The higher revisions of the other cluster say nothing of this one. */
+    /** The other cluster's higher revisions must not affect this one. */
     @Test
-    void keepsTheLastBackupOfBeforeEtcdBeganAnewAlsoBesideAnotherCluster() {
+    void keepsLastBackupBeforeRegressionWithTwoClusters() {
         CatalogueEntry before = Entries.completeOf("a", 9000, "ns/main/0", NOW.minus(Duration.ofDays(9)));
         List<CatalogueEntry> entries = List.of(
                 before,
@@ -366,10 +366,10 @@ class RetentionPlanTest {
         assertThat(decision(plan, before)).isInstanceOf(Decision.Keep.class);
     }
 
-    /** Revisions of the backups of one cluster, the newest on the right; what stays is told by its place. */
+    /** Columns: the revisions of one cluster, oldest first, and the indexes of the kept backups. */
     @ParameterizedTest
     @CsvSource({"10 20 30, 2", "10 20 5, 1 2", "10 20 20 5 7, 2 4", "10 20 5 25, 3", "30 20 5 7, 0 1 3"})
-    void keepsTheLastBackupOfBeforeEtcdBeganAnew(String revisions, String stays) {
+    void keepsLastBackupBeforeRegression(String revisions, String stays) {
         List<CatalogueEntry> entries = new ArrayList<>();
         for (String revision : revisions.split(" ", -1)) {
             int place = entries.size();
@@ -388,7 +388,7 @@ class RetentionPlanTest {
     }
 
     @Test
-    void mindsNoClocksOfMachinesThatBackUpAtOnce() {
+    void toleratesClockSkewOfSimultaneousBackups() {
         Instant time = NOW.minus(Duration.ofDays(2));
         CatalogueEntry older = Entries.completeAt(1003, "ns/main/m1", time);
         CatalogueEntry newest = Entries.completeAt(1000, "ns/main/m2", time.plusSeconds(2));
@@ -418,7 +418,7 @@ class RetentionPlanTest {
     void refusesAPolicyThatCouldRemoveTheLastBackup() {
         assertThatThrownBy(() -> new Guards(0, Duration.ZERO, Duration.ZERO, 1))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("the last good backup is never removed");
+                .hasMessageContaining("the last good backup is never deleted");
     }
 
     private static RetentionPlan onePass(RetentionPolicy policy, List<CatalogueEntry> entries) {

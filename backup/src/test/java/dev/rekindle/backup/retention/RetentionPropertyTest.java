@@ -19,7 +19,7 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Invariant I7, stated here once more without looking at how a plan is made, over 100,000 seeded histories. */
+/** Checks invariant I7 over 100,000 seeded histories, independently of the planner's implementation. */
 class RetentionPropertyTest {
     private static final int HISTORIES = 100_000;
 
@@ -43,7 +43,7 @@ class RetentionPropertyTest {
     }
 
     @Test
-    void comesToRestAfterRemovingOnceAndMindsNoOrder() {
+    void isIdempotentAndOrderIndependent() {
         for (long seed = 0; seed < HISTORIES; seed += 4) {
             History history = History.of(seed);
             RetentionPlan first = history.planAll(history.entries());
@@ -58,7 +58,7 @@ class RetentionPropertyTest {
     }
 
     @Test
-    void plansADirectoryTheSameWithAndWithoutTheOneWhoseNameBeginsTheSame() {
+    void ignoresDirectoryWithSimilarName() {
         for (long seed = 0; seed < HISTORIES; seed += 8) {
             History history = History.of(seed);
             RetentionPlan together = history.planAll(history.entries());

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 
-/** A real upload that takes so many bytes and then no more until it is released. */
+/** A real upload that blocks after a number of bytes until it is released. */
 public final class HeldUpload implements Upload {
     private final Upload store;
     private final long heldAfter;
@@ -18,18 +18,18 @@ public final class HeldUpload implements Upload {
     private long taken;
     private volatile boolean broken;
 
-    /** Holds after so many bytes. */
+    /** Blocks after {@code heldAfter} bytes. */
     public HeldUpload(Upload store, long heldAfter) {
         this.store = store;
         this.heldAfter = heldAfter;
     }
 
-    /** Takes everything from now on. */
+    /** Unblocks the upload. */
     public void release() {
         released.countDown();
     }
 
-    /** Fails from now on, as a store does that goes away. */
+    /** Makes all further writes fail. */
     void breakDown() {
         broken = true;
         release();

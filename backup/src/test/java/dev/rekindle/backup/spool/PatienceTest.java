@@ -9,14 +9,14 @@ class PatienceTest {
     private final Patience patience = new Patience(2 * SECOND, 1000);
 
     @Test
-    void endsAfterTheGraceOfAStoreThatTakesNothing() {
+    void detectsStalledStoreAfterGracePeriod() {
         patience.waited(2 * SECOND, 0);
 
         assertThat(patience.left()).isZero();
     }
 
     @Test
-    void neverEndsForAStoreAtTheFloor() {
+    void acceptsStoreAtMinimumRate() {
         for (int i = 0; i < 1000; i++) {
             patience.waited(SECOND, 1000);
         }
@@ -25,7 +25,7 @@ class PatienceTest {
     }
 
     @Test
-    void endsInFourSecondsForAStoreAtHalfTheFloor() {
+    void detectsHalfRateAfterFourSeconds() {
         for (int i = 0; i < 4; i++) {
             assertThat(patience.left()).isPositive();
             patience.waited(SECOND, 500);
@@ -35,7 +35,7 @@ class PatienceTest {
     }
 
     @Test
-    void savesNothingUpForLater() {
+    void capsBudgetAtGracePeriod() {
         patience.waited(0, 1_000_000);
 
         assertThat(patience.left()).isEqualTo(2 * SECOND);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A writer in front of a store that is slow, stands still, breaks, or is fast; every store is a real directory. */
+/** Tests spooling for a file store that is fast, slow, stalled or failing. */
 class SpooledUploadTest {
     private static final ObjectKey KEY = new ObjectKey("a.db");
     private static final int MIB = 1 << 20;
@@ -69,7 +69,7 @@ class SpooledUploadTest {
     }
 
     @Test
-    void takesEverythingWhileTheStoreStandsStill() throws IOException {
+    void acceptsAllBytesWhileStoreIsStalled() throws IOException {
         var held = new HeldUpload(store.create(KEY, Metadata.NONE, CONTENT.length), MIB);
         try (var upload = spooling(held, GIGABYTE_A_SECOND)) {
             write(upload, CONTENT);
@@ -83,7 +83,7 @@ class SpooledUploadTest {
     }
 
     @Test
-    void saysHowFarTheStoreIsWhileItWaitsForIt() throws IOException {
+    void reportsUploadProgress() throws IOException {
         List<Long> sent = new ArrayList<>();
         var held = new HeldUpload(store.create(KEY, Metadata.NONE, CONTENT.length), MIB);
         try (var upload = new SpooledUpload(held, new Spool(spoolDirectory, GIGABYTE_A_SECOND), (bytes, total) -> {
@@ -131,7 +131,7 @@ class SpooledUploadTest {
     }
 
     @Test
-    void handsOnWhatBrokeTheStoreAndPublishesNothing() throws IOException {
+    void propagatesStoreFailureAndPublishesNothing() throws IOException {
         var held = new HeldUpload(store.create(KEY, Metadata.NONE, CONTENT.length), MIB);
         try (var upload = spooling(held, GIGABYTE_A_SECOND)) {
             write(upload, CONTENT);
@@ -145,7 +145,7 @@ class SpooledUploadTest {
     }
 
     @Test
-    void abortsWhileTheStoreStandsStill() throws IOException {
+    void abortsWhileStoreIsStalled() throws IOException {
         try (var upload =
                 spooling(new HeldUpload(store.create(KEY, Metadata.NONE, CONTENT.length), MIB), GIGABYTE_A_SECOND)) {
             write(upload, CONTENT);
@@ -156,7 +156,7 @@ class SpooledUploadTest {
     }
 
     @Test
-    void showsTheStoresOwnFileOnlyOnceItHoldsEverything() throws IOException {
+    void exposesStagedFileOnlyWhenComplete() throws IOException {
         var held = new HeldUpload(store.create(KEY, Metadata.NONE, CONTENT.length), MIB);
         try (var upload = spooling(held, GIGABYTE_A_SECOND)) {
             write(upload, CONTENT);
@@ -168,17 +168,17 @@ class SpooledUploadTest {
     }
 
     @Test
-    void refusesAPlaceThatCannotBeSpooledTo() {
+    void rejectsInvalidSpoolSettings() {
         assertThatThrownBy(() -> new Spool(directory.resolve("missing"), 1))
-                .hasMessageEndingWith("missing is not a directory that exists");
-        assertThatThrownBy(() -> new Spool(directory, 0)).hasMessageContaining("has to be positive");
+                .hasMessageEndingWith("missing is not an existing directory");
+        assertThatThrownBy(() -> new Spool(directory, 0)).hasMessageContaining("must be positive");
     }
 
     private SpooledUpload spooling(Upload upload, long floor) {
         return new SpooledUpload(upload, new Spool(spoolDirectory, floor), (sent, total) -> {});
     }
 
-    /** A real upload that keeps up however busy the disk is: it hands on at the end what it was given. */
+    /** Buffers in memory until completion, so that a busy disk cannot slow it down. */
     private record Quick(Upload store, ByteArrayOutputStream taken) implements Upload {
         @Override
         public ObjectKey key() {

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which moments a schedule names, above all where clocks are changed. */
+/** Tests run times, especially around daylight saving transitions. */
 class TimetableTest {
     private static final long SEED = 20261127;
     private static final int SCHEDULES = 60;
@@ -37,12 +37,12 @@ class TimetableTest {
         "Australia/Lord_Howe, 2026-10-03T06:00:00Z",
         // At midnight: a day without a 00:00.
         "Asia/Beirut, 2026-03-28T12:00:00Z",
-        // The day that was left out.
+        // A whole day was skipped.
         "Pacific/Apia, 2011-12-29T20:00:00Z",
         "Asia/Kathmandu, 2026-03-28T20:00:00Z",
         "UTC, 2028-02-28T12:00:00Z"
     })
-    void isWhatCronMeansMinuteByMinute(String zone, Instant start) {
+    void matchesCronSemanticsMinuteByMinute(String zone, Instant start) {
         var random = new Random(SEED);
         Instant end = start.plus(Duration.ofHours(40));
         int moments = 0;
@@ -100,11 +100,11 @@ class TimetableTest {
 
     @ParameterizedTest
     @CsvSource({
-        // 02:30 is left out on 29 March: when the clocks change, and as usual on the days around.
+        // 02:30 is skipped on 29 March, so that run happens at the transition.
         "30 2 * * *, Europe/Berlin, 2026-03-28T00:00:00Z, 2026-03-28T01:30:00Z 2026-03-29T01:00:00Z 2026-03-30T00:30:00Z",
-        // It comes twice on 25 October: once, the first time.
+        // 02:30 occurs twice on 25 October; only the first runs.
         "30 2 * * *, Europe/Berlin, 2026-10-24T12:00:00Z, 2026-10-25T00:30:00Z 2026-10-26T01:30:00Z 2026-10-27T01:30:00Z",
-        // Every hour is every hour, sixty minutes each.
+        // An hourly schedule runs every sixty minutes.
         "30 * * * *, Europe/Berlin, 2026-10-25T00:00:00Z, 2026-10-25T00:30:00Z 2026-10-25T01:30:00Z 2026-10-25T02:30:00Z",
         "30 * * * *, Europe/Berlin, 2026-03-29T00:00:00Z, 2026-03-29T00:30:00Z 2026-03-29T01:30:00Z 2026-03-29T02:30:00Z",
         "30 1 * * *, America/New_York, 2026-10-31T12:00:00Z, 2026-11-01T05:30:00Z 2026-11-02T06:30:00Z 2026-11-03T06:30:00Z",
@@ -113,10 +113,10 @@ class TimetableTest {
         "@hourly, UTC, 2026-11-27T17:14:00Z, 2026-11-27T18:00:00Z 2026-11-27T19:00:00Z 2026-11-27T20:00:00Z",
         "@weekly, UTC, 2026-11-27T17:14:00Z, 2026-11-29T00:00:00Z 2026-12-06T00:00:00Z 2026-12-13T00:00:00Z",
         "@yearly, UTC, 2026-11-27T17:14:00Z, 2027-01-01T00:00:00Z 2028-01-01T00:00:00Z 2029-01-01T00:00:00Z",
-        // As other tools write them.
+        // Other cron dialects.
         "0 2 ? * *, UTC, 2026-11-27T17:14:00Z, 2026-11-28T02:00:00Z 2026-11-29T02:00:00Z 2026-11-30T02:00:00Z",
         "0 2 * * Saturday-sun, UTC, 2026-11-27T17:14:00Z, 2026-11-28T02:00:00Z 2026-11-29T02:00:00Z 2026-12-05T02:00:00Z",
-        // As the library reads them that reads the fields.
+        // As cron-utils interprets them.
         "0 2 * * SUN-SUN, UTC, 2026-11-27T17:14:00Z, 2026-11-29T02:00:00Z 2026-12-06T02:00:00Z 2026-12-13T02:00:00Z",
         "/20 * * * *, UTC, 2026-11-27T17:14:00Z, 2026-11-27T17:20:00Z 2026-11-27T17:40:00Z 2026-11-27T18:00:00Z",
         "0 2 * * 7, UTC, 2026-11-27T17:14:00Z, 2026-11-29T02:00:00Z 2026-12-06T02:00:00Z 2026-12-13T02:00:00Z",
@@ -126,7 +126,7 @@ class TimetableTest {
         "@every 1h30m, UTC, 2026-11-27T17:14:00Z, 2026-11-27T18:00:00Z 2026-11-27T19:30:00Z 2026-11-27T21:00:00Z",
         "0 9 * JAN MON-FRI, UTC, 2026-11-27T17:14:00Z, 2027-01-01T09:00:00Z 2027-01-04T09:00:00Z 2027-01-05T09:00:00Z",
     })
-    void namesThese(String schedule, String zone, Instant after, String moments) {
+    void returnsExpectedRunTimes(String schedule, String zone, Instant after, String moments) {
         Timetable timetable = Timetable.of(schedule, ZoneId.of(zone));
         var found = new ArrayList<String>();
         Instant one = after;
@@ -154,7 +154,7 @@ class TimetableTest {
                 "0 2 * * monfri",
                 "TZ=Europe/Atlantis 0 2 * * *"
             })
-    void saysWhatIsWrongWithASchedule(String schedule) {
+    void reportsInvalidSchedule(String schedule) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Timetable.of(schedule, ZoneOffset.UTC))
                 .withMessageStartingWith("schedule '" + schedule + "' ");
@@ -170,15 +170,15 @@ class TimetableTest {
         "0 2 * * ? *, 0 2 * * *",
         "0 2 * * * 2027, 0 2 * * *"
     })
-    void namesTheFiveFieldsThatAreMeantByMore(String schedule, String meant) {
+    void suggestsFiveFieldEquivalent(String schedule, String meant) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Timetable.of(schedule, ZoneOffset.UTC))
                 .withMessageEndingWith("; write '" + meant + "'");
     }
 
-    /** However often and wherever something is started: nothing is due at once, and nothing drifts. */
+    /** A restart causes neither an immediate run nor drift. */
     @Test
-    void anIntervalHasTheSameMomentsWheneverItIsAskedFor() {
+    void intervalIsIndependentOfStartTime() {
         Instant due = Instant.parse("2026-11-27T17:20:00Z");
         for (int minute = 0; minute < 20; minute++) {
             assertThat(Timetable.of("@every 20m", ZoneOffset.UTC).next(due.minusSeconds(60L * minute + 1)))
@@ -187,7 +187,7 @@ class TimetableTest {
     }
 
     @Test
-    void findsTheNewestOfAVeryLongTimeAtOnce() {
+    void findsLatestRunInLongRangeQuickly() {
         Timetable timetable = Timetable.of("* * * * *", ZoneOffset.UTC);
         Instant now = Instant.parse("2026-11-27T17:14:30Z");
 

@@ -18,7 +18,7 @@ import software.amazon.awssdk.retries.api.RetryStrategy;
 /** Makes a retry strategy honour {@code Retry-After}, which the SDK ignores. */
 final class RetryAfter implements RetryStrategy {
     /** Caps a single delay. */
-    private static final Duration MOST = Duration.ofMinutes(1);
+    private static final Duration MAX_DELAY = Duration.ofMinutes(1);
 
     private final RetryStrategy strategy;
     private final Clock clock;
@@ -44,7 +44,7 @@ final class RetryAfter implements RetryStrategy {
         return Optional.ofNullable(service.awsErrorDetails().sdkHttpResponse())
                 .flatMap(response -> response.firstMatchingHeader("Retry-After"))
                 .flatMap(this::parse)
-                .map(delay -> delay.compareTo(MOST) > 0 ? MOST : delay)
+                .map(delay -> delay.compareTo(MAX_DELAY) > 0 ? MAX_DELAY : delay)
                 .filter(Duration::isPositive);
     }
 

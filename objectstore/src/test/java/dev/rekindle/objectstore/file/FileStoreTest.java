@@ -48,12 +48,12 @@ class FileStoreTest {
     private Path directory;
 
     @TestFactory
-    Stream<DynamicTest> keepsTheContractPublishingByLink() {
+    Stream<DynamicTest> satisfiesContractWithLink() {
         return contract(Publication.LINK_ELSE_RENAME).tests();
     }
 
     @TestFactory
-    Stream<DynamicTest> keepsTheContractPublishingByRename() {
+    Stream<DynamicTest> satisfiesContractWithRename() {
         return contract(Publication.RENAME).tests();
     }
 
@@ -62,7 +62,7 @@ class FileStoreTest {
     }
 
     @Test
-    void probesADirectoryAndLeavesNothing() throws IOException {
+    void probeLeavesNoFiles() throws IOException {
         FileStore store = FileStore.open(directory);
 
         StoreProbe probe = store.probe(new ObjectPrefix("ns/"));
@@ -74,7 +74,7 @@ class FileStoreTest {
     }
 
     @Test
-    void probesADirectoryThatEverybodyMayWriteTo() throws IOException {
+    void probeWarnsOfWorldWritableDirectory() throws IOException {
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxrwxrwx"));
 
         StoreProbe probe = FileStore.open(directory).probe(ObjectPrefix.ROOT);
@@ -86,7 +86,7 @@ class FileStoreTest {
     }
 
     @Test
-    void keepsFilesAndDirectoriesToTheirOwner() throws IOException {
+    void createsOwnerOnlyFilesAndDirectories() throws IOException {
         FileStore store = FileStore.open(directory);
 
         put(store, KEY, "secret");
@@ -98,7 +98,7 @@ class FileStoreTest {
     }
 
     @Test
-    void storesMoreThanItSyncsInTheBackgroundAtOnce() throws IOException {
+    void storesFileLargerThanSyncThreshold() throws IOException {
         FileStore store = FileStore.open(directory);
         byte[] mebibyte = new byte[1 << 20];
         new Random(3).nextBytes(mebibyte);
@@ -125,7 +125,7 @@ class FileStoreTest {
     }
 
     @Test
-    void stagesTheBytesForASecondLook() throws IOException {
+    void exposesStagedFile() throws IOException {
         FileStore store = FileStore.open(directory);
 
         try (Upload upload = store.create(KEY, Metadata.NONE, 1 << 20)) {
@@ -138,7 +138,7 @@ class FileStoreTest {
     }
 
     @Test
-    void refusesADirectoryThatIsNotThere() {
+    void rejectsMissingDirectory() {
         assertThatThrownBy(() -> FileStore.open(directory.resolve("not-mounted")))
                 .isInstanceOf(ObjectStoreException.class)
                 .hasMessageContaining("does not exist; create it or mount its volume first");
@@ -146,7 +146,7 @@ class FileStoreTest {
     }
 
     @Test
-    void refusesAFileInPlaceOfADirectory() throws IOException {
+    void rejectsFileAsDirectory() throws IOException {
         FileStore store = FileStore.open(directory);
         put(store, new ObjectKey("a"), "file");
 
@@ -155,7 +155,7 @@ class FileStoreTest {
     }
 
     @Test
-    void refusesASymbolicLinkOutOfTheRoot(@TempDir Path elsewhere) throws IOException {
+    void rejectsSymlinkOutsideRoot(@TempDir Path elsewhere) throws IOException {
         Files.createSymbolicLink(directory.resolve("ns"), elsewhere);
         FileStore store = FileStore.open(directory);
 
@@ -165,7 +165,7 @@ class FileStoreTest {
     }
 
     @Test
-    void neitherShowsNorFollowsASymbolicLink(@TempDir Path elsewhere) throws IOException {
+    void ignoresSymlinks(@TempDir Path elsewhere) throws IOException {
         Files.writeString(elsewhere.resolve("secret"), "not yours");
         Files.createSymbolicLink(directory.resolve("link"), elsewhere.resolve("secret"));
         Files.createSymbolicLink(directory.resolve("tree"), elsewhere);
@@ -189,7 +189,7 @@ class FileStoreTest {
     }
 
     @Test
-    void failsWhenAFileIsCutWhileItIsRead() throws IOException {
+    void failsWhenFileIsTruncatedDuringRead() throws IOException {
         FileStore store = FileStore.open(directory);
         StoredObject stored = put(store, KEY, "0123456789");
 
@@ -203,7 +203,7 @@ class FileStoreTest {
     }
 
     @Test
-    void sweepsWhatADeadProcessLeftAndNothingElse() throws IOException, InterruptedException {
+    void sweepsOnlyStaleUploads() throws IOException, InterruptedException {
         Files.createDirectories(directory.resolve("ns/cluster"));
         Path left = directory.resolve("ns/cluster/.rekindle-upload-00000000deadbeef-0000000000000001.part");
         Path locked = directory.resolve("ns/cluster/.rekindle-upload-00000000deadbeef-0000000000000002.part");
@@ -217,7 +217,7 @@ class FileStoreTest {
         Files.setLastModifiedTime(young, FileTime.from(now));
         Process living = lockHolder(locked);
         try {
-            // By the time of the files: a busy machine may take longer to start that process than one is young.
+            // Use a fixed clock: on a busy machine, starting the process may take longer than the minimum age.
             FileStore store = FileStore.open(directory, FileStoreOptions.DEFAULTS, () -> now);
 
             put(store, KEY, "whole");
@@ -254,7 +254,7 @@ class FileStoreTest {
     }
 
     @Test
-    void endsAnInterruptedUploadWithNothingVisible() throws IOException {
+    void interruptedUploadPublishesNothing() throws IOException {
         FileStore store = FileStore.open(directory);
 
         try (Upload upload = store.create(KEY, Metadata.NONE, 1 << 20)) {
@@ -279,7 +279,7 @@ class FileStoreTest {
         }
     }
 
-    /** Another process that holds a lock on the file, as a living upload does, and says so before this returns. */
+    /** Starts a process that locks the file like an active upload, and waits for the lock. */
     private Process lockHolder(Path file) throws IOException {
         Path program = Files.writeString(directory.resolve("Lock.java"), """
                 void main(String[] args) throws Exception {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A directory on SMB or NFS. {@code share.c} stands in for both. */
+/** Tests a directory on SMB or NFS, both simulated by {@code share.c}. */
 class NetworkShareTest {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final ObjectKey KEY = new ObjectKey("one.db");
@@ -29,7 +29,7 @@ class NetworkShareTest {
 
     @ParameterizedTest
     @CsvSource({"smb, time changed;locks checked", "nfs, reply lost"})
-    void anUploadIsReadSurvivesASweepAndKeepsItsVersion(String kind, String effects, @TempDir Path work)
+    void uploadIsReadableSurvivesSweepAndKeepsVersion(String kind, String effects, @TempDir Path work)
             throws IOException {
         Path share = Files.createDirectory(work.toRealPath().resolve("mounted"));
         Path library = work.resolve("share.so");

@@ -1,4 +1,4 @@
-/** What a directory as a store must do beyond the contract of all stores. */
+/** Tests of the file store beyond the common contract. */
 @NullMarked
 package dev.rekindle.objectstore.file;
 

@@ -27,17 +27,17 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** A second opinion, of a server that others wrote. */
+/** Runs the contract against an independent GCS emulator. */
 class FakeGcsServerContractTest {
     private final GcsServer server = FakeGcsServer.shared();
 
     @TestFactory
-    Stream<DynamicTest> keepsTheContract() {
+    Stream<DynamicTest> satisfiesContract() {
         return new ObjectStoreContract(() -> GcsStore.open(emptyBucket())).tests();
     }
 
     @TestFactory
-    Stream<DynamicTest> keepsTheContractInABucketWithVersions() {
+    Stream<DynamicTest> satisfiesContractInVersionedBucket() {
         return new ObjectStoreContract(() -> GcsStore.open(emptyBucket(BucketOption.VERSIONING))).tests();
     }
 
@@ -53,7 +53,7 @@ class FakeGcsServerContractTest {
     }
 
     @Test
-    void isFoundOutToTakeBytesThatDoNotMatchTheirChecksum() throws ObjectStoreException {
+    void probeDetectsIgnoredChecksums() throws ObjectStoreException {
         try (ObjectStore store = GcsStore.open(emptyBucket())) {
             StoreProbe probe = store.probe(ObjectPrefix.ROOT);
 

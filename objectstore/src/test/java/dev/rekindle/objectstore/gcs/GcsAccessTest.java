@@ -44,7 +44,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Credentials, and what they are made into for others. */
+/** Tests credentials and the tickets derived from them. */
 class GcsAccessTest {
     private static final String ACCOUNT = "backup@rekindle-test.iam.gserviceaccount.com";
 
@@ -65,7 +65,7 @@ class GcsAccessTest {
     }
 
     @Test
-    void picksUpARotatedKeyInTheMiddleOfAnUpload() throws IOException {
+    void usesRotatedKeyDuringUpload() throws IOException {
         byte[] bytes = random(18 * MIB);
 
         try (ObjectStore store = GcsStore.open(GcsFixture.account(gcs, keyFile()));
@@ -102,16 +102,16 @@ class GcsAccessTest {
     }
 
     @Test
-    void saysThatAKeyWasRevoked() throws IOException {
+    void reportsRevokedKey() throws IOException {
         gcs.writeKey(directory.resolve("other.json"), ACCOUNT);
 
         try (ObjectStore store = GcsStore.open(GcsFixture.account(gcs, keyFile()))) {
-            assertFails(Kind.DENIED, "gives no access token for these credentials", () -> store.head(KEY));
+            assertFails(Kind.DENIED, "refused an access token for these credentials", () -> store.head(KEY));
         }
     }
 
     @Test
-    void repeatsATokenRequestThatFailed() throws IOException {
+    void retriesFailedTokenRequest() throws IOException {
         gcs.fault(GcsCall.TOKEN, 1, 1, GcsFault.Answers.error(503, "backendError", "later"));
 
         try (ObjectStore store = GcsStore.open(GcsFixture.account(gcs, keyFile()))) {
@@ -120,7 +120,7 @@ class GcsAccessTest {
     }
 
     @Test
-    void saysThatAFileIsNoKey() throws IOException {
+    void reportsInvalidKeyFile() throws IOException {
         Files.writeString(keyFile(), "{\"private_key\":\"canary\"}");
 
         try (ObjectStore store = GcsStore.open(GcsFixture.account(gcs, keyFile()))) {
@@ -129,7 +129,7 @@ class GcsAccessTest {
     }
 
     @Test
-    void signsUrlsThatLeadToOneGenerationUntilTheyEnd() throws Exception {
+    void signedUrlReadsOneGenerationUntilExpiry() throws Exception {
         ObjectKey odd = new ObjectKey("ns/a b+ü'(1)~*.db");
         byte[] bytes = random(5000);
 
@@ -147,7 +147,7 @@ class GcsAccessTest {
     }
 
     @Test
-    void grantsNoMoreThanAWeek() throws IOException {
+    void limitsTicketToOneWeek() throws IOException {
         try (ObjectStore store = GcsStore.open(GcsFixture.account(gcs, keyFile()))) {
             StoredObject stored = put(store, KEY, random(10));
 
@@ -158,7 +158,7 @@ class GcsAccessTest {
     }
 
     @Test
-    void cutsATokenDownToOneObject() throws Exception {
+    void downscopesTokenToOneObject() throws Exception {
         gcs.put(BUCKET, "a/o'ne.db", random(500));
         gcs.put(BUCKET, "a/two.db", random(600));
         var source = GoogleCredentials.create(
@@ -174,7 +174,7 @@ class GcsAccessTest {
     }
 
     @Test
-    void keepsAmbientCredentialsFromOtherHosts() {
+    void rejectsAmbientCredentialsForOtherHosts() {
         assertThatThrownBy(() -> GcsFixture.access(gcs, new GcsCredentials.Ambient()))
                 .hasMessageContaining("sent to Google's hosts only");
         var lookalike = GcsConnection.GOOGLE.withEndpoint(URI.create("https://storage.googleapis.com.example.org"));
@@ -183,12 +183,12 @@ class GcsAccessTest {
     }
 
     @Test
-    void keepsCredentialsFromBeingSentInTheClear() {
+    void rejectsCredentialsWithoutTls() {
         var plain = GcsConnection.GOOGLE.withEndpoint(URI.create("http://storage.example.org"));
 
         assertThatThrownBy(
                         () -> GcsOptions.of(BUCKET).withAccess(new GcsCredentials.ServiceAccountFile(keyFile()), plain))
-                .hasMessageContaining("not sent in the clear");
+                .hasMessageContaining("not sent without TLS");
     }
 
     private Path keyFile() {
@@ -207,7 +207,7 @@ class GcsAccessTest {
         }
     }
 
-    /** Google's token service has a fixed address; here the fake stands in for it. */
+    /** Redirects the fixed address of Google's token service to the fake. */
     private HttpTransport atTheFake() {
         return new HttpTransport() {
             @Override

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Where connections go, and where they never go. */
+/** Tests endpoints, TLS and the address policy. */
 class GcsEndpointTest {
     private final FakeGcs gcs = FakeGcs.start(Access.ANYBODY).withBucket(BUCKET);
 
@@ -59,19 +59,19 @@ class GcsEndpointTest {
                 "http://0.0.0.0",
                 "http://224.0.0.1"
             })
-    void connectsToNoForbiddenAddress(String endpoint) throws IOException {
+    void blocksForbiddenAddresses(String endpoint) throws IOException {
         try (ObjectStore store = open(connection(URI.create(endpoint)))) {
             assertThatThrownBy(() -> store.head(KEY))
                     .isInstanceOfSatisfying(
                             ObjectStoreException.class,
                             e -> assertThat(e.kind()).isIn(Kind.DENIED, Kind.UNAVAILABLE))
                     .message()
-                    .containsAnyOf("is not connected to", "host is not known");
+                    .containsAnyOf("which is not allowed", "unknown host");
         }
     }
 
     @Test
-    void connectsToTheAddressThatWasCheckedAndAsksNoSecondTime() throws IOException {
+    void resolvesOnceAndConnectsToCheckedAddress() throws IOException {
         var asked = new ArrayList<String>();
         URI rebound = URI.create("http://rebind.example.org:" + gcs.endpoint().getPort());
         GcsOptions options = GcsOptions.of(BUCKET).withAccess(new GcsCredentials.None(), connection(rebound));
@@ -91,16 +91,16 @@ class GcsEndpointTest {
     }
 
     @Test
-    void refusesThisMachineWhereThePolicySaysSo() throws IOException {
+    void blocksLoopbackByPolicy() throws IOException {
         GcsConnection strict = connection(gcs.endpoint()).withAddresses(AddressPolicy.PUBLIC_ONLY);
 
         try (ObjectStore store = open(strict)) {
-            assertFails(Kind.DENIED, "this machine itself, and is not connected to", () -> store.head(KEY));
+            assertFails(Kind.DENIED, "a loopback address, which is not allowed", () -> store.head(KEY));
         }
     }
 
     @Test
-    void trustsTheAuthorityThatItWasGivenAndNoOther() throws IOException {
+    void trustsOnlyConfiguredCa() throws IOException {
         TestAuthority authority = TestAuthority.create("ca");
         Path trusted = authority.write(directory);
         PemPair server = authority.issue(directory, "server", Validity.now());
@@ -114,30 +114,30 @@ class GcsEndpointTest {
     }
 
     @Test
-    void saysThatTheAuthoritiesCannotBeRead() {
+    void reportsUnreadableCaFile() {
         GcsConnection missing = GcsConnection.GOOGLE.withAuthorities(directory.resolve("missing.pem"));
 
         assertFails(Kind.DENIED, "the certificates in " + directory, () -> open(missing));
     }
 
     @Test
-    void saysThatNothingAnswers() throws IOException {
+    void reportsConnectionFailure() throws IOException {
         try (LoopbackPort port = LoopbackPort.reserve();
                 ObjectStore store = open(connection(URI.create("http://127.0.0.1:" + port.number())))) {
-            assertFails(Kind.UNAVAILABLE, "nothing answers there", () -> store.head(KEY));
-            assertFails(Kind.UNAVAILABLE, "nothing answers there", () -> put(store, KEY, random(1)));
+            assertFails(Kind.UNAVAILABLE, "connection failed", () -> store.head(KEY));
+            assertFails(Kind.UNAVAILABLE, "connection failed", () -> put(store, KEY, random(1)));
         }
     }
 
     @Test
-    void saysThatAHostIsNotKnown() throws IOException {
+    void reportsUnknownHost() throws IOException {
         try (ObjectStore store = open(connection(URI.create("https://storage.invalid")))) {
-            assertFails(Kind.UNAVAILABLE, "its host is not known", () -> store.head(KEY));
+            assertFails(Kind.UNAVAILABLE, "unknown host", () -> store.head(KEY));
         }
     }
 
     @Test
-    void goesThroughAProxy() throws IOException {
+    void usesProxy() throws IOException {
         URI nowhere = URI.create("http://storage.invalid");
 
         try (ObjectStore store = open(connection(nowhere).withProxy(gcs.endpoint()))) {
@@ -159,7 +159,7 @@ class GcsEndpointTest {
                 "http://0251.0376.0251.0376",
                 "http://169.254.43518"
             })
-    void refusesEndpointsThatAreNone(String endpoint) {
+    void rejectsInvalidEndpoints(String endpoint) {
         assertThatThrownBy(() -> GcsConnection.GOOGLE.withEndpoint(URI.create(endpoint)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageNotContaining("canary");

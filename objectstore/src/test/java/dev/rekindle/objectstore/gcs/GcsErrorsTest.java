@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What people read. */
+/** Tests error messages. */
 class GcsErrorsTest {
     private static final int ALWAYS = Integer.MAX_VALUE;
 
@@ -47,19 +47,19 @@ class GcsErrorsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             400 | invalid                 | Unknown storage class             | UNSUPPORTED | check the options
-            400 | invalid                 | CRC32C does not match             | UNAVAILABLE | damaged on the way
+            400 | invalid                 | CRC32C does not match             | UNAVAILABLE | corrupted in transit
             401 | authError               | Invalid Credentials               | DENIED      | sign in
             403 | forbidden               | no storage.objects.create access  | DENIED      | roles/storage.objectUser
             403 | quotaExceeded           | Quota exceeded                    | NO_SPACE    | raise the quota
             403 | rateLimitExceeded       | slow down                         | UNAVAILABLE | try again later
-            404 | notFound                | The specified bucket does not exist | NOT_FOUND | check the names of bucket
+            404 | notFound                | The specified bucket does not exist | NOT_FOUND | check the bucket and object names
             409 | conflict                | another operation                 | UNSUPPORTED | check the options
             429 | rateLimitExceeded       | too many requests                 | UNAVAILABLE | fewer requests
             500 | backendError            | backend                           | UNAVAILABLE | try again later
             503 | backendError            | backend                           | UNAVAILABLE | try again later
             501 | notImplemented          | not here                          | UNAVAILABLE | try again later
             """)
-    void explainsWhatTheStoreAnswered(int status, String reason, String message, Kind kind, String advice) {
+    void translatesErrorResponses(int status, String reason, String message, Kind kind, String advice) {
         gcs.fault(GcsCall.BEGIN, 1, ALWAYS, GcsFault.Answers.error(status, reason, message));
         gcs.fault(GcsCall.LIST, 1, ALWAYS, GcsFault.Answers.error(status, reason, message));
 
@@ -73,7 +73,7 @@ class GcsErrorsTest {
             retentionPolicyNotMet | Object is subject to bucket's retention policy
             objectUnderActiveHold | Object is under active Temporary hold
             """)
-    void saysThatALockedObjectIsLocked(String reason, String message) throws IOException {
+    void reportsLockedObject(String reason, String message) throws IOException {
         StoredObject stored = put(store, KEY, random(10));
         gcs.fault(GcsCall.DELETE, 1, ALWAYS, GcsFault.Answers.error(403, reason, message));
 
@@ -83,11 +83,11 @@ class GcsErrorsTest {
     }
 
     @Test
-    void survivesPagesThatAreNotGoogles() {
+    void handlesNonJsonErrorPages() {
         gcs.fault(GcsCall.BEGIN, 1, 1, new GcsFault.Answers(502, "<html>bad gateway</html>", Map.of()));
         gcs.fault(GcsCall.BEGIN, 2, ALWAYS, new GcsFault.Answers(403, "<html>proxy says no</html>", Map.of()));
 
-        assertFails(Kind.DENIED, "the store answered 403;", () -> put(store, KEY, random(10)));
+        assertFails(Kind.DENIED, "the store returned 403;", () -> put(store, KEY, random(10)));
     }
 
     @Test
@@ -118,7 +118,7 @@ class GcsErrorsTest {
     }
 
     @Test
-    void countsADeletionWhoseAnswerWasLost() throws IOException {
+    void deleteSucceedsAfterLostResponse() throws IOException {
         StoredObject stored = put(store, KEY, random(10));
         gcs.fault(GcsCall.DELETE, 1, 1, new GcsFault.LosesTheAnswer());
 

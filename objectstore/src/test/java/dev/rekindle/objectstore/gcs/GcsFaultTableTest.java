@@ -35,21 +35,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Every request of every operation, met by every fault, once and for ever. Whatever happens: no success that is none, no part of an
- * object that can be seen, nothing of others that is touched. What passes by itself is survived.
+ * Injects every fault into every request, once and permanently. There must be no false success, no partial object and
+ * no change to other objects. Transient faults must be retried.
  */
 class GcsFaultTableTest {
     private static final ObjectKey OTHER = new ObjectKey("ns/cluster/other.db");
     private static final byte[] OTHERS = random(321);
 
-    /** Two chunks and a rest, of the smallest size that the store allows. */
+    /** Two chunks of the minimum size, plus a remainder. */
     private static final byte[] BYTES = random(2 * ResumableSession.QUANTUM + 54_321);
 
-    /** Repetitions for a moment, but for one long enough that there is a first on a busy machine. */
+    /** A short retry period that still allows one retry on a busy machine. */
     private static final GcsDeadlines HASTY = new GcsDeadlines(
             Duration.ofSeconds(30), Duration.ofSeconds(30), Duration.ofMillis(150), Duration.ofMillis(2));
 
-    /** What passes by itself: where one of these strikes once, the operation goes on and succeeds. */
+    /** Transient faults: the operation succeeds if one occurs once. */
     private static final Set<String> PASSING = Set.of(
             "408",
             "429",
@@ -89,7 +89,7 @@ class GcsFaultTableTest {
             new Target(Operation.UPLOAD, GcsCall.CHUNK, 1),
             new Target(Operation.UPLOAD, GcsCall.CHUNK, 2),
             new Target(Operation.UPLOAD, GcsCall.LAST_CHUNK, 1),
-            // After a chunk that broke, and after a lost answer to the last one: see provoke.
+            // Sent after a failed chunk or a lost final response; see provoke.
             new Target(Operation.UPLOAD, GcsCall.QUERY, 1),
             new Target(Operation.UPLOAD, GcsCall.QUERY, 2),
             new Target(Operation.UPLOAD, GcsCall.HEAD, 1),
@@ -104,7 +104,7 @@ class GcsFaultTableTest {
     private static final List<Named> FAULTS = faults();
 
     @TestFactory
-    Stream<DynamicTest> neitherLiesNorShowsAPart() {
+    Stream<DynamicTest> neverReportsFalseSuccessOrPublishesPartialObject() {
         return cases().stream().map(each -> SideBySide.test(each.toString(), each::check));
     }
 
@@ -177,14 +177,14 @@ class GcsFaultTableTest {
             return lasting == Lasting.ONCE && PASSING.contains(fault.name());
         }
 
-        /** Patient where all is well in the end, so that a busy machine is not taken for a store that fails. */
+        /** Uses long timeouts for cases that must succeed, so that a busy machine does not fail them. */
         private GcsDeadlines deadlines() {
             boolean failsForEver = target.operation() == Operation.UPLOAD
                     && (target.call() == GcsCall.HEAD || target.call() == GcsCall.CANCEL);
             return passes() && !failsForEver ? GcsFixture.PATIENT : HASTY;
         }
 
-        /** A failure names what it is about; there is none after what passes by itself. */
+        /** Asserts that the failure names the object and that the fault was not transient. */
         private void assertMayFail(ObjectStoreException failure, String place) throws ObjectStoreException {
             if (passes()) {
                 throw failure;
@@ -238,7 +238,7 @@ class GcsFaultTableTest {
             strike(gcs);
             try {
                 store.delete(KEY, stored.version());
-                // A store that says 200 and does nothing cannot be told from one that did it.
+                // A false 200 is indistinguishable from a real one.
                 if (!fault.name().startsWith("200")) {
                     assertThat(gcs.names(BUCKET)).doesNotContain(KEY.value());
                 }
@@ -277,7 +277,7 @@ class GcsFaultTableTest {
             }
         }
 
-        /** Requests that only follow upon another fault. */
+        /** Triggers requests that are sent only after another fault. */
         private void provoke(FakeGcs gcs) {
             switch (target.call()) {
                 case QUERY -> {

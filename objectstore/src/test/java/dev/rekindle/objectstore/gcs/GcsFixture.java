@@ -22,17 +22,17 @@ import java.time.Duration;
 import java.util.Random;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
-/** Options, bytes and short words that the tests of this package share. */
+/** Options, data and assertions for the tests of this package. */
 final class GcsFixture {
     static final String BUCKET = "backups";
     static final ObjectKey KEY = new ObjectKey("ns/cluster/one.db");
     static final int MIB = 1024 * 1024;
 
-    /** For what is to succeed in the end, on a machine that is busy with other things. */
+    /** For calls that must succeed, even on a busy machine. */
     static final GcsDeadlines PATIENT = new GcsDeadlines(
             Duration.ofMinutes(1), Duration.ofMinutes(1), Duration.ofMinutes(3), Duration.ofMillis(10));
 
-    /** For what is repeated in vain. */
+    /** For calls whose retries are expected to fail. */
     static final GcsDeadlines HASTY = new GcsDeadlines(
             Duration.ofMinutes(1), Duration.ofMinutes(1), Duration.ofMillis(150), Duration.ofMillis(10));
 
@@ -42,7 +42,7 @@ final class GcsFixture {
         return access(gcs, new GcsCredentials.None());
     }
 
-    /** The same who soon gives up. */
+    /** Returns a copy with short timeouts. */
     static GcsOptions hasty(GcsOptions options) {
         return options.withAccess(options.credentials(), options.connection().withDeadlines(HASTY));
     }
@@ -79,7 +79,7 @@ final class GcsFixture {
         return bytes;
     }
 
-    /** Asserts that a call ends with this kind and these words. */
+    /** Asserts that a call fails with this kind and message. */
     static void assertFails(Kind kind, String words, ThrowingCallable call) {
         assertThatThrownBy(call)
                 .hasMessageContaining(words)

@@ -31,7 +31,7 @@ class GcsProbeTest {
     }
 
     @Test
-    void findsAStoreThatDoesWhatABackupNeeds() throws ObjectStoreException {
+    void acceptsSuitableStore() throws ObjectStoreException {
         StoreProbe probe = probe();
 
         assertThat(probe.permitsBackups()).isTrue();
@@ -54,7 +54,7 @@ class GcsProbeTest {
     }
 
     @Test
-    void tellsWhatTheBucketSaysAboutItself() throws ObjectStoreException {
+    void reportsBucketSettings() throws ObjectStoreException {
         gcs.describe(
                 BUCKET,
                 Map.of(
@@ -76,14 +76,15 @@ class GcsProbeTest {
         StoreProbe probe = probe();
 
         assertThat(detail(probe, Check.VERSIONING))
-                .isEqualTo("versioning is on, what is deleted can be restored for 7 days");
-        assertThat(detail(probe, Check.OBJECT_LOCK)).isEqualTo("nothing can be deleted for 30 days (locked for good)");
-        assertThat(detail(probe, Check.LIFECYCLE)).startsWith("rules that delete objects by themselves: 1");
+                .isEqualTo("versioning is on, deleted objects can be restored for 7 days");
+        assertThat(detail(probe, Check.OBJECT_LOCK))
+                .isEqualTo("nothing can be deleted for 30 days (locked permanently)");
+        assertThat(detail(probe, Check.LIFECYCLE)).startsWith("lifecycle rules that delete objects: 1");
         assertThat(detail(probe, Check.PUBLIC_ACCESS)).isEqualTo("public access is prevented");
     }
 
     @Test
-    void doesNotGuessWhatItMayNotAsk() throws ObjectStoreException {
+    void reportsUnknownWithoutPermission() throws ObjectStoreException {
         gcs.fault(
                 GcsCall.BUCKET,
                 1,
@@ -97,7 +98,7 @@ class GcsProbeTest {
     }
 
     @Test
-    void takesABucketWhoseOwnRuleKeepsEverything() throws ObjectStoreException {
+    void acceptsBucketWithRetentionPolicy() throws ObjectStoreException {
         gcs.fault(
                 GcsCall.DELETE,
                 1,
@@ -111,7 +112,7 @@ class GcsProbeTest {
     }
 
     @Test
-    void noticesAStoreThatIgnoresPreconditions() throws ObjectStoreException {
+    void detectsIgnoredPreconditions() throws ObjectStoreException {
         gcs.ignorePreconditions(BUCKET);
 
         StoreProbe probe = probe();
@@ -124,7 +125,7 @@ class GcsProbeTest {
     }
 
     @Test
-    void saysThatABucketIsMissing() throws ObjectStoreException {
+    void reportsMissingBucket() throws ObjectStoreException {
         try (GcsStore store = GcsStore.open(new GcsOptions(
                 "missing",
                 ObjectPrefix.ROOT,
@@ -142,7 +143,7 @@ class GcsProbeTest {
     }
 
     @Test
-    void doesNotTakeABusyStoreForOneThatComparesChecksums() throws ObjectStoreException {
+    void doesNotMistakeOverloadForChecksumRejection() throws ObjectStoreException {
         gcs.fault(GcsCall.BEGIN, 4, Integer.MAX_VALUE, GcsFault.Answers.error(503, "backendError", "later"));
 
         try (GcsStore store = GcsStore.open(GcsFixture.hasty(GcsFixture.nobody(gcs)))) {
@@ -156,7 +157,7 @@ class GcsProbeTest {
     }
 
     @Test
-    void measuresByHowMuchTheClocksDiffer() throws ObjectStoreException {
+    void measuresClockSkew() throws ObjectStoreException {
         InstantSource late = () -> InstantSource.system().instant().minus(Duration.ofHours(1));
 
         try (GcsStore store = GcsStore.open(GcsFixture.nobody(gcs), NameResolution.SYSTEM, late)) {

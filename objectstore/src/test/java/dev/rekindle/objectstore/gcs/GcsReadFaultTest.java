@@ -43,7 +43,7 @@ class GcsReadFaultTest {
     }
 
     @Test
-    void goesOnAtTheVeryByteAfterEveryReset() throws IOException {
+    void resumesAtExactByteAfterEveryReset() throws IOException {
         byte[] bytes = random(5 * MIB);
         StoredObject stored = put(store, KEY, bytes);
         gcs.fault(GcsCall.MEDIA, 1, 4, new GcsFault.CutsTheAnswer(MIB + 13));
@@ -69,7 +69,7 @@ class GcsReadFaultTest {
     }
 
     @Test
-    void doesNotGoOnWithAnotherGeneration() throws IOException {
+    void doesNotResumeWithAnotherGeneration() throws IOException {
         StoredObject stored = put(store, KEY, random(MIB));
         gcs.fault(GcsCall.MEDIA, 1, 1, new GcsFault.CutsTheAnswer(200_000));
 
@@ -86,7 +86,7 @@ class GcsReadFaultTest {
     }
 
     @Test
-    void noticesBytesThatAreNotThoseThatWereStored() throws IOException {
+    void detectsCorruptDownload() throws IOException {
         StoredObject stored = put(store, KEY, random(MIB));
         gcs.fault(GcsCall.MEDIA, 1, 1, new GcsFault.FlipsABit());
 
@@ -94,18 +94,18 @@ class GcsReadFaultTest {
     }
 
     @Test
-    void noticesThatARangeWasIgnored() throws IOException {
+    void detectsIgnoredRange() throws IOException {
         StoredObject stored = put(store, KEY, random(100));
         gcs.fault(GcsCall.MEDIA, 1, 1, new GcsFault.Answers(200, "0123456789", Map.of()));
 
         assertFails(
                 Kind.UNSUPPORTED,
-                "the store sent bytes from 0, asked for were those from 50",
+                "the response starts at byte 0, expected 50",
                 () -> store.read(KEY, stored.version(), ByteRange.from(50)));
     }
 
     @Test
-    void readsARangeThatBreaks() throws IOException {
+    void resumesRangeRead() throws IOException {
         byte[] bytes = random(MIB);
         StoredObject stored = put(store, KEY, bytes);
         gcs.fault(GcsCall.MEDIA, 1, 1, new GcsFault.CutsTheAnswer(10));
@@ -123,7 +123,7 @@ class GcsReadFaultTest {
     }
 
     @Test
-    void dropsTheRestOfAReadThatIsClosedEarly() throws IOException {
+    void earlyCloseAbortsDownload() throws IOException {
         StoredObject stored = put(store, KEY, random(64 * MIB));
 
         try (ReadableByteChannel channel = store.read(KEY, stored.version(), ByteRange.ALL)) {

@@ -39,7 +39,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Everything that can be seen, at the most verbose level, while everything goes wrong. */
+/** Checks that logs and errors contain no secrets, even at the most verbose level. */
 class GcsSecretsTest {
     private static final String ACCOUNT = "backup@rekindle-test.iam.gserviceaccount.com";
 
@@ -59,7 +59,7 @@ class GcsSecretsTest {
 
         @Override
         public synchronized void publish(LogRecord logged) {
-            // The fake lives in this process, too, and its server writes what it receives.
+            // The fake runs in this process, and its server logs the requests.
             if (!String.valueOf(logged.getLoggerName()).startsWith("com.sun.net.httpserver")) {
                 lines.add(formatter.format(logged));
             }
@@ -92,7 +92,7 @@ class GcsSecretsTest {
     }
 
     @Test
-    void showsNoneWhenAllGoesWell() throws IOException {
+    void leaksNoSecretOnSuccess() throws IOException {
         try (ObjectStore store = open()) {
             StoredObject stored = put(store, KEY, random(9 * MIB));
             read(store, stored);
@@ -124,7 +124,7 @@ class GcsSecretsTest {
         "DELETE, 403",
         "BUCKET, 403"
     })
-    void showsNoneWhenItGoesWrong(GcsCall call, int status) {
+    void leaksNoSecretOnFailure(GcsCall call, int status) {
         String hostile = "no: Authorization: Bearer ya29.canary upload_id=canary&X-Goog-Signature=canary";
         gcs.fault(call, 1, Integer.MAX_VALUE, GcsFault.Answers.error(status, "forbidden", hostile));
         if (call == GcsCall.QUERY) {
@@ -146,7 +146,7 @@ class GcsSecretsTest {
         assertNoSecret();
     }
 
-    /** Apache's client writes through SLF4J, which may or may not end in java.util.logging: its loggers are looked at themselves. */
+    /** Checks the loggers directly, because Apache's client uses SLF4J, which may bypass java.util.logging. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -154,7 +154,7 @@ class GcsSecretsTest {
                 "org.apache.hc.client5.http.wire",
                 "org.apache.hc.client5.http.headers"
             })
-    void silencesWhatWritesRequestsAsTheyAreSent(String logger) throws IOException {
+    void disablesWireLoggers(String logger) throws IOException {
         Logger.getLogger(logger).setLevel(Level.ALL);
 
         open().close();

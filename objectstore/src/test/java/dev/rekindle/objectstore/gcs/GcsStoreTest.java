@@ -46,12 +46,12 @@ class GcsStoreTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> keepsTheContractAsNobody() {
+    Stream<DynamicTest> satisfiesContractAnonymously() {
         return new ObjectStoreContract(() -> GcsStore.open(GcsFixture.nobody(gcs.withBucket(BUCKET)))).tests();
     }
 
     @TestFactory
-    Stream<DynamicTest> keepsTheContractAsAServiceAccountBelowAPrefix() {
+    Stream<DynamicTest> satisfiesContractAsServiceAccountUnderPrefix() {
         FakeGcs strict = FakeGcs.start(Access.SIGNED_IN);
         Path key = directory.resolve("key.json");
         strict.writeKey(key, "backup@rekindle-test.iam.gserviceaccount.com");
@@ -88,7 +88,7 @@ class GcsStoreTest {
     }
 
     @Test
-    void growsFarBeyondWhatWasExpected() throws IOException {
+    void storesObjectMuchLargerThanExpected() throws IOException {
         byte[] bytes = random(3 * MIB);
 
         try (ObjectStore store = GcsStore.open(GcsFixture.nobody(gcs));
@@ -101,7 +101,7 @@ class GcsStoreTest {
     }
 
     @Test
-    void refusesATakenKeyAtTheBeginningWhereTheStoreDoes() throws IOException {
+    void rejectsExistingKeyAtStartIfStoreDoes() throws IOException {
         gcs.fault(GcsCall.BEGIN, 1, 1, GcsFault.Answers.error(412, "conditionNotMet", "At least one condition"));
 
         try (ObjectStore store = GcsStore.open(GcsFixture.nobody(gcs))) {
@@ -124,7 +124,7 @@ class GcsStoreTest {
     }
 
     @Test
-    void keepsMetadataAndShowsItWithoutTheMarkOfTheAttempt() throws IOException {
+    void returnsMetadataWithoutAttemptId() throws IOException {
         var metadata = new Metadata("application/json", Map.of("sha256", "00ff"));
 
         try (ObjectStore store = GcsStore.open(GcsFixture.nobody(gcs));
@@ -136,7 +136,7 @@ class GcsStoreTest {
     }
 
     @Test
-    void passesOverNamesThatAreNoKeys() throws IOException {
+    void skipsInvalidKeys() throws IOException {
         for (String name : new String[] {"a/", "a//b", "a/../b", "a/good.db", "b/other.db"}) {
             gcs.put(BUCKET, name, random(3));
         }
@@ -151,19 +151,19 @@ class GcsStoreTest {
     }
 
     @Test
-    void neverDeletesAGenerationThatWasNotNamed() throws IOException {
+    void deletesOnlyRequestedGeneration() throws IOException {
         gcs.put(BUCKET, KEY.value(), random(10));
 
         try (ObjectStore store = GcsStore.open(GcsFixture.nobody(gcs))) {
             assertFails(Kind.CHANGED, "expected generation 7", () -> store.delete(KEY, new ObjectVersion("7")));
-            assertFails(Kind.CHANGED, "no such generation", () -> store.delete(KEY, new ObjectVersion("null")));
+            assertFails(Kind.CHANGED, "not a valid GCS generation", () -> store.delete(KEY, new ObjectVersion("null")));
         }
 
         assertThat(gcs.names(BUCKET)).containsExactly(KEY.value());
     }
 
     @Test
-    void sendsTheCustomersKeyWithEveryRequestAndTheNamesOfOthersNever() throws IOException {
+    void sendsOnlyCustomerKeyWithEveryRequest() throws IOException {
         String key = Base64.getEncoder().encodeToString(random(32));
 
         try (ObjectStore store =

@@ -50,7 +50,7 @@ class GcsUploadFaultTest {
 
     @ParameterizedTest
     @EnumSource(names = {"BEGIN", "CHUNK", "LAST_CHUNK"})
-    void goesOnAfterAnAnswerThatWasLost(GcsCall call) throws IOException {
+    void resumesAfterLostResponse(GcsCall call) throws IOException {
         gcs.fault(call, 1, 1, new GcsFault.LosesTheAnswer());
         byte[] bytes = random(18 * MIB);
 
@@ -61,7 +61,7 @@ class GcsUploadFaultTest {
 
     @ParameterizedTest
     @EnumSource(names = {"BEGIN", "CHUNK", "LAST_CHUNK"})
-    void repeatsWhatTheStoreIsTooBusyFor(GcsCall call) throws IOException {
+    void retriesWhenStoreIsBusy(GcsCall call) throws IOException {
         gcs.fault(call, 1, 2, BUSY);
         byte[] bytes = random(18 * MIB);
 
@@ -71,7 +71,7 @@ class GcsUploadFaultTest {
     }
 
     @Test
-    void waitsAsLongAsTheStoreAsks() throws IOException {
+    void honoursRetryAfter() throws IOException {
         gcs.fault(GcsCall.BEGIN, 1, 1, new GcsFault.Answers(429, "", Map.of("Retry-After", "1")));
         long begin = System.nanoTime();
 
@@ -81,7 +81,7 @@ class GcsUploadFaultTest {
     }
 
     @Test
-    void asksWhatIsHeldAfterACutInTheMiddleOfAChunkAndGoesOnThere() throws IOException {
+    void resumesAtReportedOffsetAfterPartialChunk() throws IOException {
         gcs.fault(GcsCall.CHUNK, 1, 1, new GcsFault.CutsTheRequest(3 * MIB + 77));
         byte[] bytes = random(18 * MIB);
 
@@ -93,7 +93,7 @@ class GcsUploadFaultTest {
     }
 
     @Test
-    void knowsItsOwnObjectWhenTheSessionTellsNothing() throws IOException {
+    void recognizesOwnObjectWithoutSessionResponse() throws IOException {
         gcs.fault(GcsCall.LAST_CHUNK, 1, 1, new GcsFault.LosesTheAnswer());
         gcs.fault(GcsCall.QUERY, 1, ALWAYS, BUSY);
         byte[] bytes = random(1000);
@@ -104,7 +104,7 @@ class GcsUploadFaultTest {
     }
 
     @Test
-    void doesNotTakeTheObjectOfAnotherForItsOwn() throws IOException {
+    void doesNotClaimForeignObject() throws IOException {
         gcs.fault(GcsCall.LAST_CHUNK, 1, 1, new GcsFault.Breaks());
         gcs.fault(GcsCall.QUERY, 1, ALWAYS, BUSY);
 
@@ -117,27 +117,27 @@ class GcsUploadFaultTest {
     }
 
     @Test
-    void makesSureThatNothingAppearsByCancelling() {
+    void cancelsSessionToPreventLatePublication() {
         gcs.fault(GcsCall.LAST_CHUNK, 1, 1, new GcsFault.Breaks());
         gcs.fault(GcsCall.QUERY, 1, ALWAYS, BUSY);
 
-        assertFails(Kind.UNAVAILABLE, "the store answered 503", () -> put(hasty, KEY, random(1000)));
+        assertFails(Kind.UNAVAILABLE, "the store returned 503", () -> put(hasty, KEY, random(1000)));
 
         assertThat(gcs.names(BUCKET)).isEmpty();
         assertThat(gcs.openUploads()).isZero();
     }
 
     @Test
-    void saysSoWhenItCannotKnow() {
+    void reportsUnknownOutcome() {
         gcs.fault(GcsCall.LAST_CHUNK, 1, 1, new GcsFault.LosesTheAnswer());
         gcs.fault(GcsCall.QUERY, 1, ALWAYS, BUSY);
         gcs.fault(GcsCall.HEAD, 1, ALWAYS, BUSY);
 
-        assertFails(Kind.OUTCOME_UNKNOWN, "look at it before writing again", () -> put(hasty, KEY, random(1000)));
+        assertFails(Kind.OUTCOME_UNKNOWN, "check the object before writing again", () -> put(hasty, KEY, random(1000)));
     }
 
     @Test
-    void saysSoWhenItCannotCancel() {
+    void reportsUnknownOutcomeIfCancelFails() {
         gcs.fault(GcsCall.LAST_CHUNK, 1, 1, new GcsFault.Breaks());
         gcs.fault(GcsCall.QUERY, 1, ALWAYS, BUSY);
         gcs.fault(GcsCall.CANCEL, 1, ALWAYS, BUSY);
@@ -146,7 +146,7 @@ class GcsUploadFaultTest {
     }
 
     @Test
-    void deletesAnObjectWhoseChecksumIsNotOurs() {
+    void deletesObjectWithWrongChecksum() {
         gcs.fault(GcsCall.LAST_CHUNK, 1, 1, new GcsFault.TellsAnotherChecksum());
 
         assertFails(Kind.UNAVAILABLE, "the store keeps 1000 with crc32c:00000000", () -> put(store, KEY, random(1000)));
@@ -155,7 +155,7 @@ class GcsUploadFaultTest {
     }
 
     @Test
-    void namesTheGenerationOfADamagedObjectThatItCannotDelete() {
+    void reportsGenerationOfUndeletableDamagedObject() {
         gcs.fault(GcsCall.LAST_CHUNK, 1, 1, new GcsFault.TellsAnotherChecksum());
         gcs.fault(GcsCall.DELETE, 1, ALWAYS, GcsFault.Answers.error(403, "forbidden", "no storage.objects.delete"));
 
@@ -163,7 +163,7 @@ class GcsUploadFaultTest {
     }
 
     @Test
-    void deletesWhatTheStorePublishedTooEarly() throws IOException {
+    void deletesPrematurelyPublishedObject() throws IOException {
         byte[] bytes = random(18 * MIB);
         Upload upload = store.create(KEY, Metadata.NONE, bytes.length);
         gcs.put(BUCKET, KEY.value(), random(10));
@@ -171,17 +171,17 @@ class GcsUploadFaultTest {
         String done = "{\"name\":\"" + KEY + "\",\"generation\":\"" + generation + "\",\"size\":\"10\"}";
         gcs.fault(GcsCall.CHUNK, 1, 1, new GcsFault.Answers(200, done, Map.of("Content-Type", "application/json")));
 
-        assertFails(Kind.UNAVAILABLE, "start over", () -> upload.write(ByteBuffer.wrap(bytes)));
+        assertFails(Kind.UNAVAILABLE, "try again", () -> upload.write(ByteBuffer.wrap(bytes)));
         upload.close();
 
         assertThat(gcs.names(BUCKET)).isEmpty();
     }
 
     @Test
-    void startsOverWhenTheStoreForgotTheUpload() throws IOException {
+    void reportsLostSession() throws IOException {
         gcs.fault(GcsCall.CHUNK, 1, 1, GcsFault.Answers.error(410, "gone", "session expired"));
 
-        assertFails(Kind.UNAVAILABLE, "does not know this upload any more", () -> put(store, KEY, random(18 * MIB)));
+        assertFails(Kind.UNAVAILABLE, "upload session no longer exists", () -> put(store, KEY, random(18 * MIB)));
 
         assertThat(gcs.names(BUCKET)).isEmpty();
     }

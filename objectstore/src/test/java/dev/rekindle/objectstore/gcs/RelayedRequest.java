@@ -14,7 +14,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.Objects;
 
-/** A request of Google's client that goes where the test says. */
+/** A request of Google's client that the test redirects. */
 final class RelayedRequest extends LowLevelHttpRequest {
     private final String method;
     private final HttpRequest.Builder request;

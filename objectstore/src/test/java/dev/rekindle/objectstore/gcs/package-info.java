@@ -1,4 +1,4 @@
-/** What Cloud Storage as a store must do beyond the contract of all stores. */
+/** Tests of the GCS store beyond the common contract. */
 @NullMarked
 package dev.rekindle.objectstore.gcs;
 

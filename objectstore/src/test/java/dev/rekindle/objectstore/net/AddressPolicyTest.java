@@ -46,7 +46,7 @@ class AddressPolicyTest {
                 "2001:0:0:0:0:0:5601:5601", // Teredo, inverted
                 "::ffff:0.0.0.0"
             })
-    void refusesWhatNoStoreLivesAtHoweverWideThePolicy(String address) throws UnknownHostException {
+    void alwaysBlocksMetadataAndReservedAddresses(String address) throws UnknownHostException {
         assertThat(AddressPolicy.PERSONAL.refusal(InetAddress.getByName(address)))
                 .isPresent();
     }
@@ -73,14 +73,14 @@ class AddressPolicyTest {
                 "64:ff9b::10.1.2.3",
                 "2002:c0a8:1::1"
             })
-    void refusesLoopbackAndPrivateNetworksWhereThatIsAsked(String address) throws UnknownHostException {
+    void blocksLoopbackAndPrivateNetworksIfConfigured(String address) throws UnknownHostException {
         assertThat(AddressPolicy.PUBLIC_ONLY.refusal(InetAddress.getByName(address)))
                 .isPresent();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"127.0.0.1", "::1", "10.0.0.1", "192.168.1.1", "fd12:3456::1", "8.8.8.8", "2600:9000::1"})
-    void allowsAPersonsOwnNetworks(String address) throws UnknownHostException {
+    void personalPolicyAllowsLocalNetworks(String address) throws UnknownHostException {
         assertThat(AddressPolicy.PERSONAL.refusal(InetAddress.getByName(address)))
                 .isEmpty();
     }
@@ -93,7 +93,7 @@ class AddressPolicyTest {
     }
 
     @Test
-    void refusesFurtherRangesThatAreDenied() throws UnknownHostException {
+    void blocksDeniedRanges() throws UnknownHostException {
         var policy = new AddressPolicy(
                 Loopback.REFUSED,
                 PrivateNetworks.ALLOWED,
@@ -107,7 +107,7 @@ class AddressPolicyTest {
     }
 
     @Test
-    void refusesAHostOfWhichAnyAddressIsRefused() throws UnknownHostException {
+    void blocksHostWithAnyBlockedAddress() throws UnknownHostException {
         InetAddress[] both = {InetAddress.getLoopbackAddress(), InetAddress.getByName("169.254.169.254")};
         NameResolution guarded = ((NameResolution) _ -> both).guardedBy(AddressPolicy.PERSONAL);
 
@@ -116,7 +116,7 @@ class AddressPolicyTest {
                 .hasMessageContaining("two.example leads to 169.254.169.254");
     }
 
-    /** Whatever the resolver of this machine takes them for, it is not connected to. */
+    /** These are blocked however the local resolver interprets them. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -135,7 +135,7 @@ class AddressPolicyTest {
                 "localhost.",
                 "::ffff:169.254.169.254"
             })
-    void guardsWhateverASpellingMeans(String host) {
+    void blocksAlternativeAddressSpellings(String host) {
         NameResolution guarded = NameResolution.SYSTEM.guardedBy(AddressPolicy.PUBLIC_ONLY);
 
         assertThatThrownBy(() -> guarded.resolve(host)).isInstanceOf(UnknownHostException.class);
@@ -154,7 +154,7 @@ class AddressPolicyTest {
                 "10.0.0.0/a",
                 "0x7f.1/8"
             })
-    void readsNoRangeThatIsNone(String text) {
+    void rejectsInvalidCidr(String text) {
         assertThatThrownBy(() -> Cidr.parse(text)).isInstanceOf(IllegalArgumentException.class);
     }
 }

@@ -30,19 +30,19 @@ class EndpointUrlTest {
         "http://[fe80::1%25eth0]:9000, http://[fe80::1%eth0]:9000",
         "http://[::1]:9000,          http://[::1]:9000"
     })
-    void whatOnlyResolversTakeIsReachedAllTheSame(String typed, URI reached) throws ObjectStoreException {
+    void normalizesUnusualHostNames(String typed, URI reached) throws ObjectStoreException {
         assertThat(EndpointUrl.reachable(EndpointUrl.parse(typed), COMPOSE)).isEqualTo(reached);
     }
 
     @Test
-    void aNameThatDoesNotResolveIsTold() {
+    void reportsUnresolvableName() {
         assertThatThrownBy(() -> EndpointUrl.reachable(URI.create("http://minio_2:9000"), COMPOSE))
                 .isInstanceOf(ObjectStoreException.class)
                 .hasMessageContaining("http://minio_2:9000 cannot be resolved");
     }
 
     @Test
-    void aMissingSchemeIsNamedWithBothThatItCanBe() {
+    void suggestsBothSchemesIfMissing() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> EndpointUrl.parse("127.0.0.1:9000"))
                 .withMessageContaining("http://127.0.0.1:9000 or https://127.0.0.1:9000");

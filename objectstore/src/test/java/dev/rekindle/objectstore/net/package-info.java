@@ -1,4 +1,4 @@
-/** Which addresses may be connected to. */
+/** Tests of the address policy and endpoint URLs. */
 @NullMarked
 package dev.rekindle.objectstore.net;
 

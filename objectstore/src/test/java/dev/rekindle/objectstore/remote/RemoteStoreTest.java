@@ -80,7 +80,7 @@ class RemoteStoreTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> keepsTheContract() {
+    Stream<DynamicTest> satisfiesContract() {
         return new ObjectStoreContract(
                         () -> {
                             served.close();
@@ -94,7 +94,7 @@ class RemoteStoreTest {
     }
 
     @Test
-    void takesMoreThanOnePieceAndReadsAnyPartOfIt() throws IOException {
+    void uploadsSeveralChunksAndReadsAnyRange() throws IOException {
         byte[] bytes = bytes(2 * StoreServer.PIECE + 12_345);
         try (ObjectStore store = served.store()) {
             StoredObject stored = put(store, bytes);
@@ -109,7 +109,7 @@ class RemoteStoreTest {
     }
 
     @Test
-    void unsignedUploadsThatNeverEndHoldUpNobodyAndAreCutOff() throws IOException {
+    void stalledUnsignedUploadsAreClosedWithoutBlockingOthers() throws IOException {
         var stalled = new ArrayList<Socket>();
         try (RemoteStore store = served.store()) {
             for (int i = 0; i < 150; i++) {
@@ -131,9 +131,9 @@ class RemoteStoreTest {
         }
     }
 
-    /** Answers are lost, and what was done is done once. */
+    /** Retries after lost responses take effect only once. */
     @Test
-    void goesOnOverConnectionsThatBreak() throws IOException {
+    void retriesOverBrokenConnections() throws IOException {
         byte[] bytes = bytes(3 * StoreServer.PIECE);
         for (long at : List.of(100L, 5_000L, StoreServer.PIECE + 50_000L, 2L * StoreServer.PIECE + 20_000L)) {
             StoredObject stored;
@@ -157,7 +157,7 @@ class RemoteStoreTest {
     }
 
     @Test
-    void storesNothingWhenTheServerIsStartedAnewInBetween() throws IOException {
+    void storesNothingIfServerRestartsDuringUpload() throws IOException {
         try (ObjectStore store = served.store();
                 Upload upload = store.create(KEY, Metadata.NONE, 10)) {
             upload.write(ByteBuffer.wrap(bytes(StoreServer.PIECE)));
@@ -174,7 +174,7 @@ class RemoteStoreTest {
     }
 
     @Test
-    void doesNotKnowWhatBecameOfACompletionThatNobodyAnswers() throws IOException {
+    void reportsUnknownOutcomeOfUnansweredCompletion() throws IOException {
         try (ObjectStore store = served.store();
                 Upload upload = store.create(KEY, Metadata.NONE, 10)) {
             upload.write(ByteBuffer.wrap(bytes(StoreServer.PIECE)));
@@ -185,7 +185,7 @@ class RemoteStoreTest {
     }
 
     @Test
-    void isCompletedOnceHoweverOftenItIsAskedFor() throws IOException {
+    void completionIsIdempotent() throws IOException {
         var uploads = new PendingUploads(4, Duration.ofMinutes(10), clock);
         try (ObjectStore store = FileStore.open(served.root())) {
             String id = uploads.begin(() -> store.create(KEY, Metadata.NONE, 4));
@@ -199,9 +199,9 @@ class RemoteStoreTest {
         }
     }
 
-    /** A file that stays open keeps its room on the volume after it is deleted, and on NFS its name. */
+    /** An open file still uses space after deletion, and on NFS keeps a name. */
     @Test
-    void letsGoOfTheFileOfACompleteUpload() throws IOException {
+    void closesFileOfCompletedUpload() throws IOException {
         try (ObjectStore store = served.store()) {
             StoredObject stored = put(store, bytes(100));
             store.delete(KEY, stored.version());
@@ -228,9 +228,9 @@ class RemoteStoreTest {
         }
     }
 
-    /** A completion that takes longer than an answer may is asked for again, and has the same answer. */
+    /** A completion that times out is retried and returns the same result. */
     @Test
-    void waitsForASlowCompletionAndNobodyElseDoes() throws Exception {
+    void slowCompletionDoesNotBlockOthers() throws Exception {
         var hold = new CountDownLatch(1);
         var slow = new PendingUploads(4, Duration.ofMinutes(10), clock);
         try (ObjectStore store = FileStore.open(served.root());
@@ -286,7 +286,7 @@ class RemoteStoreTest {
     }
 
     @Test
-    void storesNothingThatIsNotWhatWasSent() throws IOException {
+    void rejectsMismatchedUpload() throws IOException {
         var uploads = new PendingUploads(4, Duration.ofMinutes(10), clock);
         try (ObjectStore store = FileStore.open(served.root())) {
             for (List<Object> wrong : List.<List<Object>>of(List.of(2L, "00000000"), List.of(3L, "00000000"))) {
@@ -310,7 +310,7 @@ class RemoteStoreTest {
     }
 
     @Test
-    void dropsUploadsOfWhichNothingComes() throws IOException {
+    void discardsIdleUploads() throws IOException {
         var uploads = new PendingUploads(2, Duration.ofMinutes(10), clock);
         try (ObjectStore store = FileStore.open(served.root())) {
             uploads.begin(() -> store.create(KEY, Metadata.NONE, 4));
@@ -325,7 +325,7 @@ class RemoteStoreTest {
     }
 
     @Test
-    void anAnswerThatDoesNotComeEndsInTime() {
+    void timesOutWithoutResponse() {
         try (TcpFaultProxy proxy = TcpFaultProxy.before(served.port())
                 .arm(new TcpFault(
                         TcpFault.Direction.TO_CLIENT, 0, TcpFault.Action.FREEZE, TcpFault.Reach.EACH_CONNECTION))) {
@@ -345,7 +345,7 @@ class RemoteStoreTest {
     }
 
     @Test
-    void whoDoesNotHaveTheSecretLearnsNothing() {
+    void revealsNothingWithoutSecret() {
         SharedSecret other = SharedSecret.random();
         try (ObjectStore store = RemoteStore.open(served.options(served.port(), other, Duration.ofSeconds(5)), clock)) {
             assertKind(Kind.DENIED, () -> store.head(KEY));
@@ -355,7 +355,7 @@ class RemoteStoreTest {
     }
 
     @Test
-    void anotherCertificateIsNotTrusted() {
+    void rejectsUntrustedCertificate() {
         ServedDirectory.Tls others = ServedDirectory.Tls.of("others", directory.resolve("root"));
         var options = new RemoteOptions(
                 URI.create("https://127.0.0.1:" + served.port()),
@@ -372,7 +372,7 @@ class RemoteStoreTest {
         }
     }
 
-    /** A ticket is good for one request: any other that is made of it is refused. */
+    /** A ticket is valid for one request, and any change invalidates it. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -387,7 +387,7 @@ class RemoteStoreTest {
                 "/object=>/./object",
                 "/object=>//object"
             })
-    void aTicketIsGoodForNothingElse(String change) throws Exception {
+    void rejectsModifiedTicket(String change) throws Exception {
         try (ObjectStore store = served.store()) {
             StoredObject stored = put(store, bytes(100));
             put(store, new ObjectKey("ns/cluster/two.db"), bytes(100));
@@ -403,7 +403,7 @@ class RemoteStoreTest {
     }
 
     @Test
-    void aTicketEndsByTheServersClock() throws Exception {
+    void ticketExpiresByServerClock() throws Exception {
         try (ObjectStore store = served.store()) {
             StoredObject stored = put(store, bytes(100));
             ReadTicket ticket = store.ticket(KEY, stored.version(), Duration.ofMinutes(10));
@@ -417,7 +417,7 @@ class RemoteStoreTest {
     }
 
     @Test
-    void saysWhatIsWrongWithTheClocks() throws IOException {
+    void reportsClockSkew() throws IOException {
         try (ObjectStore store = RemoteStore.open(
                 served.options(served.port(), ServedDirectory.SECRET, Duration.ofMillis(1)),
                 () -> clock.instant().plus(Duration.ofHours(2)))) {
@@ -428,7 +428,7 @@ class RemoteStoreTest {
     }
 
     @Test
-    void noTextShowsASecret() throws IOException {
+    void leaksNoSecret() throws IOException {
         String secret = ServedDirectory.SECRET.base64();
         try (RemoteStore store = served.store()) {
             StoredObject stored = put(store, bytes(10));
@@ -447,7 +447,7 @@ class RemoteStoreTest {
                 }
             }
             shown.append(served.options(1, ServedDirectory.SECRET, Duration.ofSeconds(1)));
-            assertThat(shown).contains("does not answer").doesNotContain(secret, "Signature");
+            assertThat(shown).contains("does not respond").doesNotContain(secret, "Signature");
         }
     }
 

@@ -23,10 +23,10 @@ final class ServedDirectory implements AutoCloseable {
     private final Path root;
     private final Tls tls;
     private final InstantSource clock;
-    private final LoopbackPort port = LoopbackPort.reserve(); // kept while nobody listens
+    private final LoopbackPort port = LoopbackPort.reserve(); // reserved while the server is stopped
     private StoreServer server;
 
-    /** A certificate for 127.0.0.1, and whom to trust for it. */
+    /** A certificate for 127.0.0.1 and its CA. */
     record Tls(SSLContext identity, SSLContext trust) {
 
         static Tls of(String authority, Path directory) {
@@ -65,13 +65,12 @@ final class ServedDirectory implements AutoCloseable {
                 clock);
     }
 
-    /** As if its pod were made anew: what it knew is gone, its address and its directory stay. */
+    /** Simulates a pod restart: state is lost, but address and directory remain. */
     void restart() throws IOException {
         server.close();
         server = serve();
     }
 
-    /** Nobody listens any more. */
     void stop() {
         server.close();
     }
@@ -88,7 +87,7 @@ final class ServedDirectory implements AutoCloseable {
         return RemoteStore.open(options(port(), SECRET, Duration.ofSeconds(5)), clock);
     }
 
-    /** By another way to it, over which requests are tried again for long. */
+    /** Returns a client for another port, with a long retry period. */
     RemoteStore store(int port) {
         return RemoteStore.open(options(port, SECRET, Duration.ofMinutes(1)), clock);
     }

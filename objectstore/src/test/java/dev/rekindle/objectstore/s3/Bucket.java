@@ -31,7 +31,7 @@ record Bucket(S3Server server, String name) {
         return options(server.endpoint());
     }
 
-    /** By way of something else, such as a proxy that spoils what it carries. */
+    /** Returns options for another endpoint, such as a fault-injecting proxy. */
     S3Options options(URI endpoint) {
         return S3Options.of(name, S3Connection.endpoint(endpoint, server.region()))
                 .withPrefix(new ObjectPrefix("below/"))
@@ -41,17 +41,17 @@ record Bucket(S3Server server, String name) {
                 .withPageSize(3);
     }
 
-    /** What is really there, without the store under test. */
+    /** Lists keys without using the store under test. */
     List<String> keys() {
         return server.requests().keys(name);
     }
 
-    /** Uploads of one key that nobody has ended. */
+    /** Counts the unfinished uploads of a key. */
     int openUploads(ObjectKey key) {
         return server.requests().uploads(name, "below/" + key).size();
     }
 
-    /** Versions and delete markers, of all keys. */
+    /** Counts all versions and delete markers. */
     int versions() {
         return server.requests().versions(name).size();
     }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What stays true when a store lacks checksums or conditional writes. */
+/** Tests stores that lack checksums or conditional writes. */
 class CompatibilityTest {
     private static final ObjectKey KEY = new ObjectKey("ns/one.db");
     private static final byte[] TWO_PARTS = new byte[9 << 20];
@@ -29,7 +29,7 @@ class CompatibilityTest {
 
     @ParameterizedTest
     @EnumSource
-    void anObjectThatAppearsDuringAnUploadIsNotReplaced(S3Profile profile) throws IOException {
+    void keepsObjectCreatedDuringUpload(S3Profile profile) throws IOException {
         try (FaultServer service = profile.start();
                 ObjectStore store = S3Store.open(bucket.options(service.url()));
                 Upload late = store.create(KEY, Metadata.NONE, TWO_PARTS.length)) {
@@ -42,7 +42,7 @@ class CompatibilityTest {
     }
 
     @Test
-    void theConditionRefusesAnObjectThatAppearsAfterTheLastLook() throws IOException {
+    void conditionProtectsObjectCreatedAfterLastHead() throws IOException {
         try (FaultServer service = S3Profile.R2.start();
                 ObjectStore store = S3Store.open(bucket.options(service.url()))) {
             S3StoreTest.put(store, KEY, new byte[] {1});
@@ -56,7 +56,7 @@ class CompatibilityTest {
     }
 
     @Test
-    void aRefusedWayIsTriedOnlyOnce() throws IOException {
+    void remembersUnsupportedHeaders() throws IOException {
         try (FaultServer service = S3Profile.STORAGE_GRID.start();
                 ObjectStore store = S3Store.open(bucket.options(service.url()))) {
             S3StoreTest.put(store, KEY, new byte[1]);
@@ -68,7 +68,7 @@ class CompatibilityTest {
     }
 
     @Test
-    void damageIsNoReasonToLeaveChecksumsOut() throws IOException {
+    void keepsChecksumsAfterCorruption() throws IOException {
         try (FaultServer service = S3Profile.AWS.start();
                 ObjectStore store = S3Store.open(bucket.options(service.url()))) {
             service.script(S3Call.PUT_OBJECT.match(), Fault.reply(HttpReply.s3Error(400, "BadDigest")));
@@ -82,7 +82,7 @@ class CompatibilityTest {
     }
 
     @Test
-    void optionsThatInsistAreFollowed() throws IOException {
+    void strictOptionsDisableFallback() throws IOException {
         for (S3Writing writing : List.of(
                 S3Writing.DEFAULTS.withChecksums(S3Writing.Checksums.STRICT),
                 S3Writing.DEFAULTS.withCreateOnly(S3Writing.CreateOnly.NATIVE))) {
@@ -90,7 +90,7 @@ class CompatibilityTest {
                     ObjectStore store =
                             S3Store.open(bucket.options(service.url()).withWriting(writing))) {
                 assertThatThrownBy(() -> S3StoreTest.put(store, KEY, new byte[1]))
-                        .hasMessageContaining("the store cannot do this");
+                        .hasMessageContaining("the store does not support this");
                 assertThat(bucket.keys()).isEmpty();
             }
         }

@@ -16,10 +16,10 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * An upload during which something went wrong, and what holds whatever that was: no success that is none, nothing visible but the whole object,
- * and no open multipart upload once the store has swept.
+ * An upload with injected faults, and its invariants: no false success, no partial object, and no open multipart upload
+ * after a sweep.
  *
- * @param failure what it ended with; none is a success
+ * @param failure empty on success
  */
 record DisturbedUpload(Bucket bucket, Bytes bytes, Intent intent, Optional<ObjectStoreException> failure) {
     static final ObjectKey KEY = new ObjectKey("ns/one.db");
@@ -33,17 +33,17 @@ record DisturbedUpload(Bucket bucket, Bytes bytes, Intent intent, Optional<Objec
             3,
             Duration.ZERO);
 
-    /** For those that are to succeed in the end: as short for a store that falls silent, and patient with one that is slow. */
+    /** For uploads that must succeed: the same idle timeout, but more time for a slow store. */
     static final S3Deadlines PATIENT = new S3Deadlines(
             Duration.ofSeconds(30), DEADLINES.idle(), Duration.ofMinutes(5), Duration.ofMinutes(5), 20, Duration.ZERO);
 
-    /** What the uploader wants in the end. */
+    /** How the uploader ends the upload. */
     enum Intent {
         COMPLETE,
         ABORT
     }
 
-    /** Uploads by way of a store whose requests are disturbed. */
+    /** Uploads through a store with injected faults. */
     static DisturbedUpload run(ObjectStore store, Bucket bucket, byte[] bytes, Intent intent) {
         try (Upload upload = store.create(KEY, Metadata.NONE, bytes.length)) {
             upload.write(ByteBuffer.wrap(bytes));
@@ -61,7 +61,7 @@ record DisturbedUpload(Bucket bucket, Bytes bytes, Intent intent, Optional<Objec
         return !bucket.keys().isEmpty();
     }
 
-    /** To be asked when no request is disturbed, or on its way, any longer. */
+    /** Call only after the faults have stopped and no request is in flight. */
     void assertNoHarm() throws IOException {
         boolean visible = isVisible();
         if (visible) {

@@ -32,13 +32,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** No spelling of an endpoint, and no answer of a name server, leads to where no store may be. */
+/** Checks that no endpoint spelling or DNS response bypasses the address policy. */
 class ForbiddenEndpointTest {
     private static final ObjectKey KEY = new ObjectKey("a.db");
     private static final EndpointRules PUBLIC =
             new EndpointRules(AddressPolicy.PUBLIC_ONLY, PlainHttp.ALLOWED, MachineCredentials.WITHHELD);
 
-    /** Names that lead where a hostile name server wants. */
+    /** The responses of a malicious DNS server. */
     private static final Map<String, String> HOSTILE = Map.of(
             "metadata.google.internal", "169.254.169.254",
             "rebind.example", "127.0.0.1",
@@ -117,7 +117,7 @@ class ForbiddenEndpointTest {
                 "ftp://127.0.0.1",
                 "jar:http://127.0.0.1!/"
             })
-    void connectsToNothingForbidden(String endpoint) {
+    void blocksForbiddenEndpoints(String endpoint) {
         assertThatThrownBy(() -> {
                     var connection =
                             S3Connection.endpoint(URI.create(endpoint), "any").withRules(PUBLIC);
@@ -129,15 +129,15 @@ class ForbiddenEndpointTest {
                         e -> assertThat(e).isInstanceOf(IllegalArgumentException.class),
                         e -> assertThat(e)
                                 .isInstanceOf(ObjectStoreException.class)
-                                .hasMessageContaining("is not connected to"),
-                        // A spelling that is an address to nobody on this machine.
+                                .hasMessageContaining("which is not allowed"),
+                        // The local resolver does not read this spelling as an address.
                         e -> assertThat(e)
                                 .isInstanceOf(ObjectStoreException.class)
                                 .hasMessageContaining("cannot be resolved"));
     }
 
     @Test
-    void refusesTheBucketsOwnNameAsWell() throws IOException {
+    void blocksForbiddenVirtualHost() throws IOException {
         var connection = S3Connection.endpoint(URI.create("http://rebind.example"), "any")
                 .withAddressing(Addressing.VIRTUAL_HOST)
                 .withRules(PUBLIC);
@@ -150,12 +150,12 @@ class ForbiddenEndpointTest {
                     .isInstanceOfSatisfying(
                             ObjectStoreException.class,
                             e -> assertThat(e.kind()).isEqualTo(Kind.DENIED))
-                    .hasMessageContaining("is not connected to");
+                    .hasMessageContaining("which is not allowed");
         }
     }
 
     @Test
-    void connectsToWhatWasCheckedWhenAnswersChange() throws IOException {
+    void resistsDnsRebinding() throws IOException {
         Deque<String> answers = new ArrayDeque<>(List.of("127.0.0.1", "169.254.169.254"));
         try (FaultServer server = FaultServer.before(URI.create("http://127.0.0.1:9"))) {
             HttpReply head =
@@ -166,7 +166,7 @@ class ForbiddenEndpointTest {
             try (ObjectStore store = open(connection, _ -> InetAddress.getAllByName(answers.removeFirst()))) {
                 assertThat(store.head(KEY)).isPresent();
 
-                assertThatThrownBy(() -> store.head(KEY)).hasMessageContaining("leads to 169.254.169.254");
+                assertThatThrownBy(() -> store.head(KEY)).hasMessageContaining("resolves to 169.254.169.254");
             }
             assertThat(server.connections()).as("one for the first head").isEqualTo(1);
         }

@@ -27,18 +27,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/**
- * Connections that are cut at an exact byte. A download goes on where it was; an upload ends in the whole object or in none that can be seen.
- */
+/** Cuts connections at exact bytes. A download resumes, and an upload publishes the whole object or nothing. */
 class S3CutTest {
     private static final ObjectKey KEY = DisturbedUpload.KEY;
     private static final int STEP = 32 << 10;
 
     /** What is uploaded. */
     private enum Content {
-        /** Goes as a whole. */
+        /** Uploaded with one PUT. */
         SNAPSHOT(2 << 20),
-        /** Goes in three parts. */
+        /** Uploaded in three parts. */
         PARTED(20 << 20);
 
         private final int length;
@@ -54,7 +52,7 @@ class S3CutTest {
 
     private static final byte[] BYTES = Content.SNAPSHOT.bytes();
 
-    /** Reaches into the answer to the last request of an upload in parts, and behind it. */
+    /** Extends past the response to the last request of a multipart upload. */
     private static final int ANSWERS = 4096;
 
     /** An upload, and where its connections are cut. */
@@ -66,7 +64,7 @@ class S3CutTest {
             return new Cut(content, new TcpFault(direction, at, action, reach));
         }
 
-        /** Whether the content cannot have passed. */
+        /** Returns whether the cut prevents the content from arriving. */
         boolean bars() {
             return fault.direction() == Direction.TO_SERVER && fault.reach() == Reach.FROM_THEN_ON;
         }
@@ -83,7 +81,7 @@ class S3CutTest {
     }
 
     @Test
-    void goesOnReadingAfterACutAtEvery32KiB() throws IOException {
+    void resumesReadAfterCutAtEvery32KiB() throws IOException {
         readThrough(multiplesOfAStep()
                 .mapToObj(at -> TcpFault.reset(Direction.TO_CLIENT, at))
                 .toList()
@@ -91,19 +89,19 @@ class S3CutTest {
     }
 
     @Test
-    void goesOnReadingAfterACutAtAnyByte() throws IOException {
+    void resumesReadAfterRandomCut() throws IOException {
         readThrough(anywhere(200));
     }
 
     @Tag("soak")
     @Test
-    void goesOnReadingAfterACutAtAnyOfAThousandBytes() throws IOException {
+    void resumesReadAfterThousandRandomCuts() throws IOException {
         readThrough(anywhere(1_000));
     }
 
-    /** The end of a connection in the middle of the headers reads like the end of the headers. */
+    /** Truncated headers look like complete ones. */
     @Test
-    void asksAgainAfterACutAmongTheHeaders() throws IOException {
+    void retriesAfterTruncatedHeaders() throws IOException {
         readThrough(
                 new ByteRange(5, 1_000),
                 IntStream.range(1, 100)
@@ -112,13 +110,13 @@ class S3CutTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> publishesTheWholeAfterOneCutAtEvery32KiB() {
+    Stream<DynamicTest> completesUploadAfterCutAtEvery32KiB() {
         return uploads(multiplesOfAStep()
                 .mapToObj(at -> new Cut(Content.SNAPSHOT, TcpFault.reset(Direction.TO_SERVER, at))));
     }
 
     @TestFactory
-    Stream<DynamicTest> showsNothingWhereEveryConnectionIsCut() {
+    Stream<DynamicTest> publishesNothingIfEveryConnectionIsCut() {
         return uploads(multiplesOfAStep()
                 .mapToObj(at -> new Cut(
                         Content.SNAPSHOT,
@@ -126,13 +124,13 @@ class S3CutTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> showsTheWholeOrNothingAfterACutAtAnyByte() {
+    Stream<DynamicTest> uploadIsAtomicAfterRandomCut() {
         return uploads(anyCuts(10));
     }
 
     @Tag("soak")
     @TestFactory
-    Stream<DynamicTest> showsTheWholeOrNothingAfterACutAtAnyOfAThousandBytes() {
+    Stream<DynamicTest> uploadIsAtomicAfterThousandRandomCuts() {
         return uploads(anyCuts(250));
     }
 
@@ -152,7 +150,7 @@ class S3CutTest {
                 .toArray(TcpFault[]::new);
     }
 
-    /** So many in each direction of an upload of each kind. */
+    /** Returns {@code each} cuts per direction and kind of upload. */
     private static Stream<Cut> anyCuts(int each) {
         var random = new Random(20261126);
         return Stream.of(Content.values())

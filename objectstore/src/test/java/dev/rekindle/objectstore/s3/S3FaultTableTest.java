@@ -23,14 +23,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Every kind of fault at every request of an upload, once and again and again. Whatever happens: no success that is none, nothing
- * visible but the whole object, and after an abort and a sweep no upload is left.
+ * Injects every fault into every request of an upload, once and repeatedly. There must be no false success, no partial
+ * object, and no upload left after abort and sweep.
  */
 class S3FaultTableTest {
     private static final byte[] SMALL = S3StoreTest.random(10_000);
     private static final byte[] LARGE = S3StoreTest.random((8 << 20) + 10_000);
 
-    /** What passes by itself: where one of these strikes once, the upload goes on and succeeds. */
+    /** Transient faults: the upload succeeds if one occurs once. */
     private static final Set<String> PASSING = Set.of(
             "500",
             "500 and done",
@@ -42,7 +42,7 @@ class S3FaultTableTest {
             "silence",
             "silence when done");
 
-    /** How often a fault strikes. */
+    /** How often a fault occurs. */
     private enum Often {
         ONCE,
         ALWAYS
@@ -68,7 +68,7 @@ class S3FaultTableTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> keepsItsPromisesWhateverGoesWrong() {
+    Stream<DynamicTest> keepsInvariantsUnderEveryFault() {
         return rows().stream().map(row -> SideBySide.test(row.toString(), () -> check(row)));
     }
 

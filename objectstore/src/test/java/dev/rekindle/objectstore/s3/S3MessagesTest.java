@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a person reads, for everything that a person can mend. */
+/** Tests the messages for errors that users can fix. */
 class S3MessagesTest {
     private static final ObjectKey KEY = new ObjectKey("ns/one.db");
 
@@ -45,7 +45,7 @@ class S3MessagesTest {
     private Path directory;
 
     @Test
-    void namesABucketThatIsMissing() throws IOException {
+    void reportsMissingBucket() throws IOException {
         S3Options options = new Bucket(Minio.shared(), "no-such-bucket").options();
 
         assertThat(failure(Kind.NOT_FOUND, options))
@@ -53,28 +53,28 @@ class S3MessagesTest {
     }
 
     @Test
-    void tellsThatNoBucketCanHaveThatName() throws IOException {
+    void reportsInvalidBucketName() throws IOException {
         S3Options options = new Bucket(Minio.shared(), "Not_a_Name").options();
 
-        assertThat(failure(Kind.UNSUPPORTED, options)).contains("Not_a_Name cannot be the name of a bucket", "3 to 63");
+        assertThat(failure(Kind.UNSUPPORTED, options)).contains("Not_a_Name is not a valid bucket name", "3 to 63");
     }
 
     @Test
-    void tellsAnUnknownAccessKey() throws IOException {
+    void reportsUnknownAccessKey() throws IOException {
         assertThat(failure(Kind.DENIED, withKeys("nobody-canary", "wrong-secret-canary")))
                 .contains("does not know this access key")
                 .doesNotContain("canary");
     }
 
     @Test
-    void tellsAWrongSecretKey() throws IOException {
+    void reportsWrongSecretKey() throws IOException {
         assertThat(failure(Kind.DENIED, withKeys(Minio.shared().accessKey(), "wrong-secret-canary")))
-                .contains("secret key does not belong")
+                .contains("secret key does not match")
                 .doesNotContain("canary");
     }
 
     @Test
-    void tellsTheRightRegion() throws IOException {
+    void suggestsCorrectRegion() throws IOException {
         String malformed =
                 "<Error><Code>AuthorizationHeaderMalformed</Code><Message>The authorization header is malformed;"
                         + " the region 'us-east-1' is wrong; expecting 'ap-south-2'</Message></Error>";
@@ -84,13 +84,13 @@ class S3MessagesTest {
     }
 
     @Test
-    void tellsTheRegionThatARedirectNames() throws IOException {
+    void suggestsRegionFromRedirect() throws IOException {
         assertThat(failureOf(Kind.DENIED, HttpReply.of(301).header("x-amz-bucket-region", "ap-south-2")))
                 .contains("set the region to ap-south-2");
     }
 
     @Test
-    void tellsByHowMuchTheClockIsWrong() throws IOException {
+    void reportsClockSkew() throws IOException {
         String date = HttpReply.date(Instant.now().plusSeconds(7_200));
 
         assertThat(failureOf(
@@ -100,14 +100,14 @@ class S3MessagesTest {
     }
 
     @Test
-    void asksForTheRightsThatAreMissing() throws IOException {
+    void listsRequiredPermissions() throws IOException {
         assertThat(failureOf(Kind.DENIED, HttpReply.s3Error(403, "AccessDenied")))
                 .contains("s3:ListBucket", "AccessDenied", "status 403");
     }
 
-    /** AWS blocks it in new buckets, and answers as if a right were missing. */
+    /** AWS blocks SSE-C in new buckets and reports it as a missing permission. */
     @Test
-    void saysThatABucketMayBlockKeysOfCustomers() throws IOException {
+    void hintsAtBlockedCustomerKeys() throws IOException {
         try (FaultServer faults = FaultServer.before(Minio.shared().endpoint())) {
             faults.script(RequestMatch.any(), Fault.reply(HttpReply.s3Error(403, "AccessDenied")));
             S3Options options = new Bucket(Minio.shared(), "backups").options(faults.url());
@@ -140,12 +140,12 @@ class S3MessagesTest {
     }
 
     @Test
-    void asksForTheAuthorityOfACertificate() throws IOException {
+    void suggestsCaFile() throws IOException {
         TestCertificates certificates = TestCertificates.create(directory);
         try (RunningS3Server minio = Minio.startWithTls(certificates)) {
             Bucket bucket = Bucket.on(minio);
 
-            assertThat(failure(Kind.DENIED, bucket.options())).contains("not trusted", "certificate authority");
+            assertThat(failure(Kind.DENIED, bucket.options())).contains("not trusted", "the store's CA");
 
             S3Options trusting = bucket.options()
                     .withConnection(bucket.options().connection().withAuthority(certificates.authority()));
@@ -158,25 +158,25 @@ class S3MessagesTest {
     }
 
     @Test
-    void tellsThatAServerDoesNotSpeakTls() throws IOException {
+    void reportsServerWithoutTls() throws IOException {
         Bucket bucket = Bucket.on(Minio.shared());
         URI tls = URI.create("https://" + bucket.server().endpoint().getAuthority());
 
-        assertThat(failure(Kind.DENIED, bucket.options(tls))).contains("does not speak TLS");
+        assertThat(failure(Kind.DENIED, bucket.options(tls))).contains("does not use TLS");
     }
 
     @Test
-    void tellsThatNothingAnswers() throws IOException {
+    void reportsConnectionFailure() throws IOException {
         try (LoopbackPort port = LoopbackPort.reserve()) {
             Bucket bucket = new Bucket(Minio.shared(), "backups");
 
             assertThat(failure(Kind.UNAVAILABLE, bucket.options(URI.create("http://" + port))))
-                    .contains("nothing answers at http://" + port);
+                    .contains("connection failed at http://" + port);
         }
     }
 
     @Test
-    void tellsThatAHostHasNoAddress() throws IOException {
+    void reportsUnknownHost() throws IOException {
         Bucket bucket = new Bucket(Minio.shared(), "backups");
 
         assertThat(failure(Kind.UNAVAILABLE, bucket.options(URI.create("http://store.invalid"))))
@@ -184,7 +184,7 @@ class S3MessagesTest {
     }
 
     @Test
-    void namesAKeyFileThatIsMissing() throws IOException {
+    void reportsMissingKeyFile() throws IOException {
         Path missing = directory.resolve("access-key");
         S3Options options = new Bucket(Minio.shared(), "backups")
                 .options()
@@ -194,7 +194,7 @@ class S3MessagesTest {
     }
 
     @Test
-    void namesACertificateFileThatIsNone() throws IOException {
+    void reportsInvalidCertificateFile() throws IOException {
         Path file = Files.writeString(directory.resolve("ca.pem"), "nonsense");
         S3Options options = new Bucket(Minio.shared(), "backups").options();
 
@@ -204,7 +204,7 @@ class S3MessagesTest {
     }
 
     @Test
-    void namesAnObjectThatIsMissing() throws IOException {
+    void reportsMissingObject() throws IOException {
         Bucket bucket = Bucket.on(Minio.shared());
         try (ObjectStore store = S3Store.open(bucket.options())) {
             assertThat(message(
@@ -216,7 +216,7 @@ class S3MessagesTest {
     }
 
     @Test
-    void hintsAtCompatibleChecksumsWhereAStoreKnowsNoOthers() throws IOException {
+    void suggestsCompatibleChecksums() throws IOException {
         try (FaultServer faults = FaultServer.before(Minio.shared().endpoint())) {
             faults.script(S3Call.PUT_OBJECT.match(), Fault.reply(HttpReply.s3Error(501, "NotImplemented")));
             Bucket bucket = Bucket.on(Minio.shared());
@@ -228,7 +228,7 @@ class S3MessagesTest {
         }
     }
 
-    /** AWS drops an upload whose completion conflicts with another write. The kind makes the operator begin a new one. */
+    /** AWS drops an upload whose completion conflicts with another write. The error kind makes the operator retry. */
     @Test
     void asksForANewUploadAfterAConflict() throws IOException {
         try (FaultServer faults = FaultServer.before(Minio.shared().endpoint());
@@ -239,12 +239,12 @@ class S3MessagesTest {
             faults.script(S3Call.COMPLETE_UPLOAD.match(), Fault.reply(HttpReply.s3Error(404, "NoSuchUpload")));
 
             assertThat(message(Kind.UNAVAILABLE, () -> S3StoreTest.put(store, KEY, new byte[9 << 20])))
-                    .contains("another writer of the key", "start again");
+                    .contains("another writer of the key", "try again");
         }
     }
 
     @Test
-    void saysThatAQuotaIsUsedUp() throws IOException {
+    void reportsExceededQuota() throws IOException {
         try (FaultServer faults = FaultServer.before(Minio.shared().endpoint())) {
             faults.script(S3Call.PUT_OBJECT.match(), Fault.reply(HttpReply.s3Error(507, "XMinioStorageFull")));
             Bucket bucket = Bucket.on(Minio.shared());
@@ -256,7 +256,7 @@ class S3MessagesTest {
     }
 
     @Test
-    void withholdsWhatAStoreQuotesOfARequest() throws IOException {
+    void redactsQuotedRequest() throws IOException {
         String quote = "<Error><Code>Strange</Code><Message>you sent Authorization: AWS4-HMAC-SHA256 Credential="
                 + Minio.shared().accessKey() + "/x, Signature=feedface</Message></Error>";
         String secret = "<Error><Code>Strange</Code><Message>your key is "
@@ -271,7 +271,7 @@ class S3MessagesTest {
     }
 
     @Test
-    void withholdsWhatAnEarlierAttemptQuoted() throws IOException {
+    void redactsRequestQuotedInEarlierAttempt() throws IOException {
         String quote = "<Error><Code>SlowDown</Code><Message>Authorization: AWS4-HMAC-SHA256 Signature=feedface, "
                 + Minio.shared().secretKey() + "</Message></Error>";
         try (FaultServer faults = FaultServer.before(Minio.shared().endpoint())) {
@@ -292,7 +292,7 @@ class S3MessagesTest {
                 .withCredentials(new S3Credentials.Static(id, new Secret(secret), Optional.empty()));
     }
 
-    /** Everything that a log could show of a failed creation: text, class names and causes. */
+    /** Returns everything that a log could show of a failed create: messages, class names and causes. */
     private static String failure(Kind kind, S3Options options) throws IOException {
         return message(kind, () -> {
             try (ObjectStore store = S3Store.open(options);
@@ -303,7 +303,7 @@ class S3MessagesTest {
         });
     }
 
-    /** The same where every request is answered so. */
+    /** Returns the failure text if every request gets this reply. */
     private static String failureOf(Kind kind, HttpReply reply) throws IOException {
         try (FaultServer faults = FaultServer.before(Minio.shared().endpoint())) {
             faults.script(RequestMatch.any(), Fault.reply(reply));

@@ -44,35 +44,35 @@ class S3OptionsTest {
                 "https:opaque",
                 "host:9000"
             })
-    void refusesWhatIsNoPlainOrigin(String endpoint) {
+    void rejectsEndpointThatIsNotAnOrigin(String endpoint) {
         assertThatThrownBy(() -> S3Connection.endpoint(URI.create(endpoint), "any"))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("https://host");
     }
 
     @Test
-    void refusesPlainHttpToAService() {
+    void serviceRulesRejectPlainHttp() {
         S3Connection personal = S3Connection.endpoint(URI.create("http://store.example"), "any");
 
         assertThatThrownBy(() -> personal.withRules(EndpointRules.SERVICE))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("not reached by TLS");
+                .hasMessageContaining("does not use TLS");
     }
 
     @Test
-    void keepsTheMachinesIdentityFromAnEndpointOfItsOwn() {
+    void withholdsMachineCredentialsFromCustomEndpoint() {
         var identity = new S3Credentials.WebIdentity("arn:aws:iam::1:role/backup", Path.of("/token"), "rekindle");
         S3Options options = S3Options.of("backups", S3Connection.endpoint(URI.create("https://store.example"), "any"))
                 .withCredentials(identity);
 
         assertThatThrownBy(() -> S3Store.open(options))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("web identity is not used");
+                .hasMessageContaining("web identity is not allowed");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "a", "-bucket", "bucket name", "bucket?x", "bucket#x"})
-    void refusesWhatIsNoBucket(String bucket) {
+    void rejectsInvalidBucketName(String bucket) {
         assertThatThrownBy(() -> S3Options.of(bucket, AWS)).isInstanceOf(IllegalArgumentException.class);
     }
 }

@@ -23,13 +23,13 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** Uploads that end without a word, and uploads that have little memory. */
+/** Tests uploads in processes that are killed or have little memory. */
 class S3ProcessTest {
     private static final ObjectKey KEY = new ObjectKey("ns/one.db");
     private static final int PARTS = 6;
     private static final int BYTES = (PARTS - 1) * (8 << 20) + 1_000;
 
-    /** Where a process is killed: when a request has come, before or after the store has done what it asks. */
+    /** The point at which the process is killed: before or after the store executes a request. */
     private record Moment(String name, RequestMatch request, Fault fault, boolean visible) {}
 
     @TestFactory
@@ -39,8 +39,7 @@ class S3ProcessTest {
         moments.add(
                 new Moment("begun", S3Call.CREATE_UPLOAD.match(), Fault.stall().afterForwarding(), false));
         for (int part = 1; part <= PARTS; part++) {
-            // Those after it, too: it is sent again after half a minute, and might go through before the process is
-            // killed.
+            // Also match later requests: a retry after 30 s could succeed before the process is killed.
             RequestMatch from = S3Call.UPLOAD_PART.match().from(part);
             moments.add(new Moment("part " + part, from, Fault.stall(), false));
             moments.add(

@@ -34,7 +34,7 @@ class S3ReadTest {
 
     @ParameterizedTest
     @EnumSource(names = {"CLOSE", "RESET"})
-    void goesOnAtTheExactByte(Ending ending) throws IOException {
+    void resumesAtExactByte(Ending ending) throws IOException {
         Bucket bucket = withObject();
         try (FaultServer faults = FaultServer.before(Minio.shared().endpoint());
                 ObjectStore store = S3Store.open(bucket.options(faults.url()))) {
@@ -56,7 +56,7 @@ class S3ReadTest {
     }
 
     @Test
-    void givesUpWhereNothingEverComes() throws IOException {
+    void failsWithoutProgress() throws IOException {
         Bucket bucket = withObject();
         try (FaultServer faults = FaultServer.before(Minio.shared().endpoint());
                 ObjectStore store = S3Store.open(bucket.options(faults.url()))) {
@@ -99,7 +99,7 @@ class S3ReadTest {
     }
 
     @Test
-    void refusesAnAnswerForAnotherRange() throws IOException {
+    void rejectsResponseForAnotherRange() throws IOException {
         Bucket bucket = withObject();
         try (FaultServer faults = FaultServer.before(Minio.shared().endpoint());
                 ObjectStore store = S3Store.open(bucket.options(faults.url()))) {
@@ -112,7 +112,7 @@ class S3ReadTest {
     }
 
     @Test
-    void waitsAsLongAsTheStoreAsks() throws IOException {
+    void honoursRetryAfter() throws IOException {
         Bucket bucket = withObject();
         try (FaultServer faults = FaultServer.before(Minio.shared().endpoint());
                 ObjectStore store = S3Store.open(bucket.options(faults.url()))) {

@@ -23,7 +23,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Keys in files that change while an upload is under way. */
+/** Tests key files that are rotated during an upload. */
 class S3RotationTest {
     private static final ObjectKey KEY = new ObjectKey("ns/one.db");
     private static final int MIB = 1 << 20;
@@ -33,7 +33,7 @@ class S3RotationTest {
     private Path directory;
 
     @Test
-    void goesOnWithNewKeysInTheMiddleOfAnUpload() throws Exception {
+    void usesRotatedKeysDuringUpload() throws Exception {
         Bucket bucket = Bucket.on(Minio.shared());
         byte[] bytes = S3StoreTest.random(60 * MIB);
         rotateTo(Minio.shared().accessKey());
@@ -45,7 +45,7 @@ class S3RotationTest {
 
             rotateTo("taken-away");
             Thread rotation = Thread.ofVirtual().name("rotation").start(() -> {
-                // The new keys come once the store has refused the old ones.
+                // Write the new keys after the store has rejected the old ones.
                 Await.until(
                         "parts with keys that were taken away",
                         DEADLINE,
@@ -94,7 +94,7 @@ class S3RotationTest {
         }
     }
 
-    /** At once, as a kubelet does: an upload that is under way reads them at any time. */
+    /** Replaces atomically, like the kubelet, because the upload may read at any time. */
     private void replace(String name, String content) throws IOException {
         Path next = Files.writeString(directory.resolve(name + ".next"), content);
         Files.move(next, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);

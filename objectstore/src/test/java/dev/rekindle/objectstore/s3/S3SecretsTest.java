@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Secrets that must be seen nowhere, whatever is logged. */
+/** Checks that no log level reveals secrets. */
 class S3SecretsTest {
     private static final ObjectKey KEY = new ObjectKey("ns/one.db");
     private static final String CUSTOMER_KEY =
@@ -94,7 +94,7 @@ class S3SecretsTest {
             all.add(line);
         }
 
-        /** So far: a thread of a client may still have something to say. */
+        /** Returns a copy, because client threads may still be logging. */
         synchronized List<String> all() {
             return List.copyOf(all);
         }
@@ -116,7 +116,7 @@ class S3SecretsTest {
         public void close() {}
     }
 
-    /** Logs everything into {@code lines}, and then as before. */
+    /** Captures all logs in {@code lines} until closed. */
     private static final class Verbosely implements AutoCloseable {
         private final Logger root = Logger.getLogger("");
         private final Level before = root.getLevel();

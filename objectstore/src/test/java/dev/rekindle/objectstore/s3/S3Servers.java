@@ -7,11 +7,11 @@ import dev.rekindle.testing.store.VersityGw;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The servers that the contract is kept against: MinIO for every change, all of them in {@code hack/soak}. */
+/** The servers for the contract tests: MinIO for every change, all of them in {@code hack/soak}. */
 final class S3Servers {
     private S3Servers() {}
 
-    /** By the names that people know them by. */
+    /** Returns the servers by product name. */
     static Map<String, S3Server> all() {
         var servers = new LinkedHashMap<String, S3Server>();
         servers.put("MinIO", Minio.shared());

@@ -47,17 +47,17 @@ class S3StoreTest {
     private static final int MIB = 1 << 20;
 
     @TestFactory
-    Stream<DynamicNode> keepsTheContract() {
+    Stream<DynamicNode> satisfiesContract() {
         return Stream.of(
                 contract("without versions", S3StoreTest::bucket, writing -> writing),
                 contract("with versions", () -> bucket(BucketOption.VERSIONING), writing -> writing),
                 contract("with compatible checksums", S3StoreTest::bucket, S3StoreTest::compatible));
     }
 
-    /** But for versitygw 1.8.0 with versions: there it refuses a key as taken for ever once its only version was deleted. */
+    /** Skips versioned buckets on versitygw 1.8.0, which rejects a key forever after its only version is deleted. */
     @Tag("soak")
     @TestFactory
-    Stream<DynamicNode> keepsTheContractWithEveryServer() {
+    Stream<DynamicNode> satisfiesContractWithEveryServer() {
         return Stream.concat(
                 S3Servers.all().entrySet().stream()
                         .flatMap(server -> Stream.of(
@@ -77,7 +77,7 @@ class S3StoreTest {
     }
 
     @TestFactory
-    Stream<DynamicNode> keepsTheContractWithKeysOfTheStore() {
+    Stream<DynamicNode> satisfiesContractWithStoreManagedKeys() {
         return Stream.of(
                 contract("SSE-S3", S3StoreTest::bucket, writing -> writing.withEncryption(new Encryption.StoreKey())),
                 contract(
@@ -99,7 +99,7 @@ class S3StoreTest {
     }
 
     @Test
-    void writesManyPartsWithTheChecksumOfTheWhole() throws IOException {
+    void multipartUploadHasWholeObjectChecksum() throws IOException {
         Bucket bucket = bucket();
         byte[] bytes = random(40 * MIB + 12_345);
         try (ObjectStore store = S3Store.open(bucket.options())) {
@@ -115,7 +115,7 @@ class S3StoreTest {
     }
 
     @Test
-    void putsWhatFitsIntoOnePartAsAWhole() throws IOException {
+    void usesSinglePutForSmallObject() throws IOException {
         try (ObjectStore store = S3Store.open(bucket().options())) {
             assertThat(put(store, KEY, random(8 * MIB)).version().value()).doesNotContain("-");
             assertThat(put(store, KEY.withSuffix(".more"), random(8 * MIB + 1))
@@ -156,7 +156,7 @@ class S3StoreTest {
     }
 
     @Test
-    void refusesATakenKeyAtTheEndOfManyParts() throws IOException {
+    void rejectsExistingKeyAtMultipartCompletion() throws IOException {
         Bucket bucket = bucket();
         try (ObjectStore store = S3Store.open(bucket.options());
                 Upload slow = store.create(KEY, Metadata.NONE, 0)) {
@@ -172,7 +172,7 @@ class S3StoreTest {
     }
 
     @Test
-    void looksBeforeItPublishesWhereTheStoreDoesNot() throws IOException {
+    void headGuardPreventsOverwrite() throws IOException {
         S3Options options = bucket().options();
         S3Options guarded = options.withWriting(options.writing().withCreateOnly(CreateOnly.HEAD_GUARD));
         try (ObjectStore store = S3Store.open(guarded);
@@ -201,7 +201,7 @@ class S3StoreTest {
     }
 
     @Test
-    void saysUntilWhenALockedObjectStays() throws IOException {
+    void reportsLockExpiry() throws IOException {
         Bucket bucket = bucket(BucketOption.OBJECT_LOCK);
         S3Options options = bucket.options();
         var retention = new S3Writing.Retention(S3Writing.Retention.Mode.GOVERNANCE, Duration.ofDays(1));
@@ -219,7 +219,7 @@ class S3StoreTest {
     }
 
     @Test
-    void locksObjectsOfManyPartsToo() throws IOException {
+    void locksMultipartObjects() throws IOException {
         S3Options options = bucket(BucketOption.OBJECT_LOCK).options();
         var retention = new S3Writing.Retention(S3Writing.Retention.Mode.GOVERNANCE, Duration.ofDays(1));
         S3Writing writing = options.writing().withRetention(retention).withChecksums(Checksums.COMPATIBLE);
@@ -231,7 +231,7 @@ class S3StoreTest {
     }
 
     @Test
-    void pinsTicketsBySignedHeadersWhereThereAreNoVersions() throws IOException {
+    void pinsUnversionedTicketsBySignedHeaders() throws IOException {
         try (ObjectStore store = S3Store.open(bucket().options())) {
             StoredObject stored = put(store, KEY, random(10));
 
@@ -246,7 +246,7 @@ class S3StoreTest {
     }
 
     @Test
-    void leavesOutNamesThatAreNoKeys() throws IOException {
+    void skipsInvalidKeys() throws IOException {
         Bucket bucket = bucket();
         bucket.server().requests().put(bucket.name(), "below/folder/", new byte[0]);
         bucket.server().requests().put(bucket.name(), "beside/x", new byte[1]);
@@ -258,7 +258,7 @@ class S3StoreTest {
     }
 
     @Test
-    void readsWhatOthersWrote() throws IOException {
+    void readsForeignObjects() throws IOException {
         Bucket bucket = bucket();
         bucket.server().requests().put(bucket.name(), "below/x", random(100));
         try (ObjectStore store = S3Store.open(bucket.options())) {
@@ -305,7 +305,7 @@ class S3StoreTest {
     }
 
     @Test
-    void takesABucketThatLocksEverythingByItsOwnRule() throws IOException {
+    void acceptsBucketWithDefaultRetention() throws IOException {
         S3Options options = bucket(BucketOption.LOCKED_FOR_A_DAY).options();
         try (ObjectStore store =
                 S3Store.open(options.withWriting(options.writing().withChecksums(Checksums.STRICT)))) {

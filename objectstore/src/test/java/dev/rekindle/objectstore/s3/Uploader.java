@@ -11,13 +11,13 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 
-/** An upload as a process of its own, to be killed or to be given little memory. */
+/** Runs an upload in a separate process that can be killed or given little memory. */
 final class Uploader {
     private static final int PIECE = 32 << 10;
 
     private Uploader() {}
 
-    /** A process that uploads so many bytes; the n-th has the value n modulo 251. */
+    /** Returns a command that uploads {@code bytes} bytes; byte n has the value n modulo 251. */
     static Command command(Bucket bucket, URI endpoint, ObjectKey key, long bytes, String... flags) {
         return Command.of(Path.of(System.getProperty("java.home"), "bin", "java"))
                 .with(List.of(flags))

@@ -1,4 +1,4 @@
-/** The S3 store against real servers, and against what goes wrong on the way to them. */
+/** Tests of the S3 store against real servers, with injected faults. */
 @NullMarked
 package dev.rekindle.objectstore.s3;
 

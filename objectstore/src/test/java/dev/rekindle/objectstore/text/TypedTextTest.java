@@ -20,17 +20,17 @@ class TypedTextTest {
                 "'eu-west-1' ",
                 "eu-west-1\u200B"
             })
-    void aValueLosesWhatCannotBeAPartOfIt(String text) {
+    void stripsWhiteSpaceAndQuotes(String text) {
         assertThat(TypedText.value(text)).isEqualTo("eu-west-1");
     }
 
     @Test
-    void aPasswordKeepsItsSpacesAndQuotes() {
+    void keepsSpacesAndQuotesInPassword() {
         assertThat(TypedText.withoutLineEnd("\uFEFF \"two words\" \r\n")).isEqualTo(" \"two words\" ");
     }
 
     @Test
-    void aFileIsReadInTheEncodingOfItsByteOrderMark() {
+    void decodesByByteOrderMark() {
         for (Charset charset :
                 new Charset[] {StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE}) {
             assertThat(TypedText.decode("\uFEFFgrün".getBytes(charset)))

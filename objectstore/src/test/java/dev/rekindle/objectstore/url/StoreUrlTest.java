@@ -47,7 +47,7 @@ class StoreUrlTest {
         "file:///var/x/,      '', /var/x/, true, file:///var/x/",
         "file://localhost/x,  '', /x,     false, file:///x"
     })
-    void readsWhatAPersonWrote(String text, String bucket, String path, boolean isDirectory, String shown) {
+    void parsesUrls(String text, String bucket, String path, boolean isDirectory, String shown) {
         StoreUrl url = StoreUrl.parse(text);
 
         assertThat(url.bucket()).isEqualTo(bucket);
@@ -72,14 +72,14 @@ class StoreUrlTest {
                 "s3://b/x?novalue",
                 "s3://b/x?region=a&region=b"
             })
-    void refusesWhatNamesNoStoreAndRepeatsNothingOfIt(String text) {
+    void rejectsInvalidUrlWithoutQuotingIt(String text) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> StoreUrl.parse(text))
                 .withMessageNotContaining("SECRET");
     }
 
     @Test
-    void takesTheParametersOfS3() {
+    void parsesS3Parameters() {
         S3Options options =
                 s3("s3://bucket/p/?endpoint=https://minio.example:9000&region=eu-west-1&checksums=compatible"
                         + "&create-only=head-guard&profile=ops&sse=kms&kms-key=alias/x&bucket-key=true&storage-class=GLACIER_IR"
@@ -99,7 +99,7 @@ class StoreUrlTest {
     }
 
     @Test
-    void followsTheVariablesOfTheSdks() {
+    void usesSdkEnvironmentVariables() {
         S3Options s3 = S3Parameters.options(
                 "bucket",
                 ObjectPrefix.ROOT,
@@ -115,7 +115,7 @@ class StoreUrlTest {
     }
 
     @Test
-    void readsVariablesAsFilesOfThemAreWritten() {
+    void trimsValuesFromEnvFiles() {
         S3Options options = S3Parameters.options(
                 "bucket",
                 ObjectPrefix.ROOT,
@@ -134,25 +134,25 @@ class StoreUrlTest {
 
     @ParameterizedTest
     @CsvSource({"AWS_REGION, eu west", "AWS_ENDPOINT_URL_S3, 127.0.0.1:9000", "AWS_ENDPOINT_URL, http://a b"})
-    void namesTheVariableThatMakesNoSense(String name, String value) {
+    void reportsInvalidVariable(String name, String value) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> StoreUrl.parse("s3://bucket/").openDirectory(Map.of(name, value)))
-                .withMessageStartingWith("the variable " + name + " is wrong: ");
+                .withMessageStartingWith("the variable " + name + " is invalid: ");
     }
 
     @ParameterizedTest
     @CsvSource({
         "regoin=x,                              unknown parameter 'regoin'",
         "checksums=maybe,                       strict or compatible",
-        "lock=governance,                       belong together",
+        "lock=governance,                       must be set together",
         "lock=governance&lock-for=month,        days",
-        "role=r,                                belong together",
-        "access-key-file=/a,                    belong together",
-        "profile=p&role=r&token-file=/t,        give one of",
+        "role=r,                                must be set together",
+        "access-key-file=/a,                    must be set together",
+        "profile=p&role=r&token-file=/t,        specify only one of",
         "customer-key-file=/does/not/exist,     cannot be read",
         "bucket-key=perhaps,                    true or false"
     })
-    void refusesParametersThatMakeNoSense(String query, String says) {
+    void rejectsInvalidParameters(String query, String says) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> StoreUrl.parse("s3://bucket/?endpoint=http://127.0.0.1:1&" + query)
                         .openDirectory(NOTHING)
@@ -179,7 +179,7 @@ class StoreUrlTest {
                 .isEqualTo(new ObjectKey("b.db"));
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> StoreUrl.parse(place).openObject(NOTHING))
-                .withMessageContaining("name one object");
+                .withMessageContaining("specify one object");
     }
 
     private static S3Options s3(String text) {
@@ -188,7 +188,7 @@ class StoreUrlTest {
     }
 
     @Test
-    void tellsWhetherItLocksWhatIsPutThere() {
+    void detectsLockParameter() {
         assertThat(StoreUrl.parse("s3://b/p/?lock=governance&lock-for=30d").locks())
                 .isTrue();
         assertThat(StoreUrl.parse("s3://b/p/").locks()).isFalse();

@@ -1,4 +1,4 @@
-/** How people name stores. */
+/** Tests of store URLs. */
 @NullMarked
 package dev.rekindle.objectstore.url;
 
