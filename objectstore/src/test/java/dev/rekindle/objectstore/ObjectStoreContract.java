@@ -77,17 +77,17 @@ public final class ObjectStoreContract {
                 test("showsNothingBeforeCompletion", ObjectStoreContract::showsNothingBeforeCompletion),
                 test("leavesNothingAfterAnAbort", ObjectStoreContract::leavesNothingAfterAnAbort),
                 test("abortsWhenClosedWithoutCompletion", ObjectStoreContract::abortsWhenClosedWithoutCompletion),
-                test("refusesATakenKey", ObjectStoreContract::refusesATakenKey),
+                test("rejectsExistingKey", ObjectStoreContract::rejectsExistingKey),
                 test("letsOneOfManyCreatorsWin", ObjectStoreContract::letsOneOfManyCreatorsWin),
-                test("saysThatNothingIsThere", ObjectStoreContract::saysThatNothingIsThere),
+                test("reportsMissingObject", ObjectStoreContract::reportsMissingObject),
                 test("readsRangesOfOneVersion", ObjectStoreContract::readsRangesOfOneVersion),
                 test("refusesAnotherVersion", ObjectStoreContract::refusesAnotherVersion),
                 test("deletesExactlyOneVersion", ObjectStoreContract::deletesExactlyOneVersion),
                 test("listsExactlyOnePrefixInKeyOrder", this::listsExactlyOnePrefixInKeyOrder),
                 test("listsPageByPage", ObjectStoreContract::listsPageByPage),
-                test("ticketsLeadToExactlyOneVersion", this::ticketsLeadToExactlyOneVersion),
-                test("knowsWhatAListingSawAgain", ObjectStoreContract::knowsWhatAListingSawAgain),
-                test("aProbeLeavesNothing", ObjectStoreContract::aProbeLeavesNothing),
+                test("ticketReadsExactlyOneVersion", this::ticketReadsExactlyOneVersion),
+                test("recognizesListedVersion", ObjectStoreContract::recognizesListedVersion),
+                test("probeLeavesNoObjects", ObjectStoreContract::probeLeavesNoObjects),
                 test("sweepsNoLiveUpload", ObjectStoreContract::sweepsNoLiveUpload),
                 test("acceptsMetadata", this::acceptsMetadata));
     }
@@ -159,7 +159,7 @@ public final class ObjectStoreContract {
         assertThat(store.head(KEY)).isEmpty();
     }
 
-    private static void refusesATakenKey(ObjectStore store) throws Exception {
+    private static void rejectsExistingKey(ObjectStore store) throws Exception {
         byte[] first = random(1_000);
         StoredObject stored = put(store, KEY, first);
 
@@ -203,7 +203,7 @@ public final class ObjectStoreContract {
         }
     }
 
-    private static void saysThatNothingIsThere(ObjectStore store) throws Exception {
+    private static void reportsMissingObject(ObjectStore store) throws Exception {
         StoredObject gone = put(store, KEY, random(10));
         store.delete(KEY, gone.version());
 
@@ -281,7 +281,7 @@ public final class ObjectStoreContract {
         assertThat(keys(store, new ObjectPrefix("p/"))).isEqualTo(expected);
     }
 
-    private void ticketsLeadToExactlyOneVersion(ObjectStore store) throws Exception {
+    private void ticketReadsExactlyOneVersion(ObjectStore store) throws Exception {
         byte[] bytes = random(10_000);
         StoredObject stored = put(store, KEY, bytes);
 
@@ -296,14 +296,14 @@ public final class ObjectStoreContract {
             assertThat(TicketHolder.get(ticket, trust)).isEqualTo(other);
         } else {
             assertThatThrownBy(() -> TicketHolder.get(ticket, trust))
-                    .as("another object stands there now")
+                    .as("the object was replaced")
                     .isInstanceOf(IOException.class)
                     .message()
                     .isIn("status 404", "status 412");
         }
     }
 
-    private static void knowsWhatAListingSawAgain(ObjectStore store) throws Exception {
+    private static void recognizesListedVersion(ObjectStore store) throws Exception {
         StoredObject stored = put(store, KEY, random(100));
         StoredObject listed = store.list(ObjectPrefix.ROOT).objects().getFirst();
 
@@ -314,7 +314,7 @@ public final class ObjectStoreContract {
         assertThat(store.stands(listed)).as("what was deleted").isFalse();
     }
 
-    private static void aProbeLeavesNothing(ObjectStore store) throws Exception {
+    private static void probeLeavesNoObjects(ObjectStore store) throws Exception {
         StoreProbe probe = store.probe(new ObjectPrefix("some/where/"));
 
         assertThat(probe.findings()).isNotEmpty();

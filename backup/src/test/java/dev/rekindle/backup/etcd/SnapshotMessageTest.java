@@ -94,7 +94,7 @@ class SnapshotMessageTest {
                 assertThat(blob(SnapshotMessage.read(new ByteArrayInputStream(cut))))
                         .isEmpty();
             } catch (IOException e) {
-                assertThat(e).hasMessageMatching("a (field|number) .*");
+                assertThat(e).hasMessageMatching("a field .*|truncated varint");
             }
         }
     }

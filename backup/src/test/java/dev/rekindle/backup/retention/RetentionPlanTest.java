@@ -238,7 +238,7 @@ class RetentionPlanTest {
         assertThat(plan.candidates().marks())
                 .as("those that wait are candidates, too")
                 .hasSize(4);
-        assertThat(plan.decisions().get(1).decision().explanation()).contains("removes 2 at most");
+        assertThat(plan.decisions().get(1).decision().explanation()).contains("deletes at most 2");
     }
 
     @Test

@@ -48,13 +48,13 @@ class GcsErrorsTest {
     @CsvSource(delimiter = '|', textBlock = """
             400 | invalid                 | Unknown storage class             | UNSUPPORTED | check the options
             400 | invalid                 | CRC32C does not match             | UNAVAILABLE | corrupted in transit
-            401 | authError               | Invalid Credentials               | DENIED      | sign in
+            401 | authError               | Invalid Credentials               | DENIED      | run gcloud auth application-default login
             403 | forbidden               | no storage.objects.create access  | DENIED      | roles/storage.objectUser
             403 | quotaExceeded           | Quota exceeded                    | NO_SPACE    | raise the quota
             403 | rateLimitExceeded       | slow down                         | UNAVAILABLE | try again later
             404 | notFound                | The specified bucket does not exist | NOT_FOUND | check the bucket and object names
             409 | conflict                | another operation                 | UNSUPPORTED | check the options
-            429 | rateLimitExceeded       | too many requests                 | UNAVAILABLE | fewer requests
+            429 | rateLimitExceeded       | too many requests                 | UNAVAILABLE | rate-limited
             500 | backendError            | backend                           | UNAVAILABLE | try again later
             503 | backendError            | backend                           | UNAVAILABLE | try again later
             501 | notImplemented          | not here                          | UNAVAILABLE | try again later

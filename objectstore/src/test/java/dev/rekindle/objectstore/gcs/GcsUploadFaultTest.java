@@ -149,7 +149,7 @@ class GcsUploadFaultTest {
     void deletesObjectWithWrongChecksum() {
         gcs.fault(GcsCall.LAST_CHUNK, 1, 1, new GcsFault.TellsAnotherChecksum());
 
-        assertFails(Kind.UNAVAILABLE, "the store keeps 1000 with crc32c:00000000", () -> put(store, KEY, random(1000)));
+        assertFails(Kind.UNAVAILABLE, "the store has 1000 with crc32c:00000000", () -> put(store, KEY, random(1000)));
 
         assertThat(gcs.names(BUCKET)).isEmpty();
     }

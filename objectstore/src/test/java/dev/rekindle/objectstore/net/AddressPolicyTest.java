@@ -113,7 +113,7 @@ class AddressPolicyTest {
 
         assertThatThrownBy(() -> guarded.resolve("two.example"))
                 .isInstanceOf(ForbiddenAddressException.class)
-                .hasMessageContaining("two.example leads to 169.254.169.254");
+                .hasMessageContaining("two.example resolves to 169.254.169.254");
     }
 
     /** These are blocked however the local resolver interprets them. */
