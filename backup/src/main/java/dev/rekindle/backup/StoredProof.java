@@ -1,6 +1,7 @@
 package dev.rekindle.backup;
 
 import dev.rekindle.backup.BackupException.Reason;
+import dev.rekindle.backup.encoding.Sha256;
 import dev.rekindle.objectstore.ByteRange;
 import dev.rekindle.objectstore.Checksum;
 import dev.rekindle.objectstore.ObjectStore;
@@ -8,16 +9,11 @@ import dev.rekindle.objectstore.StoredObject;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ReadableByteChannel;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 
-/**
- * Asks a store whether it holds what was written: size and checksum by its own account, and where it keeps no checksum (files)
- * by reading the object back.
- */
+/** Verifies a stored object by the size and checksum that the store reports. Reads it back if there is no checksum. */
 final class StoredProof {
     private static final int BUFFER_BYTES = 1 << 20;
 
@@ -57,20 +53,12 @@ final class StoredProof {
     }
 
     private String sha256(StoredObject object) throws IOException {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            readBack(object, digest::update);
-            return HexFormat.of().formatHex(digest.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
+        var digest = new Sha256();
+        readBack(object, digest::update);
+        return digest.hex();
     }
 
-    private interface Sink {
-        void accept(ByteBuffer bytes);
-    }
-
-    private void readBack(StoredObject object, Sink sink) throws IOException {
+    private void readBack(StoredObject object, Consumer<ByteBuffer> sink) throws IOException {
         ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
         try (ReadableByteChannel channel = store.read(object.key(), object.version(), ByteRange.ALL)) {
             while (channel.read(buffer) >= 0) {
@@ -91,7 +79,7 @@ final class StoredProof {
     private static BackupException differs(StoredObject object, String what, String expected, String found) {
         return new BackupException(
                 Reason.STORE_DIFFERS,
-                "the store does not hold what was written at " + object.key() + ": " + what + ": expected " + expected
-                        + ", found " + found + "; it is taken for no backup, check the store");
+                "the stored object differs from the upload at " + object.key() + ": " + what + ": expected " + expected
+                        + ", found " + found + "; it does not count as a backup, check the store");
     }
 }

@@ -9,11 +9,8 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 
-/** What files of public and private keys have in common. No message repeats what is in one. */
+/** Helpers for public and private key files. No message quotes their content. */
 final class KeyFile {
     /** How Tink marks a private key in its JSON (KeyMaterialType of tink.proto). */
     static final String PRIVATE = "ASYMMETRIC_PRIVATE";
@@ -38,20 +35,14 @@ final class KeyFile {
 
     @AccessesPartialKey
     static String id(HpkePublicKey key) {
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256")
-                    .digest(key.getPublicKeyBytes().toByteArray());
-            return HexFormat.of().formatHex(digest, 0, ID_BYTES);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
+        return Sha256.hexOf(key.getPublicKeyBytes().toByteArray()).substring(0, 2 * ID_BYTES);
     }
 
     static EncodingException notAKey(String name, String kind) {
         return new EncodingException(
                 Reason.BAD_KEY_FILE,
                 name + " is not a " + kind
-                        + " key of a recipient; name one as rekindle key generate makes them (a Tink JSON keyset; "
+                        + " key of a recipient; use one from rekindle key generate (a Tink JSON keyset; "
                         + "PEM keys are for signatures)");
     }
 }

@@ -26,7 +26,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.Optional;
 
-/** A store that a {@link StoreServer} serves. Nothing is asked of it before the first call. */
+/** The client of a {@link StoreServer}. */
 public final class RemoteStore implements ObjectStore {
     private static final Duration LONGEST_TICKET = Duration.ofDays(7);
 
@@ -40,7 +40,7 @@ public final class RemoteStore implements ObjectStore {
         this.calls = new Calls(options, clock);
     }
 
-    /** Opens it. */
+    /** Opens the store without connecting. */
     public static RemoteStore open(RemoteOptions options, InstantSource clock) {
         return new RemoteStore(options, clock);
     }
@@ -62,23 +62,17 @@ public final class RemoteStore implements ObjectStore {
 
     @Override
     public Optional<StoredObject> head(ObjectKey key) throws ObjectStoreException {
-        Wire.Head head = calls.ask(new Call("look at " + key, "GET", "/head", key(key)), Wire.Head.class);
+        Wire.Head head = calls.ask(new Call("inspect " + key, "GET", "/head", key(key)), Wire.Head.class);
         return Optional.ofNullable(head.object()).map(Wire.Stored::object);
     }
 
     @Override
     public ReadableByteChannel read(ObjectKey key, ObjectVersion version, ByteRange range) throws ObjectStoreException {
-        StoredObject object = head(key)
-                .orElseThrow(() ->
-                        new ObjectStoreException(Kind.NOT_FOUND, "nothing stands at " + key + " in " + location()));
-        if (!object.version().equals(version)) {
-            throw new ObjectStoreException(
-                    Kind.CHANGED, "another version stands at " + key + " in " + location() + " than the one asked for");
-        }
+        StoredObject object = requireVersion(key, version);
         if (range.offset() > object.size()) {
             throw new ObjectStoreException(
                     Kind.INVALID_RANGE,
-                    key + " has " + object.size() + " bytes, offset " + range.offset() + " is behind");
+                    key + " has " + object.size() + " bytes, offset " + range.offset() + " is past the end");
         }
         long end = range.length() > object.size() - range.offset() ? object.size() : range.offset() + range.length();
         return new RemoteRange(calls, object, range.offset(), end);
@@ -99,7 +93,7 @@ public final class RemoteStore implements ObjectStore {
                 .page();
     }
 
-    /** One that is asked for again, since the answer was lost, finds it gone: then it is. */
+    /** {@inheritDoc} A retry after a lost response finds the object already deleted. */
     @Override
     public void delete(ObjectKey key, ObjectVersion version) throws ObjectStoreException {
         calls.ask(
@@ -109,14 +103,7 @@ public final class RemoteStore implements ObjectStore {
 
     @Override
     public ReadTicket ticket(ObjectKey key, ObjectVersion version, Duration life) throws ObjectStoreException {
-        Optional<StoredObject> found = head(key);
-        if (found.isEmpty()) {
-            throw new ObjectStoreException(Kind.NOT_FOUND, "nothing stands at " + key + " in " + location());
-        }
-        if (!found.get().version().equals(version)) {
-            throw new ObjectStoreException(
-                    Kind.CHANGED, "another version stands at " + key + " in " + location() + " than the one asked for");
-        }
+        requireVersion(key, version);
         Duration granted = life.compareTo(LONGEST_TICKET) < 0 ? life : LONGEST_TICKET;
         Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
         return new ReadTicket(
@@ -135,7 +122,7 @@ public final class RemoteStore implements ObjectStore {
             return new StoreProbe(
                     location(), Wire.read(response.body(), Wire.Probe.class).findings(), skew);
         } catch (IOException e) {
-            throw new ObjectStoreException(Kind.UNAVAILABLE, location() + " gives no sensible answer", e);
+            throw new ObjectStoreException(Kind.UNAVAILABLE, location() + " returned an invalid response", e);
         }
     }
 
@@ -144,6 +131,17 @@ public final class RemoteStore implements ObjectStore {
         Query query = Query.of("prefix", prefix.value()).with("seconds", String.valueOf(age.toSeconds()));
         return calls.ask(new Call("sweep", "POST", "/sweep", query), Wire.Swept.class)
                 .removed();
+    }
+
+    private StoredObject requireVersion(ObjectKey key, ObjectVersion version) throws ObjectStoreException {
+        StoredObject object = head(key)
+                .orElseThrow(
+                        () -> new ObjectStoreException(Kind.NOT_FOUND, "no object at " + key + " in " + location()));
+        if (!object.version().equals(version)) {
+            throw new ObjectStoreException(
+                    Kind.CHANGED, "the version of " + key + " in " + location() + " is not the requested one");
+        }
+        return object;
     }
 
     private static Query key(ObjectKey key) {

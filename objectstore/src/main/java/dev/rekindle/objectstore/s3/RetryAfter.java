@@ -15,10 +15,10 @@ import software.amazon.awssdk.retries.api.RefreshRetryTokenRequest;
 import software.amazon.awssdk.retries.api.RefreshRetryTokenResponse;
 import software.amazon.awssdk.retries.api.RetryStrategy;
 
-/** Makes a strategy wait at least as long as the store's {@code Retry-After} says, which the SDK does not look at. */
+/** Makes a retry strategy honour {@code Retry-After}, which the SDK ignores. */
 final class RetryAfter implements RetryStrategy {
-    /** More than this is not waited for at once: the store is asked again. */
-    private static final Duration MOST = Duration.ofMinutes(1);
+    /** Caps a single delay. */
+    private static final Duration MAX_DELAY = Duration.ofMinutes(1);
 
     private final RetryStrategy strategy;
     private final Clock clock;
@@ -44,11 +44,11 @@ final class RetryAfter implements RetryStrategy {
         return Optional.ofNullable(service.awsErrorDetails().sdkHttpResponse())
                 .flatMap(response -> response.firstMatchingHeader("Retry-After"))
                 .flatMap(this::parse)
-                .map(delay -> delay.compareTo(MOST) > 0 ? MOST : delay)
+                .map(delay -> delay.compareTo(MAX_DELAY) > 0 ? MAX_DELAY : delay)
                 .filter(Duration::isPositive);
     }
 
-    /** Seconds or a date, RFC 9110 §10.2.3. */
+    /** Parses seconds or a date (RFC 9110 §10.2.3). */
     private Optional<Duration> parse(String value) {
         try {
             return Optional.of(
