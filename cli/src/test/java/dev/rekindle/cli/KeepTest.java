@@ -111,7 +111,7 @@ class KeepTest {
 
     @ParameterizedTest
     @CsvSource({
-        "--schedule=60 * * * *, --to=file:///tmp/, --schedule '60 * * * *' is not understood",
+        "--schedule=60 * * * *, --to=file:///tmp/, --schedule '60 * * * *' is invalid",
         "--schedule=@daily, --to=s3://backups/m1/, --min-free requires a file:/// store",
         "--schedule=@daily, --to=/var/backups/, expected a store URL",
     })

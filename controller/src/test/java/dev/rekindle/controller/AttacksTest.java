@@ -141,7 +141,7 @@ class AttacksTest {
                         kind: StatefulSet
                         metadata: {annotations: {rekindle.dev/restore-lock: back/uid/token}}
                         spec: {selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, spec: {containers: [{name: c, image: i}]}}}
-                        """, "is set and taken away by Rekindle"),
+                        """, "is set and removed by Rekindle"),
                 new Attack("T4", "an order, and an image in it", owner, """
                         apiVersion: internal.rekindle.dev/v1alpha1
                         kind: RestoreInjection
@@ -193,8 +193,7 @@ class AttacksTest {
 
     /** T9 and T13: an object that was replaced in the store, and another tenant's snapshot. */
     @Test
-    void refusesSwappedAndForeignObjects(
-            @ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
+    void refusesSwappedAndForeignObjects(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         try (EtcdProcess etcd = etcd();
                 var _ = RunningController.start(installation.controller(), Installation.SYSTEM);
                 PlayedSet set = PlayedSet.of(installation, etcd, Owner.NONE)) {
@@ -226,7 +225,7 @@ class AttacksTest {
             assertThat(reason(foreign.conditions())).isEqualTo("ForeignCluster");
             assertThat(foreign.message())
                     .contains(
-                            "nobody has recorded which etcd the snapshot is of; name another, or set foreignCluster: Allow");
+                            "the origin of the snapshot is not recorded; use another backup, or set foreignCluster: Allow");
             assertThat(installation
                             .found(Pod.class, set.pod())
                             .orElseThrow()

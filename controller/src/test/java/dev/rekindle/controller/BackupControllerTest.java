@@ -136,8 +136,7 @@ class BackupControllerTest {
     }
 
     @Test
-    void savesNamedSurvivorWithoutQuorum(
-            @ObjectStore(StoreServer.MINIO) S3Bucket bucket, @TempDir Path directory) {
+    void savesNamedSurvivorWithoutQuorum(@ObjectStore(StoreServer.MINIO) S3Bucket bucket, @TempDir Path directory) {
         String destination = site.destination(bucket);
         try (EtcdCluster cluster = EtcdCluster.start(EtcdVersion.V3_6, 2, directory)) {
             EtcdProcess survivor = cluster.member(0);
@@ -152,7 +151,7 @@ class BackupControllerTest {
             assertThat(refused.message()).contains("no quorum", "is at revision 2", "spec.survivor");
             EtcdBackupStatus saved = site.awaitEnd("survivor");
             assertThat(saved.phase()).as("%s", saved).isEqualTo(BackupPhase.COMPLETED);
-            assertThat(saved.message()).contains("no quorum could confirm");
+            assertThat(saved.message()).contains("taken without quorum");
             assertThat(requireNonNull(saved.source()).withoutQuorum()).isTrue();
             assertThat(requireNonNull(saved.snapshot()).revision()).isEqualTo(2);
         }
@@ -191,7 +190,7 @@ class BackupControllerTest {
             EtcdBackupStatus status = site.awaitEnd("refused");
             assertThat(status.phase()).isEqualTo(BackupPhase.FAILED);
             assertThat(status.message())
-                    .startsWith("the API server does not take the status")
+                    .startsWith("the API server rejected the final status")
                     .contains(RefusedStatus.MESSAGE);
             assertThat(site.awaitEnd("next").phase()).isEqualTo(BackupPhase.COMPLETED);
         }
@@ -272,8 +271,7 @@ class BackupControllerTest {
 
     /** An attempt that was taken over may write its manifest after the next attempt has deleted its object. */
     @Test
-    void deletesOwnOrphanedManifest(@ObjectStore(StoreServer.MINIO) S3Bucket bucket)
-            throws IOException {
+    void deletesOwnOrphanedManifest(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) throws IOException {
         String destination = site.destination(bucket);
         site.backup("first", destination, etcd.clientUrl());
         String manifest = manifest(bucket, site.awaitEnd("first")).toString();
@@ -315,7 +313,7 @@ class BackupControllerTest {
 
             assertThat(third.queuePosition()).isEqualTo(1);
             assertThat(third.phase()).isEqualTo(BackupPhase.QUEUED);
-            assertThat(third.message()).isEqualTo("1 backup comes first");
+            assertThat(third.message()).isEqualTo("1 backup is ahead in the queue");
             slow.throttle(TcpFault.Direction.TO_CLIENT, 0);
             assertThat(site.awaitEnd("first").phase()).isEqualTo(BackupPhase.COMPLETED);
             EtcdBackupStatus last = site.awaitEnd("third");

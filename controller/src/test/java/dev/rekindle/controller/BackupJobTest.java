@@ -116,7 +116,7 @@ class BackupJobTest {
         assertThat(status.phase()).isEqualTo(BackupPhase.FAILED);
         assertThat(status.attempts()).hasSize(2).allSatisfy(attempt -> {
             assertThat(attempt.reason()).isEqualTo("JobFailed");
-            assertThat(attempt.message()).contains("it ended with 137: no room for heap");
+            assertThat(attempt.message()).contains("it exited with code 137: no room for heap");
         });
         assertThat(jobs()).hasSize(2);
     }

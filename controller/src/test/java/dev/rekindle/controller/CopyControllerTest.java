@@ -273,7 +273,7 @@ class CopyControllerTest {
         EtcdBackupStatus status = awaitCopy("alone", "refused", copy -> copy.phase() == BackupPhase.FAILED);
 
         assertThat(copied(status).reason()).isEqualTo("KeyTaken");
-        assertThat(copied(status).message()).contains("lead to the same place");
+        assertThat(copied(status).message()).contains("point to the same location");
         assertThat(keys(first)).hasSize(2);
     }
 
@@ -335,7 +335,7 @@ class CopyControllerTest {
         EtcdBackupStatus status = awaitCopy("plain", "refused", copy -> copy.phase() == BackupPhase.FAILED);
 
         assertThat(copied(status).reason()).isEqualTo("BadRequest");
-        assertThat(copied(status).message()).contains("has everything encrypted");
+        assertThat(copied(status).message()).contains("requires encryption");
         assertThat(keys(second)).isEmpty();
     }
 

@@ -86,7 +86,8 @@ class DestinationControllerTest {
 
             EtcdBackupDestinationStatus status = tried(name);
             assertThat(ready(status).status()).isEqualTo(ConditionStatus.TRUE);
-            assertThat(status.message()).contains("objects are read back instead", "looks before it writes instead");
+            assertThat(status.message())
+                    .contains("objects are read back instead", "checks for the object before writing instead");
 
             site.backup("nightly", name, etcd.clientUrl());
             assertThat(site.awaitEnd("nightly").phase()).isEqualTo(BackupPhase.COMPLETED);

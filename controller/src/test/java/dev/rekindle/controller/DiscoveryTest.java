@@ -133,7 +133,7 @@ class DiscoveryTest {
         assertThat(names()).containsExactly("nightly");
 
         EtcdBackupStatus proved = verified("nightly", "once");
-        assertThat(proved.message()).contains("every byte read from the store and proved");
+        assertThat(proved.message()).contains("every byte read from the store and verified");
         assertThat(results(proved))
                 .containsEntry(Layer.TRAILER, Result.PASSED)
                 .containsEntry(Layer.STRUCTURE, Result.PASSED)
@@ -337,7 +337,7 @@ class DiscoveryTest {
             assertThat(report.notes().stream()
                             .collect(Collectors.toMap(DiscoveryReport.Note::where, DiscoveryReport.Note::message)))
                     .hasSize(5)
-                    .hasEntrySatisfying("readme.txt", why -> assertThat(why).contains("not named as"))
+                    .hasEntrySatisfying("readme.txt", why -> assertThat(why).contains("the key does not match"))
                     .hasEntrySatisfying(
                             "there-is-none/", why -> assertThat(why).contains("there is no namespace there-is-none"))
                     .hasEntrySatisfying(
@@ -345,7 +345,9 @@ class DiscoveryTest {
                             why -> assertThat(why).contains("without a manifest"))
                     .hasEntrySatisfying(
                             stored(newer).key(), why -> assertThat(why).contains("names no EtcdBackup"));
-            assertThat(report.message()).contains("4 foreign").contains("1 of namespaces that are not admitted");
+            assertThat(report.message())
+                    .contains("4 foreign")
+                    .contains("1 in namespaces that are missing or not permitted");
         });
         assertThat(names()).containsExactly("old");
 
@@ -369,8 +371,7 @@ class DiscoveryTest {
     }
 
     @Test
-    void skipsInvalidBackupAndContinues(@ObjectStore(StoreServer.MINIO) S3Bucket bucket)
-            throws Exception {
+    void skipsInvalidBackupAndContinues(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) throws Exception {
         String destination = site.destination(bucket);
         EtcdBackup lost = lost("nightly", destination);
         Manifest real = ManifestJson.read(
@@ -415,10 +416,11 @@ class DiscoveryTest {
                             .collect(Collectors.toMap(DiscoveryReport.Note::where, DiscoveryReport.Note::message)))
                     .hasSize(6)
                     .containsKeys(noName, capital)
-                    .hasEntrySatisfying(other, why -> assertThat(why).contains("does not lie below"))
-                    .hasEntrySatisfying(future, why -> assertThat(why).contains("in the store at"))
-                    .hasEntrySatisfying(uncreated, why -> assertThat(why).contains("refuses an EtcdBackup for it"))
-                    .hasEntrySatisfying(unsaid, why -> assertThat(why).contains("does not take what was found"));
+                    .hasEntrySatisfying(other, why -> assertThat(why).contains("is not stored under"))
+                    .hasEntrySatisfying(future, why -> assertThat(why).contains("already stored at"))
+                    .hasEntrySatisfying(uncreated, why -> assertThat(why).contains("rejected its EtcdBackup"))
+                    .hasEntrySatisfying(
+                            unsaid, why -> assertThat(why).contains("rejected the status of its EtcdBackup"));
         });
         assertThat(names()).as("no mark is left behind").containsExactly("nightly");
     }
@@ -465,7 +467,7 @@ class DiscoveryTest {
 
         bucket.server().requests().put(bucket.name(), key, sound);
         EtcdBackupStatus other = verified("nightly", "twice");
-        assertThat(other.message()).contains("another version than was found");
+        assertThat(other.message()).contains("has changed since discovery: expected version");
     }
 
     /** Takes a backup and deletes its resource. */

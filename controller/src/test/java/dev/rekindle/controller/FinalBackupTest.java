@@ -69,7 +69,7 @@ class FinalBackupTest {
             asking("ec", installation.namespace(), destination);
             installation.await(Pod.class, "ec-0", "there", _ -> true);
             assertThatThrownBy(() -> delete("ec", installation.namespace(), "--cascade=foreground"))
-                    .hasMessageContaining("takes its members first");
+                    .hasMessageContaining("deletes its members first");
 
             delete("ec", installation.namespace());
 
@@ -122,7 +122,7 @@ class FinalBackupTest {
                         .contains("annotate etcdclusters.operator.etcd.io bare " + MARK + "-"),
                 () -> "; there are: " + events("bare", installation.namespace()));
         assertThat(events("bare", installation.namespace()))
-                .contains("it does not go yet", "is tried again: ", "no pods");
+                .contains("deletion is delayed", "is being retried: ", "no pods");
         installation.kubectl("-n", installation.namespace(), "annotate", "etcdcluster", "bare", MARK + "-");
         assertThat(found("bare", installation.namespace())).isEmpty();
     }
@@ -176,7 +176,7 @@ class FinalBackupTest {
         Await.patiently(
                 "an Event",
                 SOON,
-                () -> events("swept", "default").contains("EtcdCluster swept went with its namespace"));
+                () -> events("swept", "default").contains("EtcdCluster swept was deleted with its namespace"));
     }
 
     /** Makes a cluster that asks for a final backup. */

@@ -72,7 +72,7 @@ class FullVolumeTest {
         assertThat(refused.phase()).as("%s", refused).isEqualTo(RestorePhase.FAILED);
         assertThat(refused.conditions().getFirst().reason()).isEqualTo("NoSpace");
         assertThat(refused.message())
-                .contains("PersistentVolumeClaim/data-etcd-0 has too little room", "are free", "was not touched");
+                .contains("PersistentVolumeClaim/data-etcd-0 has too little space", "are free", "was not touched");
         assertThat(uid()).isEqualTo(pod);
         assertThat(value()).isEqualTo(Bytes.of("written since"));
         assertThat(archives()).isEqualTo(archives);

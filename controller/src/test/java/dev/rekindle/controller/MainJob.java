@@ -112,8 +112,7 @@ record MainJob(Installation installation) {
                     .withName(destination)
                     .get();
             return found.getStatus() != null
-                    && String.valueOf(found.getStatus().message())
-                            .contains("the pod that serves its volume is not ready");
+                    && String.valueOf(found.getStatus().message()).contains("the volume server is not ready");
         });
     }
 
@@ -126,7 +125,7 @@ record MainJob(Installation installation) {
                 name,
                 "waiting for its Job",
                 backup -> backup.getStatus() != null
-                        && String.valueOf(backup.getStatus().message()).contains("is being started"));
+                        && String.valueOf(backup.getStatus().message()).contains("is starting"));
         installation.delete(EtcdBackup.class, name);
         Await.patiently(
                 "the Job to be gone",

@@ -32,7 +32,7 @@ record RareJob(Installation installation) {
         ends(name, set, "--role=Member", """
                 {"event":"end","reason":"Restored","message":"restored","clusterId":"1","archived":"/var/lib/etcd/data/.rekindle/archive-x"}""");
         ends(name, set, "--role=Rollback", """
-                {"event":"end","reason":"RolledBack","message":"the old data has its place again"}""");
+                {"event":"end","reason":"RolledBack","message":"the old data is back in place"}""");
         EtcdRestore over = installation.await(EtcdRestore.class, name, "over", MainJob::isOver);
         if (Objects.requireNonNull(over.getStatus()).phase() != RestorePhase.ROLLED_BACK) {
             throw new AssertionError(name + " was not rolled back: " + over.getStatus());

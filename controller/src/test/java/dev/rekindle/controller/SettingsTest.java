@@ -61,14 +61,14 @@ class SettingsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            REKINDLE_CONCURRENT_BACKUPS | 0            | REKINDLE_CONCURRENT_BACKUPS is a number from 1 to 64, not '0'
-            REKINDLE_CONCURRENT_BACKUPS | many         | REKINDLE_CONCURRENT_BACKUPS is a number from 1 to 64, not 'many'
-            REKINDLE_PROBE_PORT         | 65536        | REKINDLE_PROBE_PORT is a number from 0 to 65535, not '65536'
-            REKINDLE_LOCALIZE_IMAGE     | one:1        | REKINDLE_LOCALIZE_IMAGE and REKINDLE_LOCALIZE_ROOT_IMAGE belong together; set both or none
-            REKINDLE_LOOPBACK           | yes          | REKINDLE_LOOPBACK is Refused or Allowed
-            REKINDLE_DENIED_NETWORKS    | 10.0.0.1/8   | REKINDLE_DENIED_NETWORKS: 10.0.0.1/8 has bits behind its prefix; clear them
-            REKINDLE_WORK_DIRECTORY     | /not/there   | REKINDLE_WORK_DIRECTORY: /not/there is not a directory that can be written to
-            REKINDLE_SPOOL_DIRECTORY    | /not/there   | REKINDLE_SPOOL_DIRECTORY: /not/there is not a directory that can be written to
+            REKINDLE_CONCURRENT_BACKUPS | 0            | REKINDLE_CONCURRENT_BACKUPS must be a number from 1 to 64, not '0'
+            REKINDLE_CONCURRENT_BACKUPS | many         | REKINDLE_CONCURRENT_BACKUPS must be a number from 1 to 64, not 'many'
+            REKINDLE_PROBE_PORT         | 65536        | REKINDLE_PROBE_PORT must be a number from 0 to 65535, not '65536'
+            REKINDLE_LOCALIZE_IMAGE     | one:1        | REKINDLE_LOCALIZE_IMAGE and REKINDLE_LOCALIZE_ROOT_IMAGE must be set together; set both or none
+            REKINDLE_LOOPBACK           | yes          | REKINDLE_LOOPBACK must be Refused or Allowed
+            REKINDLE_DENIED_NETWORKS    | 10.0.0.1/8   | REKINDLE_DENIED_NETWORKS: 10.0.0.1/8 has host bits set; clear them
+            REKINDLE_WORK_DIRECTORY     | /not/there   | REKINDLE_WORK_DIRECTORY: /not/there is not a writable directory
+            REKINDLE_SPOOL_DIRECTORY    | /not/there   | REKINDLE_SPOOL_DIRECTORY: /not/there is not a writable directory
             """)
     void rejectInvalidValues(String name, String value, String sentence) {
         assertThatThrownBy(() -> Settings.from(Map.of(name, value)))
@@ -83,6 +83,6 @@ class SettingsTest {
                 .run();
 
         assertThat(result.exit()).isEqualTo(40);
-        assertThat(result.out()).contains("REKINDLE_CONCURRENT_BACKUPS is a number from 1 to 64, not 'none'");
+        assertThat(result.out()).contains("REKINDLE_CONCURRENT_BACKUPS must be a number from 1 to 64, not 'none'");
     }
 }

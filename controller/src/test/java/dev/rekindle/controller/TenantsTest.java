@@ -102,16 +102,16 @@ class TenantsTest {
         backUp("planted", url(etcd.clientUrl()));
 
         assertThat(dryRun("by-resource", "{latest: {cluster: etcd}}").message())
-                .contains("may be of another etcd", "planted", "own");
+                .contains("may be from another etcd", "planted", "own");
         assertThat(dryRun("by-store", "{latest: {cluster: etcd, destination: {name: " + destination + "}}}")
                         .message())
-                .contains("may be of another etcd");
+                .contains("may be from another etcd");
         assertThat(dryRun("by-name", "{backup: {name: planted}}").phase()).isEqualTo(RestorePhase.COMPLETED);
 
         installation.delete(EtcdBackup.class, "own");
         installation.delete(EtcdBackup.class, "planted");
         changeDestination("\"discovery\": {}");
-        assertThat(dryRun("discovered", "{latest: {cluster: etcd}}").message()).contains("may be of another etcd");
+        assertThat(dryRun("discovered", "{latest: {cluster: etcd}}").message()).contains("may be from another etcd");
     }
 
     @Test

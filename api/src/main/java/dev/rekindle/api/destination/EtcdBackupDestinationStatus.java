@@ -24,7 +24,7 @@ public record EtcdBackupDestinationStatus(
                 "Ready, Reconciling and Stalled; and PoliciesEnforced, which is false while an admission policy of Rekindle is missing or weakened.")
         @Size(max = 16) List<Condition> conditions,
 
-        @JsonPropertyDescription("Summary of the last probe. Example: everything that a backup needs works.")
+        @JsonPropertyDescription("Summary of the last probe. Example: all operations that backups need work.")
         @Sentence
         @Nullable String message,
 

@@ -22,6 +22,6 @@ public record KeyDifference(
         @Min(0) @Nullable Long reverted,
 
         @JsonPropertyDescription(
-                "Summary of the counts, or why the keys were not counted. Example: revisions written after the backup: 562; keys that are lost: 50, that come back: 500, that get their old value back: 12.")
+                "Summary of the counts, or why the keys were not counted. Example: revisions written after the backup: 562; keys lost: 50, recovered: 500, reverted: 12.")
         @Sentence
         @Nullable String message) {}

@@ -110,7 +110,7 @@ class S3ServicesTest {
         key("secret-key", "a-wrong-one");
         CommandLineRun refused = backUp(small, "wrong-key");
         assertThat(refused.exit()).isEqualTo(10);
-        assertThat(refused.err()).contains("the secret key does not belong");
+        assertThat(refused.err()).contains("the secret key does not match");
         assertThat(server.requests().keys(bucket)).isEmpty();
 
         key("secret-key", server.secretKey());

@@ -226,7 +226,7 @@ class StoreVerbsTest {
 
         assertThat(done.path("backups").findValuesAsText("outcome")).isEmpty();
         assertThat(done.path("backups").findValuesAsText("why").toString())
-                .contains("its SHA-256 is not its manifest's");
+                .contains("its SHA-256 does not match its manifest");
         restore("--from", sound.path("object").asText(), "of-the-older.etcd");
     }
 
@@ -245,10 +245,10 @@ class StoreVerbsTest {
                 .json();
 
         assertThat(latest.exit()).isEqualTo(40);
-        assertThat(latest.err()).contains("is ambiguous", "two etcd clusters take turns: second-", " and of-another-");
+        assertThat(latest.err()).contains("is ambiguous", "two etcd clusters alternate: second-", " and of-another-");
         assertThat(directory.resolve("whose.etcd")).doesNotExist();
         assertThat(pruned.path("backups").findValuesAsText("outcome")).isEmpty();
-        assertThat(pruned.path("notes").toString()).contains("give each cluster a directory of its own");
+        assertThat(pruned.path("notes").toString()).contains("give each cluster its own directory");
         restore("--from", first.path("object").asText(), "of-the-first.etcd");
     }
 
@@ -386,7 +386,7 @@ class StoreVerbsTest {
         "restore --data-dir d,                       40, either --from or --latest",
         "backup --to file:///tmp/ --name UPPER,      40, lower-case",
         "backup --to file:///tmp/ --spool-below 5MB/s,                            40, requires --spool",
-        "backup --to file:///tmp/ --spool /does/not/exist,                        40, is not a directory",
+        "backup --to file:///tmp/ --spool /does/not/exist,                        40, is not an existing directory",
         "backup --to file:///tmp/ --spool /tmp --spool-below fast,                40, is not a rate such as",
         "probe file:///does/not/exist/,              10, does not exist",
         "key generate --private k,                   40, --public",

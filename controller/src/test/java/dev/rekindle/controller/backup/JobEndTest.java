@@ -39,7 +39,7 @@ class JobEndTest {
     @Test
     void quotesPodFailureMessage() {
         assertThat(end("{containerStatuses: [" + terminated("exitCode: 1, reason: Error, message: no room") + "]}"))
-                .isEqualTo(new JobEnd(Reason.JOB_FAILED, "it ended with 1: no room"));
+                .isEqualTo(new JobEnd(Reason.JOB_FAILED, "it exited with code 1: no room"));
         assertThat(end("{reason: Evicted, message: it used more than 16Mi of volume tmp}"))
                 .isEqualTo(
                         new JobEnd(Reason.JOB_FAILED, "its pod ended: Evicted: it used more than 16Mi of volume tmp"));

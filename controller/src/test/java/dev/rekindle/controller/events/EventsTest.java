@@ -32,7 +32,7 @@ class EventsTest {
                 var second = new Events(api.client(), InstantSource.system())) {
             first.tellOf(one);
             second.tellOf(other);
-            EtcdBackup before = backup(namespace, 7, "Reconciling", "Running", "attempt 1 runs");
+            EtcdBackup before = backup(namespace, 7, "Reconciling", "Running", "attempt 1 is running");
             EtcdBackup now = backup(namespace, 8, "Ready", "Completed", "stored 3.9 GB, " + "x".repeat(2_000));
             EtcdBackup later = backup(namespace, 9, "Reconciling", "Deleting", "its object goes");
 

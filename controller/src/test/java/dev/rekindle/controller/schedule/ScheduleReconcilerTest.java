@@ -263,7 +263,7 @@ class ScheduleReconcilerTest {
 
         assertThat(scene.look()).isEmpty();
         assertThat(Site.holds(scene.status().conditions(), Condition.STALLED)).isTrue();
-        assertThat(scene.status().message()).contains("never comes");
+        assertThat(scene.status().message()).contains("never runs");
         scene.change("{\"spec\": {\"schedule\": \"0 * * * *\"}}");
         scene.look();
         assertThat(Site.holds(scene.status().conditions(), Condition.READY)).isTrue();

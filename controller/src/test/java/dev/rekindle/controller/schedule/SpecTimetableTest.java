@@ -13,8 +13,8 @@ class SpecTimetableTest {
 
     @ParameterizedTest
     @CsvSource({
-        "60 * * * *, UTC, spec.schedule '60 * * * *' is not understood: ",
-        "0 0 31 2 *, UTC, spec.schedule '0 0 31 2 *' never comes: ",
+        "60 * * * *, UTC, spec.schedule '60 * * * *' is invalid: ",
+        "0 0 31 2 *, UTC, spec.schedule '0 0 31 2 *' never runs: ",
         "@daily, Europe/Atlantis, spec.timeZone 'Europe/Atlantis' is not a known time zone"
     })
     void namesTheField(String schedule, String timeZone, String sentence) {

@@ -77,7 +77,7 @@ class ProblemsTest {
                 EtcdException.foreignCluster(Endpoint.parse("http://127.0.0.1:2379", Endpoint.Scheme.HTTP), 1, 2);
 
         assertThat(Problems.of(foreign, Reason.BUCKET_NOT_FOUND).sentence())
-                .contains("name the endpoints of one cluster");
+                .contains("specify the endpoints of one cluster");
     }
 
     @Test

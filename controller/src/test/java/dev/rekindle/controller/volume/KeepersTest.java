@@ -194,7 +194,7 @@ class KeepersTest {
                 .build()
                 .getStatus());
         site.client().resource(pod).updateStatus();
-        assertThat(refusal(destination)).contains("it ended with 10: the directory cannot be written to");
+        assertThat(refusal(destination)).contains("it exited with code 10: the directory cannot be written to");
     }
 
     @Test

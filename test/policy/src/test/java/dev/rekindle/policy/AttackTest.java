@@ -182,7 +182,7 @@ class AttackTest {
     void cannotAddOrRemoveLock() {
         StatefulSet set = set();
         owner.resource(set).create();
-        String lock = "annotation rekindle.dev/restore-lock on statefulsets etcd is set and taken away by Rekindle";
+        String lock = "annotation rekindle.dev/restore-lock on statefulsets etcd is set and removed by Rekindle";
 
         assertThat(Policies.refusal(() -> annotate(owner, "mine"))).contains(lock);
         assertThat(Policies.refusal(() -> annotate(policies.admin(), "mine"))).contains(lock);
@@ -206,8 +206,7 @@ class AttackTest {
                 .endMetadata()
                 .build();
 
-        assertThat(Policies.refusal(() -> owner.resource(locked).create()))
-                .contains("is set and taken away by Rekindle");
+        assertThat(Policies.refusal(() -> owner.resource(locked).create())).contains("is set and removed by Rekindle");
     }
 
     @Test

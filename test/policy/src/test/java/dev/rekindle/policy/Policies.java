@@ -234,7 +234,7 @@ final class Policies {
                 .endInitContainer()
                 .endSpec()
                 .build();
-        return refusal(forged).contains("is wanted by EtcdRestore " + order.name());
+        return refusal(forged).contains("is reserved by EtcdRestore " + order.name());
     }
 
     private static Pod probe(Order order, Shape shape) {

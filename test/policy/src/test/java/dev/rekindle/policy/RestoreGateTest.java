@@ -79,7 +79,7 @@ class RestoreGateTest {
 
         assertThat(policies.refusal(pod))
                 .contains(
-                        "pod prod-0 is wanted by EtcdRestore after-outage, which expects etcd in container etcd, and its containers are database: name the right one");
+                        "pod prod-0 is reserved by EtcdRestore after-outage, which expects etcd in container etcd, and its containers are database: name the right one");
     }
 
     @Test
@@ -97,8 +97,7 @@ class RestoreGateTest {
         policies.withdraw(Order.of(SHAPE), SHAPE);
         Order joiners = Order.of(SHAPE).named("joining", "0joining").withRole("prod-0", "Joiner");
         policies.order(joiners.holding("prod-0"), SHAPE);
-        String held =
-                "pod prod-0 is wanted by EtcdRestore joining, and may come only when the restored data of the first";
+        String held = "pod prod-0 is reserved by EtcdRestore joining, and may start only after the first";
 
         assertThat(policies.refusal(SHAPE.pod())).contains(held);
         assertThat(policies.refusal(named("prod-1"))).isEmpty();

@@ -302,7 +302,7 @@ class RestoreInjectionTest {
     private void assertRefused(Pod pod) {
         assertThat(policies.refusal(pod))
                 .contains(
-                        "prod-0 is wanted by EtcdRestore after-outage as one of StatefulSet prod, and this one is not");
+                        "prod-0 is reserved by EtcdRestore after-outage as one of StatefulSet prod, and this one is not");
     }
 
     private void makeNamespace(String name) {

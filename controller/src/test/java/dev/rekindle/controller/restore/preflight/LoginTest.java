@@ -159,9 +159,9 @@ class LoginTest {
         assertThat(report.obstacles())
                 .extracting(Obstacle::message)
                 .containsExactly(
-                        "Secret %1$s/etcd-root does not exist; create it, or name another: kubectl -n %1$s create secret generic etcd-root --from-literal=username=root --from-literal=password=PASSWORD"
+                        "Secret %1$s/etcd-root does not exist; create it, or correct the name: kubectl -n %1$s create secret generic etcd-root --from-literal=username=root --from-literal=password=PASSWORD"
                                 .formatted(scene.namespace()),
-                        "Secret %1$s/etcd-tls does not exist; create it, or name another: kubectl -n %1$s create secret generic etcd-tls --from-file=ca.crt --from-file=tls.crt --from-file=tls.key"
+                        "Secret %1$s/etcd-tls does not exist; create it, or correct the name: kubectl -n %1$s create secret generic etcd-tls --from-file=ca.crt --from-file=tls.crt --from-file=tls.key"
                                 .formatted(scene.namespace()));
         assertThat(scene.look(real, later))
                 .isInstanceOfSatisfying(

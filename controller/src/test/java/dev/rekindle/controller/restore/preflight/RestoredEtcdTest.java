@@ -53,7 +53,7 @@ class RestoredEtcdTest {
         assertThatExceptionOfType(ProblemException.class)
                 .as("nobody knows of a restore")
                 .isThrownBy(() -> chosen("in-doubt", LATEST))
-                .withMessageContaining("third is at revision 510, and EtcdBackup/second, which is older, at 900")
+                .withMessageContaining("third is at revision 510, but EtcdBackup/second, which is older, is at 900")
                 .satisfies(problem -> assertThat(problem.reason()).isEqualTo(Reason.BAD_REQUEST));
 
         ended("back", "Completed", "beef");

@@ -79,7 +79,7 @@ class BarePodRollbackTest {
         assertThat(restore.status().members())
                 .extracting(RestoredMember::message)
                 .containsExactly(
-                        "the old data has its place again",
+                        "the old data is back in place",
                         "its old data is in its original place on claim etcd-data-ec-1",
                         "its old data is in its original place on claim etcd-data-ec-2");
         assertThat(OwnedScene.names()).allMatch(pod -> scene.volume(pod).hasOldData());
@@ -101,8 +101,8 @@ class BarePodRollbackTest {
         assertThat(scene.refused())
                 .singleElement(InstanceOfAssertFactories.STRING)
                 .contains(
-                        "pod ec-1 is wanted by EtcdRestore back",
-                        "may come only when the restored data of the first member is proved");
+                        "pod ec-1 is reserved by EtcdRestore back",
+                        "may start only after the first member is verified");
         assertThat(scene.volume("ec-1").hasOldData()).isTrue();
 
         restore.toItsEnd();

@@ -152,7 +152,7 @@ class OrderedRestoreTest {
         assertThat(scene.status().phase()).isEqualTo(RestorePhase.FAILED);
         assertThat(scene.status().message())
                 .contains(
-                        "etcd-0 refused: held no member",
+                        "etcd-0 refused: had no member",
                         "0 of 3 members",
                         "a pod only when all earlier pods are ready");
     }

@@ -159,7 +159,7 @@ final class OrderedScene {
             runs(pod);
         } else if (InjectedPod.isForWayBack(pod, TOKEN)) {
             if (kubelet == Kubelet.REFUSES_WAY_BACK) {
-                ends(pod, 30, "{\"reason\":\"TargetNotEmpty\",\"message\":\"held no member before the restore\"}");
+                ends(pod, 30, "{\"reason\":\"TargetNotEmpty\",\"message\":\"had no member before the restore\"}");
             } else {
                 ends(pod, 0, "{\"reason\":\"RolledBack\",\"message\":\"as it was\"}");
             }

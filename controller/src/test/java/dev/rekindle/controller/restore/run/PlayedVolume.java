@@ -72,11 +72,11 @@ final class PlayedVolume {
         if (archived) {
             archived = false;
             place = Place.OLD;
-            return new End(0, "{\"reason\":\"RolledBack\",\"message\":\"the old data has its place again\"}");
+            return new End(0, "{\"reason\":\"RolledBack\",\"message\":\"the old data is back in place\"}");
         }
         return place == Place.RESTORED
-                ? new End(30, "{\"reason\":\"TargetNotEmpty\",\"message\":\"held no member before the restore\"}")
-                : new End(0, "{\"reason\":\"AlreadyDone\",\"message\":\"this restore has changed nothing here\"}");
+                ? new End(30, "{\"reason\":\"TargetNotEmpty\",\"message\":\"had no member before the restore\"}")
+                : new End(0, "{\"reason\":\"AlreadyDone\",\"message\":\"this restore did not change this member\"}");
     }
 
     private static String role(Pod pod) {

@@ -84,7 +84,7 @@ class RollbackByOwnerTest {
             assertThat(restore.status().message())
                     .contains(
                             "0 of 3 members",
-                            "ec-0 refused: held no member",
+                            "ec-0 refused: had no member",
                             why,
                             "ec-1 " + place + " on claim etcd-data-ec-1, ec-2 " + place + " on claim etcd-data-ec-2");
 

@@ -160,14 +160,13 @@ class RollingBackTest {
             scene.ownerMakesPod();
             if (isForWayBack()) {
                 scene.kubeletRuns(
-                        30, "{\"reason\":\"TargetNotEmpty\",\"message\":\"held no member before the restore\"}");
+                        30, "{\"reason\":\"TargetNotEmpty\",\"message\":\"had no member before the restore\"}");
             }
         });
 
         assertEnded(RestorePhase.FAILED, Reason.PROOF_FAILED);
         assertThat(scene.status().message())
-                .contains(
-                        "the restored cluster is 1", "etcd-0 refused: held no member before the restore", "no quorum");
+                .contains("the restored cluster is 1", "etcd-0 refused: had no member before the restore", "no quorum");
         assertThat(scene.status().members())
                 .singleElement()
                 .satisfies(member -> assertThat(member.reason()).isEqualTo("TargetNotEmpty"));

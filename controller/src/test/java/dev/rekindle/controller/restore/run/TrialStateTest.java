@@ -47,9 +47,9 @@ class TrialStateTest {
                 .isEqualTo(
                         new TrialState.Failed(
                                 Reason.IMAGE_PULL_FAILED,
-                                "it ended with 255: exec /jre/bin/java: exec format error; the image is not built for the processor of this node; use one that is"));
+                                "it exited with code 255: exec /jre/bin/java: exec format error; the image is not built for the processor of this node; use one that is"));
         assertThat(after(Duration.ZERO, "node-1", container("{terminated: {exitCode: 137, reason: OOMKilled}}")))
-                .isEqualTo(new TrialState.Failed(Reason.INTERRUPTED, "it ended with 137: OOMKilled"));
+                .isEqualTo(new TrialState.Failed(Reason.INTERRUPTED, "it exited with code 137: OOMKilled"));
     }
 
     @Test
@@ -84,7 +84,7 @@ class TrialStateTest {
 
         assertThat(after(Duration.ofSeconds(119), "", status)).isInstanceOf(TrialState.Underway.class);
         assertThat(after(Duration.ofMinutes(2), "", status))
-                .isEqualTo(new TrialState.Failed(Reason.POD_UNSCHEDULABLE, "no node takes it: 1 Insufficient cpu"));
+                .isEqualTo(new TrialState.Failed(Reason.POD_UNSCHEDULABLE, "cannot be scheduled: 1 Insufficient cpu"));
     }
 
     @Test

@@ -75,7 +75,7 @@ class TwoRestoresTest {
                 Await.until(
                         "the second to meet the first",
                         DEADLINE,
-                        () -> second.output().contains("another restore is at work here"),
+                        () -> second.output().contains("another restore is running here"),
                         second::output);
                 letGoOn(first);
                 var secondResult = second.await(DEADLINE);

@@ -79,7 +79,7 @@ class OldClusterStateTest {
                 etcd.api().put("after", "1");
                 assertThat(etcd.api().maintenance().alarms()).isEmpty();
             }
-            assertThat(said).contains("alarms that were raised when the snapshot was taken are cleared: NOSPACE");
+            assertThat(said).contains("cleared the alarms that were active when the snapshot was taken: NOSPACE");
         }
     }
 
