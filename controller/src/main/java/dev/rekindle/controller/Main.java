@@ -10,10 +10,12 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.OperatorException;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -101,6 +103,38 @@ public final class Main {
             process.run();
         } finally {
             over.countDown();
+        }
+    }
+
+    /**
+     * Detects that the system clock was set back. The framework requeues with {@link java.util.Timer}, which waits for a
+     * wall-clock time, so it would stall for as long as the clock was ahead. Only a restart fixes that. Not thread-safe.
+     */
+    static final class ClockWatch {
+        /** A shorter stall is acceptable. */
+        private static final Duration TOLERANCE = Duration.ofMinutes(1);
+
+        private final InstantSource clock;
+        private final LongSupplier nanoTime;
+        private Instant time;
+        private long nanos;
+
+        /** Compares a wall clock with a monotonic one. */
+        ClockWatch(InstantSource clock, LongSupplier nanoTime) {
+            this.clock = clock;
+            this.nanoTime = nanoTime;
+            this.time = clock.instant();
+            this.nanos = nanoTime.getAsLong();
+        }
+
+        /** Returns whether the clock was set back by more than a minute since the last call. */
+        boolean isPutBack() {
+            Instant now = clock.instant();
+            long nanosNow = nanoTime.getAsLong();
+            Instant expected = time.plusNanos(nanosNow - nanos);
+            time = now;
+            nanos = nanosNow;
+            return now.plus(TOLERANCE).isBefore(expected);
         }
     }
 }

@@ -1,5 +1,7 @@
 package dev.rekindle.backup.etcd;
 
+import com.google.protobuf.Message;
+import com.google.protobuf.UnknownFieldSet;
 import io.etcd.jetcd.api.AlarmRequest;
 import io.etcd.jetcd.api.AlarmResponse;
 import io.etcd.jetcd.api.ClusterGrpc;
@@ -11,8 +13,11 @@ import io.etcd.jetcd.api.MemberListRequest;
 import io.etcd.jetcd.api.MemberListResponse;
 import io.etcd.jetcd.api.StatusRequest;
 import io.etcd.jetcd.api.StatusResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Members, status, hashes and alarms of a live etcd. */
 public final class EtcdMaintenance {
@@ -109,5 +114,27 @@ public final class EtcdMaintenance {
 
     private static EtcdMember.Role role(boolean learner) {
         return learner ? EtcdMember.Role.LEARNER : EtcdMember.Role.VOTER;
+    }
+
+    /** Fields that etcd sends and the generated messages do not know yet. */
+    static final class UnknownFields {
+        private UnknownFields() {}
+
+        static Optional<String> text(Message message, int number) {
+            return field(message, number).getLengthDelimitedList().stream()
+                    .map(bytes -> bytes.toString(StandardCharsets.UTF_8))
+                    .filter(text -> !text.isEmpty())
+                    .findFirst();
+        }
+
+        static OptionalLong number(Message message, int number) {
+            return field(message, number).getVarintList().stream()
+                    .mapToLong(Long::longValue)
+                    .findFirst();
+        }
+
+        private static UnknownFieldSet.Field field(Message message, int number) {
+            return message.getUnknownFields().getField(number);
+        }
     }
 }

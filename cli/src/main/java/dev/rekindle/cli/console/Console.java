@@ -10,6 +10,7 @@ import com.fasterxml.jackson.core.util.MinimalPrettyPrinter;
 import com.fasterxml.jackson.core.util.Separators;
 import dev.rekindle.cli.console.OutputOptions.Detail;
 import dev.rekindle.cli.console.OutputOptions.ProgressMode;
+import dev.rekindle.cli.console.ProgressBar.ProgressStyle;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.InputStream;

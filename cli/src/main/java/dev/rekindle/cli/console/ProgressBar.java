@@ -94,4 +94,14 @@ public final class ProgressBar implements AutoCloseable {
             Thread.currentThread().interrupt();
         }
     }
+
+    /** How progress is displayed. */
+    enum ProgressStyle {
+        /** Not shown. */
+        HIDDEN,
+        /** One terminal line that is redrawn. */
+        BAR,
+        /** A new line every few seconds. */
+        LINES
+    }
 }

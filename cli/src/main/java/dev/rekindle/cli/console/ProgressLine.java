@@ -1,5 +1,6 @@
 package dev.rekindle.cli.console;
 
+import dev.rekindle.cli.console.ProgressBar.ProgressStyle;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,5 +1,6 @@
 package dev.rekindle.cli.snapshot;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import dev.rekindle.backup.BackupOptions;
 import dev.rekindle.backup.BackupOptions.Comparison;
 import dev.rekindle.backup.SavedSnapshot;
@@ -7,8 +8,11 @@ import dev.rekindle.backup.SnapshotSave;
 import dev.rekindle.backup.SnapshotSaveRequest;
 import dev.rekindle.backup.etcd.Endpoint;
 import dev.rekindle.backup.etcd.StreamLimits;
+import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.bbolt.SnapshotCorruptException;
+import dev.rekindle.cli.console.Answer;
 import dev.rekindle.cli.console.Console;
+import dev.rekindle.cli.console.TextOutput;
 import dev.rekindle.cli.console.ToolVersion;
 import dev.rekindle.cli.console.Verb;
 import dev.rekindle.cli.failure.CommandFailedException;
@@ -16,6 +20,7 @@ import dev.rekindle.cli.failure.Complaint;
 import dev.rekindle.cli.failure.Diagnosis;
 import dev.rekindle.cli.failure.OtherCommand;
 import dev.rekindle.objectstore.ObjectKey;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -109,6 +114,27 @@ final class SaveVerb implements Verb {
         } catch (IllegalArgumentException e) {
             throw Complaint.usage("FILE is not a valid name: " + e.getMessage(), "choose another name")
                     .asException();
+        }
+    }
+
+    /** The result of {@code snapshot save}. */
+    record SaveAnswer(SavedSnapshot saved) implements Answer {
+        @Override
+        public void writeText(TextOutput out) throws IOException {
+            Manifest manifest = saved.backup().manifest();
+            out.line("saved: " + saved.file());
+            ManifestFacts.print(manifest, out);
+            out.line("  manifest  " + saved.manifestFile());
+        }
+
+        @Override
+        public void writeJson(JsonGenerator json) throws IOException {
+            Manifest manifest = saved.backup().manifest();
+            json.writeStartObject();
+            json.writeStringField("file", saved.file().toString());
+            json.writeStringField("manifest", saved.manifestFile().toString());
+            ManifestFacts.write(manifest, json);
+            json.writeEndObject();
         }
     }
 }

@@ -109,4 +109,12 @@ final class SnapshotProof {
                         "the file is a valid snapshot, but a different one; use the snapshot that matches the digest or manifest")
                 .asException();
     }
+
+    /**
+     * A check that a snapshot passed.
+     *
+     * @param name a stable name for scripts
+     * @param proved a human-readable description
+     */
+    record ProofStep(String name, String proved) {}
 }

@@ -9,6 +9,7 @@ import dev.rekindle.cli.console.Table.Column;
 import dev.rekindle.cli.console.TextOutput;
 import dev.rekindle.cli.console.Verb;
 import dev.rekindle.cli.failure.Complaint;
+import dev.rekindle.cli.snapshot.SnapshotProof.ProofStep;
 import dev.rekindle.snapshot.TrailerPolicy;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,21 +1,27 @@
 package dev.rekindle.cli.store;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import dev.rekindle.backup.BackupPipeline;
 import dev.rekindle.backup.BackupRequest;
 import dev.rekindle.backup.BackupResult;
+import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.backup.manifest.ManifestSigner;
 import dev.rekindle.backup.spool.Spool;
 import dev.rekindle.bbolt.SnapshotCorruptException;
+import dev.rekindle.cli.console.Answer;
 import dev.rekindle.cli.console.Console;
+import dev.rekindle.cli.console.TextOutput;
 import dev.rekindle.cli.console.Verb;
 import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.cli.failure.Complaint;
 import dev.rekindle.cli.failure.Diagnosis;
 import dev.rekindle.cli.snapshot.EtcdOptions;
+import dev.rekindle.cli.snapshot.ManifestFacts;
 import dev.rekindle.cli.snapshot.SaveProgress;
 import dev.rekindle.cli.snapshot.SurvivorOption;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.url.StoreUrl;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -101,6 +107,30 @@ final class BackupVerb implements Verb {
         } catch (IllegalArgumentException e) {
             throw Complaint.usage("--spool: " + e.getMessage(), "use a directory with enough free space for the backup")
                     .asException();
+        }
+    }
+
+    /** The result of {@code rekindle backup}. */
+    record BackupAnswer(StoreUrl directory, BackupResult result) implements Answer {
+        @Override
+        public void writeText(TextOutput out) throws IOException {
+            out.line("backed up: " + location());
+            ManifestFacts.print(result.manifest(), out);
+        }
+
+        @Override
+        public void writeJson(JsonGenerator json) throws IOException {
+            Manifest manifest = result.manifest();
+            json.writeStartObject();
+            json.writeStringField("object", location());
+            json.writeStringField("key", manifest.object().key());
+            json.writeStringField("version", manifest.object().version());
+            ManifestFacts.write(manifest, json);
+            json.writeEndObject();
+        }
+
+        private String location() {
+            return directory + result.object().key().value();
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.rekindle.cli.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rekindle.cli.console.ProgressBar.ProgressStyle;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

@@ -6,7 +6,7 @@ import dev.rekindle.api.Reason;
 import dev.rekindle.api.destination.EtcdBackupDestination;
 import dev.rekindle.api.destination.EtcdBackupDestinationStatus;
 import dev.rekindle.controller.destination.EtcdBackupDestinationStatusBuilder;
-import dev.rekindle.controller.kube.Watched;
+import dev.rekindle.controller.kube.Watches.Watched;
 import dev.rekindle.controller.status.Conditions;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;

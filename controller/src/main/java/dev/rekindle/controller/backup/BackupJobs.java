@@ -5,6 +5,7 @@ import dev.rekindle.api.backup.BackupAttempt;
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.destination.EtcdBackupDestination;
 import dev.rekindle.api.destination.JobSettings;
+import dev.rekindle.controller.backup.BackupJob.JobEnd;
 import dev.rekindle.controller.kube.Install;
 import dev.rekindle.controller.kube.NamespaceLimit;
 import dev.rekindle.controller.kube.Pages;

@@ -3,6 +3,7 @@ package dev.rekindle.controller.backup;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.backup.Execution;
+import dev.rekindle.controller.backup.Runs.Run;
 import dev.rekindle.controller.destination.Destinations;
 import dev.rekindle.controller.kube.Install;
 import io.fabric8.kubernetes.client.KubernetesClient;

@@ -9,6 +9,7 @@ import dev.rekindle.api.backup.CopyReport;
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.backup.EtcdBackupSpec;
 import dev.rekindle.api.backup.StoredObjectReport;
+import dev.rekindle.controller.backup.Copying.CopyStep;
 import dev.rekindle.controller.status.Conditions;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.status.Sentences;

@@ -10,7 +10,7 @@ import dev.rekindle.api.backup.Verification.Result;
 import dev.rekindle.backup.catalogue.CatalogueEntry;
 import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.controller.status.Sentences;
-import dev.rekindle.controller.status.Sizes;
+import dev.rekindle.controller.status.Sentences.Sizes;
 import dev.rekindle.objectstore.StoredObject;
 import java.util.List;
 import java.util.Optional;

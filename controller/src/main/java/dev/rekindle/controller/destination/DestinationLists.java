@@ -2,9 +2,9 @@ package dev.rekindle.controller.destination;
 
 import dev.rekindle.api.Condition;
 import dev.rekindle.api.destination.EtcdBackupDestination;
-import dev.rekindle.controller.kube.Watched;
+import dev.rekindle.controller.kube.Watches.Watched;
 import dev.rekindle.controller.status.Conditions;
-import dev.rekindle.controller.status.NoAnswer;
+import dev.rekindle.controller.status.Problems.NoAnswer;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.rbac.RoleBinding;

@@ -5,6 +5,7 @@ import dev.rekindle.api.destination.EtcdBackupDestination;
 import dev.rekindle.api.destination.EtcdBackupDestinationStatus.Finding;
 import dev.rekindle.api.destination.EtcdBackupDestinationStatus.Verdict;
 import dev.rekindle.api.destination.NamespaceAccess;
+import dev.rekindle.controller.destination.OpenDestination.KeyReading;
 import dev.rekindle.controller.kube.Install;
 import dev.rekindle.controller.kube.PrivateFiles;
 import dev.rekindle.controller.kube.Secrets;
@@ -20,6 +21,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -145,5 +149,67 @@ public final class Destinations {
         return Trial.currentFindings(destination)
                 .filter(finding -> SAFETY.contains(finding.check()) && finding.verdict() == Verdict.BAD)
                 .findFirst();
+    }
+
+    /** A permit to call a destination's store. Closing releases it. */
+    public interface Turn extends AutoCloseable {
+        @Override
+        void close();
+    }
+
+    /**
+     * Limits concurrent calls per destination. A hanging store blocks each caller for minutes, and all reconcilers share
+     * their threads.
+     *
+     * @param patience how long to wait for a permit; a healthy store serves hundreds of callers in that time
+     */
+    record Turnstile(int atOnce, Duration patience, Map<String, Semaphore> turns) {
+
+        Turnstile(int atOnce, Duration patience) {
+            this(atOnce, patience, new ConcurrentHashMap<>());
+        }
+
+        /**
+         * Waits for a permit.
+         *
+         * @param destination must exist, since its semaphore is never removed
+         * @throws ProblemException {@link Reason#QUEUED} on timeout
+         */
+        Turn enter(String destination) throws ProblemException {
+            Semaphore free = turns.computeIfAbsent(destination, _ -> new Semaphore(atOnce, true));
+            try {
+                if (free.tryAcquire(patience.toMillis(), TimeUnit.MILLISECONDS)) {
+                    return free::release;
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new ProblemException(Reason.INTERRUPTED, "the controller is shutting down", e);
+            }
+            throw new ProblemException(
+                    Reason.QUEUED,
+                    "destination " + destination + " is slow, and " + atOnce
+                            + " other requests are already waiting for it");
+        }
+    }
+
+    /** Matches namespaces against the {@code namespaces} field of a destination or policy. */
+    public static final class Access {
+        private Access() {}
+
+        /** Returns whether the namespace matches. Its labels matter only for {@code from: Labels}. */
+        public static boolean permits(NamespaceAccess access, String namespace, Map<String, String> labels) {
+            return switch (access.from()) {
+                case ALL -> true;
+                case NAMES -> access.names().contains(namespace);
+                case LABELS -> {
+                    Map<String, String> wanted = access.matchLabels();
+                    // An empty selector matches nothing; use All for every namespace.
+                    yield wanted != null
+                            && !wanted.isEmpty()
+                            && wanted.entrySet().stream()
+                                    .allMatch(label -> label.getValue().equals(labels.get(label.getKey())));
+                }
+            };
+        }
     }
 }

@@ -3,14 +3,17 @@ package dev.rekindle.controller.discovery;
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.destination.Discovery;
 import dev.rekindle.api.destination.DiscoveryReport;
+import dev.rekindle.api.destination.DiscoveryReport.Note;
 import dev.rekindle.api.destination.EtcdBackupDestination;
 import dev.rekindle.backup.catalogue.BackupState;
 import dev.rekindle.backup.catalogue.CatalogueEntry;
 import dev.rekindle.backup.catalogue.CatalogueReader;
 import dev.rekindle.controller.destination.Destinations;
 import dev.rekindle.controller.destination.OpenDestination;
+import dev.rekindle.controller.discovery.Recreation.Backups;
 import dev.rekindle.controller.kube.Pages;
 import dev.rekindle.controller.status.ProblemException;
+import dev.rekindle.controller.status.Sentences;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectPage;
 import dev.rekindle.objectstore.ObjectPrefix;
@@ -24,7 +27,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -221,5 +227,89 @@ final class DiscoveryRun {
                 + (newest.elsewhere() == 0
                         ? ""
                         : ", " + newest.elsewhere() + " in namespaces that are missing or not permitted");
+    }
+
+    /** Collects why objects were skipped, up to the limit of the status. */
+    static final class Notes {
+        private final List<Note> notes = new ArrayList<>();
+
+        void add(String where, String message) {
+            if (notes.size() < DiscoveryReport.MOST_NOTES) {
+                notes.add(new Note(Sentences.fitted(where), Sentences.fitted(message)));
+            }
+        }
+
+        List<Note> all() {
+            return List.copyOf(notes);
+        }
+    }
+
+    /**
+     * Decides in which namespaces backups may be recreated: they exist, may use the destination and have Rekindle enabled.
+     * Caches each result.
+     */
+    static final class Namespaces {
+        private static final String ENABLED = "rekindle.dev/restore";
+
+        /** A shared store may have any number of top-level directories. */
+        private static final int MOST = 1000;
+
+        private final KubernetesClient client;
+        private final Destinations destinations;
+        private final EtcdBackupDestination destination;
+        private final Notes notes;
+        private final Map<String, Boolean> known = new HashMap<>();
+        private final Map<String, Namespace> read = new HashMap<>();
+
+        Namespaces(KubernetesClient client, Destinations destinations, EtcdBackupDestination destination, Notes notes) {
+            this.client = client;
+            this.destinations = destinations;
+            this.destination = destination;
+            this.notes = notes;
+        }
+
+        boolean admits(String name) {
+            Boolean before = known.get(name);
+            if (before != null) {
+                return before;
+            }
+            if (known.size() >= MOST) {
+                return false;
+            }
+            Optional<String> obstacle = obstacle(name);
+            obstacle.ifPresent(why -> notes.add(name + "/", why));
+            if (known.size() + 1 == MOST) {
+                notes.add(
+                        "/",
+                        "there are backups of more than " + MOST + " namespaces; those after " + name + " are skipped");
+            }
+            known.put(name, obstacle.isEmpty());
+            return obstacle.isEmpty();
+        }
+
+        /** Returns a namespace that {@link #admits} has read. */
+        Optional<Namespace> get(String name) {
+            return Optional.ofNullable(read.get(name));
+        }
+
+        private Optional<String> obstacle(String name) {
+            if (!name.matches("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")) {
+                return Optional.of("not a valid namespace name");
+            }
+            Namespace found = client.namespaces().withName(name).get();
+            if (found == null) {
+                return Optional.of("there is no namespace " + name + "; create it to get its backups back");
+            }
+            read.put(name, found);
+            if (!destinations.permits(destination, name)) {
+                return Optional.of("namespace " + name + " may not use this destination; allow it in spec.namespaces");
+            }
+            Map<String, String> labels =
+                    Optional.ofNullable(found.getMetadata().getLabels()).orElse(Map.of());
+            return "enabled".equals(labels.get(ENABLED))
+                    ? Optional.empty()
+                    : Optional.of("namespace " + name + " is not enabled for Rekindle; run: kubectl label namespace "
+                            + name + " " + ENABLED + "=enabled");
+        }
     }
 }

@@ -1,6 +1,7 @@
 package dev.rekindle.controller.discovery;
 
 import dev.rekindle.backup.BackupKeys;
+import dev.rekindle.controller.discovery.DiscoveryRun.Notes;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.StoreProbe;
 import dev.rekindle.objectstore.StoredObject;

@@ -1,16 +1,20 @@
 package dev.rekindle.controller.etcd;
 
+import dev.rekindle.api.EtcdAuth;
+import dev.rekindle.api.EtcdTls;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.BackupSource;
 import dev.rekindle.api.backup.BackupSource.EndpointsSource;
 import dev.rekindle.backup.etcd.ConnectionOptions;
 import dev.rekindle.backup.etcd.Endpoint;
+import dev.rekindle.backup.etcd.EtcdException;
 import dev.rekindle.backup.member.MemberDiscovery;
 import dev.rekindle.controller.kube.EtcdClusters;
 import dev.rekindle.controller.kube.Pages;
 import dev.rekindle.controller.kube.PrivateFiles;
 import dev.rekindle.controller.kube.Secrets;
 import dev.rekindle.controller.status.ProblemException;
+import dev.rekindle.controller.status.Problems;
 import dev.rekindle.objectstore.net.AddressPolicy;
 import dev.rekindle.objectstore.net.Cidr;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -216,5 +220,57 @@ public final class EtcdSources {
         return new ProblemException(
                 Reason.SOURCE_UNREACHABLE,
                 "there is no " + kind + " " + name + " in namespace " + namespace + "; create it, or name another");
+    }
+
+    /**
+     * A resolved backup source.
+     *
+     * @param cluster the name under which its backups are stored
+     * @param uid of the EtcdCluster or StatefulSet; empty for plain endpoints
+     * @param discovery whether members may be contacted at their advertised URLs
+     */
+    public record FoundEtcd(
+            String cluster,
+            Optional<String> uid,
+            List<Endpoint> endpoints,
+            ConnectionOptions connection,
+            MemberDiscovery discovery) {
+
+        public FoundEtcd {
+            endpoints = List.copyOf(endpoints);
+        }
+    }
+
+    /** Names the field or Secret to fix when etcd rejects a source's login or certificates. */
+    public static final class SourceProblems {
+        private static final String AGAIN = ", and create another EtcdBackup";
+
+        private SourceProblems() {}
+
+        /** Translates an etcd error. */
+        public static ProblemException of(BackupSource source, EtcdException failure) {
+            ProblemException problem = Problems.of(failure, Reason.SOURCE_UNREACHABLE);
+            return switch (problem.reason()) {
+                case SOURCE_NOT_PERMITTED -> with(problem, login(source.auth()));
+                case SOURCE_TLS_FAILED -> with(problem, certificates(source.tls()));
+                default -> problem;
+            };
+        }
+
+        private static ProblemException with(ProblemException problem, String remedy) {
+            return new ProblemException(problem.reason(), problem.sentence() + "; " + remedy + AGAIN, problem);
+        }
+
+        private static String login(@Nullable EtcdAuth auth) {
+            return auth == null
+                    ? "name a Secret with username and password in source.auth.secret"
+                    : "correct the login in Secret " + auth.secret().name();
+        }
+
+        private static String certificates(@Nullable EtcdTls tls) {
+            return tls == null
+                    ? "name a Secret with ca.crt, tls.crt and tls.key in source.tls.secret"
+                    : "correct the certificates in Secret " + tls.secret().name();
+        }
     }
 }

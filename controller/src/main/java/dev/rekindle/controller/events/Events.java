@@ -23,13 +23,18 @@ import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -209,5 +214,80 @@ public final class Events implements AutoCloseable {
     @Override
     public void close() {
         writer.shutdownNow();
+    }
+
+    /**
+     * Allows ten Events per resource and hour, and reserves the last for Ready or Stalled. A flapping resource still shows
+     * its state in its status. Thread-safe.
+     */
+    static final class Budget {
+        private static final int MOST = 10;
+        private static final Duration WINDOW = Duration.ofHours(1);
+        private static final int MOST_RESOURCES = 10_000;
+
+        private final Map<String, Spent> spent = new LinkedHashMap<>();
+
+        private record Spent(Instant since, int events) {}
+
+        /** Returns whether another Event may be written, and counts it if so. */
+        synchronized boolean allows(String uid, List<Condition> conditions, Instant now) {
+            Spent before = spent.getOrDefault(uid, new Spent(now, 0));
+            Spent current = before.since().plus(WINDOW).isAfter(now) ? before : new Spent(now, 0);
+            boolean ends = Conditions.holding(conditions)
+                    .filter(condition -> !condition.type().equals(Condition.RECONCILING))
+                    .isPresent();
+            if (current.events() >= (ends ? MOST : MOST - 1)) {
+                return false;
+            }
+            spent.put(uid, new Spent(current.since(), current.events() + 1));
+            if (spent.size() > MOST_RESOURCES) {
+                spent.remove(spent.keySet().iterator().next());
+            }
+            return true;
+        }
+    }
+
+    /**
+     * A change in the type or reason of the condition that is true.
+     *
+     * @param reason the text of a {@link Reason}
+     * @param note the condition's message
+     */
+    record Happening(Kind kind, String reason, String note) {
+        /** Queueing is not worth an Event; the status shows it. */
+        private static final Set<String> NO_NEWS = Set.of(Reason.PENDING.toString(), Reason.QUEUED.toString());
+
+        /** The Event type. Anything that needs attention is a warning. */
+        enum Kind {
+            NORMAL,
+            WARNING
+        }
+
+        static Optional<Happening> of(List<Condition> before, List<Condition> now) {
+            Optional<Condition> was = Conditions.holding(before);
+            return Conditions.holding(now)
+                    .filter(is -> !NO_NEWS.contains(is.reason()))
+                    .filter(is -> was.filter(one ->
+                                    one.type().equals(is.type()) && one.reason().equals(is.reason()))
+                            .isEmpty())
+                    .map(is -> new Happening(kind(is), is.reason(), is.message()));
+        }
+
+        private static Kind kind(Condition condition) {
+            boolean bad = condition.type().equals(Condition.STALLED)
+                    || Reason.of(condition.reason())
+                            .filter(reason -> reason == Reason.RETRYING
+                                    || switch (reason.meaning()) {
+                                        case RETRIED, FAILURE -> true;
+                                        case PROGRESS, SUCCESS -> false;
+                                    })
+                            .isPresent();
+            return bad ? Kind.WARNING : Kind.NORMAL;
+        }
+
+        /** Identifies a change by UID and resource version, so that two controllers write a single Event. */
+        static String identity(HasMetadata now) {
+            return now.getMetadata().getUid() + "/" + now.getMetadata().getResourceVersion();
+        }
     }
 }

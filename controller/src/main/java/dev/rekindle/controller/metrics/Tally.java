@@ -10,8 +10,10 @@ import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.EtcdRestoreStatus;
 import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.api.restore.RestoreTimings;
+import dev.rekindle.controller.metrics.Measurements.Resources;
 import dev.rekindle.controller.schedule.ScheduleFacts;
 import dev.rekindle.controller.status.Conditions;
+import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -191,5 +193,33 @@ final class Tally {
         steps.put("proof", found.map(RestoreTimings::proofMilliseconds));
         steps.put("total", found.map(RestoreTimings::totalMilliseconds));
         return steps;
+    }
+
+    /** A histogram of durations. Thread-safe. */
+    static final class Durations {
+        /** Upper bounds in seconds, without the final +Inf bucket. */
+        private static final double[] BOUNDS = {0.5, 1, 2, 5, 10, 30, 60, 120, 300, 600, 1800, 3600};
+
+        private static final double MILLIS = 1000;
+
+        private final long[] counts = new long[BOUNDS.length + 1];
+        private double seconds;
+
+        record Seen(ClassicHistogramBuckets buckets, double seconds) {}
+
+        synchronized void saw(long millis) {
+            double took = millis / MILLIS;
+            int place = Arrays.binarySearch(BOUNDS, took);
+            counts[place >= 0 ? place : -place - 1]++;
+            seconds += took;
+        }
+
+        synchronized Seen seen() {
+            var buckets = ClassicHistogramBuckets.builder();
+            for (int i = 0; i < counts.length; i++) {
+                buckets.bucket(i < BOUNDS.length ? BOUNDS[i] : Double.POSITIVE_INFINITY, counts[i]);
+            }
+            return new Seen(buckets.build(), seconds);
+        }
     }
 }

@@ -3,7 +3,7 @@ package dev.rekindle.controller.protection;
 import dev.rekindle.api.backup.BackupSource;
 import dev.rekindle.api.backup.BackupSource.EtcdClusterSource;
 import dev.rekindle.api.backup.BackupSource.StatefulSetSource;
-import dev.rekindle.controller.restore.target.RestoreLock;
+import dev.rekindle.controller.restore.target.Targets.RestoreLock;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;

@@ -11,7 +11,7 @@ import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.api.restore.RestoreSource;
 import dev.rekindle.api.schema.DurationText;
 import dev.rekindle.controller.kube.UnknownValues;
-import dev.rekindle.controller.restore.preflight.Verdict;
+import dev.rekindle.controller.restore.preflight.Preflight.Verdict;
 import dev.rekindle.controller.restore.run.Aftermath;
 import dev.rekindle.controller.restore.run.StatusDraft;
 import dev.rekindle.controller.restore.run.StatusStore;

@@ -1,15 +1,19 @@
 package dev.rekindle.controller.restore;
 
 import dev.rekindle.api.restore.EtcdRestore;
-import dev.rekindle.controller.restore.preflight.Verdict;
-import dev.rekindle.controller.restore.run.LocalizeImages;
+import dev.rekindle.controller.restore.preflight.LivingEtcd;
+import dev.rekindle.controller.restore.preflight.Preflight.Verdict;
+import dev.rekindle.controller.restore.run.LocalizeContainer.LocalizeImages;
 import dev.rekindle.controller.restore.run.MemberEtcd;
 import dev.rekindle.controller.restore.run.PodWatches;
 import dev.rekindle.controller.restore.run.Restoration;
 import dev.rekindle.controller.restore.run.StatusStore;
-import dev.rekindle.controller.restore.run.TicketValues;
-import dev.rekindle.controller.restore.run.TrialLimits;
+import dev.rekindle.controller.restore.run.TicketSecret.TicketValues;
+import dev.rekindle.controller.restore.run.TrialStep.TrialLimits;
+import dev.rekindle.controller.restore.source.SnapshotSources;
+import dev.rekindle.controller.restore.source.SnapshotSources.IssuedTicket;
 import dev.rekindle.controller.restore.target.Targets;
+import dev.rekindle.controller.status.ProblemException;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.config.ControllerConfigurationOverrider;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -17,6 +21,7 @@ import io.javaoperatorsdk.operator.processing.event.source.inbound.SimpleInbound
 import io.javaoperatorsdk.operator.processing.retry.GenericRetry;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -73,5 +78,31 @@ public final class Restores implements AutoCloseable {
     @Override
     public void close() {
         watches.close();
+    }
+
+    /** Issues tickets for a restore's snapshot and adds the target's etcd version, if known. */
+    public static final class Tickets implements TicketValues {
+        private final SnapshotSources sources;
+        private final Restoration.Observation targets;
+        private final LivingEtcd living;
+
+        /**
+         * Creates the issuer.
+         *
+         * @param living finds the etcd version if the image does not show it
+         */
+        public Tickets(SnapshotSources sources, Restoration.Observation targets, LivingEtcd living) {
+            this.sources = sources;
+            this.targets = targets;
+            this.living = living;
+        }
+
+        @Override
+        public IssuedTicket ticket(EtcdRestore restore, Duration life) throws ProblemException {
+            IssuedTicket ticket = sources.ticket(restore, life);
+            return living.version(restore, targets.observe(restore))
+                    .map(version -> ticket.with(Map.of("target-version", version.toString())))
+                    .orElse(ticket);
+        }
     }
 }

@@ -1,6 +1,7 @@
 package dev.rekindle.controller.schedule;
 
 import dev.rekindle.api.backup.EtcdBackup;
+import dev.rekindle.controller.schedule.ScheduleResources.ScheduleId;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;

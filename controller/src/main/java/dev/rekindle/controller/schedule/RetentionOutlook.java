@@ -1,13 +1,18 @@
 package dev.rekindle.controller.schedule;
 
+import dev.rekindle.api.backup.StoredObjectReport;
+import dev.rekindle.api.restore.EtcdRestore;
+import dev.rekindle.api.restore.RestoreSource;
 import dev.rekindle.api.schedule.Retention;
 import dev.rekindle.api.schedule.RetentionAction;
 import dev.rekindle.api.schedule.RetentionReport;
 import dev.rekindle.backup.catalogue.CatalogueEntry;
 import dev.rekindle.backup.retention.Decision;
 import dev.rekindle.backup.retention.RetentionPlan;
+import dev.rekindle.controller.kube.Pages;
 import dev.rekindle.controller.status.Sentences;
 import dev.rekindle.objectstore.ObjectKey;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -15,6 +20,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -204,5 +210,88 @@ record RetentionOutlook(
 
     private static Optional<String> counted(int backups, String what) {
         return backups == 0 ? Optional.empty() : Optional.of(backups + what);
+    }
+
+    /**
+     * The backups of a namespace that restores may still read, including clones into other namespaces.
+     *
+     * @param open the unfinished restores
+     */
+    record BackupsInUse(List<EtcdRestore> open) {
+
+        BackupsInUse {
+            open = open.stream().filter(restore -> !isOver(restore)).toList();
+        }
+
+        static BackupsInUse of(KubernetesClient client, String namespace) {
+            return new BackupsInUse(Pages.of(client.resources(EtcdRestore.class).inAnyNamespace())
+                    .filter(restore -> !isOver(restore) && readsFrom(restore, namespace))
+                    .toList());
+        }
+
+        private static boolean readsFrom(EtcdRestore restore, String namespace) {
+            RestoreSource source = restore.getSpec().source();
+            return namespace.equals(restore.getMetadata().getNamespace())
+                    || (source.latest() != null
+                            && namespace.equals(source.latest().namespace()))
+                    || (source.object() != null && source.object().key().startsWith(namespace + "/"));
+        }
+
+        /** Returns why the backup must be kept, or empty if no restore may need it. */
+        Optional<String> by(OwnBackup backup) {
+            return open.stream()
+                    .filter(restore -> mayNeed(restore, backup))
+                    .map(restore -> "EtcdRestore/" + restore.getMetadata().getName() + " may still read it")
+                    .findFirst();
+        }
+
+        private static boolean mayNeed(EtcdRestore restore, OwnBackup backup) {
+            StoredObjectReport settled =
+                    restore.getStatus() == null ? null : restore.getStatus().object();
+            if (settled != null) {
+                return backup.places().contains(OwnBackup.Place.of(settled));
+            }
+            // Other sources are not resolved yet, and latest.before may select any backup.
+            RestoreSource.BackupReference named = restore.getSpec().source().backup();
+            return named == null || Objects.equals(named.name(), backup.name());
+        }
+
+        private static boolean isOver(EtcdRestore restore) {
+            return restore.getStatus() != null
+                    && Boolean.TRUE.equals(restore.getStatus().terminal());
+        }
+    }
+
+    /**
+     * Keeps the newest backups that have copies. Deleting a backup also deletes its copies, so retention would otherwise
+     * empty a copy destination while new copies fail.
+     *
+     * @param reasons why each backup is kept, by EtcdBackup UID
+     */
+    record LastCopies(Map<String, List<String>> reasons) {
+        LastCopies {
+            reasons = Map.copyOf(reasons);
+        }
+
+        /** Keeps the newest {@code count} completed backups in each copy destination, according to their statuses. */
+        static LastCopies of(List<OwnBackup> newestFirst, List<String> destinations, int count) {
+            var reasons = new HashMap<String, List<String>>();
+            for (String destination : destinations) {
+                String reason = count == 1
+                        ? "the newest backup with a copy in destination " + destination
+                        : "one of the " + count + " newest backups with a copy in destination " + destination;
+                newestFirst.stream()
+                        .filter(backup -> backup.liesIn(destination))
+                        .limit(count)
+                        .forEach(backup -> reasons.computeIfAbsent(backup.uid(), _ -> new ArrayList<>())
+                                .add(reason));
+            }
+            return new LastCopies(reasons);
+        }
+
+        /** Returns why the backup is kept; empty if its copies do not require it. */
+        List<String> of(OwnBackup backup) {
+            return reasons.getOrDefault(backup.uid(), List.of());
+        }
     }
 }

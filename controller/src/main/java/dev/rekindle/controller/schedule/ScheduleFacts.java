@@ -13,6 +13,8 @@ import dev.rekindle.api.schedule.MissedRun;
 import dev.rekindle.api.schedule.RetentionAction;
 import dev.rekindle.api.schedule.RetentionReport;
 import dev.rekindle.api.schedule.ScheduledRun;
+import dev.rekindle.controller.schedule.OwnBackups.CopyOutlook;
+import dev.rekindle.controller.schedule.ScheduleResources.ScheduleId;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;

@@ -7,6 +7,8 @@ import dev.rekindle.api.schedule.EtcdBackupScheduleStatus;
 import dev.rekindle.api.schedule.MissedRun;
 import dev.rekindle.api.schedule.RetentionReport;
 import dev.rekindle.api.schedule.ScheduledRun;
+import dev.rekindle.controller.schedule.Agenda.Memory;
+import dev.rekindle.controller.schedule.OwnBackups.CopyOutlook;
 import dev.rekindle.controller.status.Conditions;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.status.Recorded;

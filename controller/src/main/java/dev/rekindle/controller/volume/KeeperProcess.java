@@ -1,5 +1,6 @@
 package dev.rekindle.controller.volume;
 
+import dev.rekindle.controller.volume.Keeper.KeeperObjects;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.file.FileStore;
 import dev.rekindle.objectstore.net.PemTls;

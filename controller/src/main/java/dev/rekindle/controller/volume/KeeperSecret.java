@@ -1,6 +1,6 @@
 package dev.rekindle.controller.volume;
 
-import dev.rekindle.controller.kube.SecretValues;
+import dev.rekindle.controller.kube.Secrets.SecretValues;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.objectstore.remote.SharedSecret;
 import java.io.ByteArrayInputStream;

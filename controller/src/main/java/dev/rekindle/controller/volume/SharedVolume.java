@@ -1,6 +1,6 @@
 package dev.rekindle.controller.volume;
 
-import dev.rekindle.controller.status.Sizes;
+import dev.rekindle.controller.status.Sentences.Sizes;
 import dev.rekindle.objectstore.ByteRange;
 import dev.rekindle.objectstore.Metadata;
 import dev.rekindle.objectstore.ObjectKey;

@@ -10,6 +10,7 @@ import dev.rekindle.api.backup.BackupPhase;
 import dev.rekindle.api.backup.CopyReport;
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.backup.StoredObjectReport;
+import dev.rekindle.controller.backup.Copying.CopyStep;
 import dev.rekindle.controller.status.ProblemException;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;

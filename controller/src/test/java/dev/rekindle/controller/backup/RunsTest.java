@@ -2,6 +2,7 @@ package dev.rekindle.controller.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rekindle.controller.backup.Runs.Run;
 import dev.rekindle.testing.Await;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;

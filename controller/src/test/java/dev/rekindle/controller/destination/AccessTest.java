@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.destination.NamespaceAccess;
 import dev.rekindle.api.destination.NamespaceAccess.From;
+import dev.rekindle.controller.destination.Destinations.Access;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

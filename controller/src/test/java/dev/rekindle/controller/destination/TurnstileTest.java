@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rekindle.api.Reason;
+import dev.rekindle.controller.destination.Destinations.Turn;
+import dev.rekindle.controller.destination.Destinations.Turnstile;
 import dev.rekindle.controller.status.ProblemException;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

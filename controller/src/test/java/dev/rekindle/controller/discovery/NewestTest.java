@@ -2,6 +2,7 @@ package dev.rekindle.controller.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rekindle.controller.discovery.DiscoveryRun.Notes;
 import dev.rekindle.objectstore.Metadata;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectVersion;

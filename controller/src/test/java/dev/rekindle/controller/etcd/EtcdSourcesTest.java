@@ -11,6 +11,7 @@ import dev.rekindle.backup.etcd.EtcdConnection;
 import dev.rekindle.backup.etcd.EtcdException;
 import dev.rekindle.backup.etcd.RangeQuery;
 import dev.rekindle.controller.Definitions;
+import dev.rekindle.controller.etcd.EtcdSources.SourceProblems;
 import dev.rekindle.controller.kube.PrivateFiles;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.testing.Await;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.Condition;
 import dev.rekindle.api.Reason;
+import dev.rekindle.controller.events.Events.Budget;
+import dev.rekindle.controller.events.Events.Happening;
 import dev.rekindle.controller.status.Conditions;
 import java.time.Duration;
 import java.time.Instant;

@@ -9,6 +9,7 @@ import dev.rekindle.api.policy.EtcdBackupPolicy;
 import dev.rekindle.api.policy.EtcdBackupPolicySpec;
 import dev.rekindle.controller.protection.Etcd.Kind;
 import dev.rekindle.controller.protection.Etcd.State;
+import dev.rekindle.controller.protection.Upkeep.FromPolicy;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.time.Instant;
 import java.util.List;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rekindle.api.Condition;
 import dev.rekindle.api.schedule.ScheduledRun;
 import dev.rekindle.controller.Site;
+import dev.rekindle.controller.schedule.ScheduleResources.ScheduleId;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;

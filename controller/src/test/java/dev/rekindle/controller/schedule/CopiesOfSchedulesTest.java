@@ -6,6 +6,7 @@ import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.schedule.CopyStanding;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
+import dev.rekindle.controller.schedule.RetentionOutlook.BackupsInUse;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;
 import java.util.List;

@@ -3,6 +3,7 @@ package dev.rekindle.controller.schedule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.schedule.EtcdBackupScheduleSpec;
+import dev.rekindle.controller.schedule.SpecTimetable.LongestInterval;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

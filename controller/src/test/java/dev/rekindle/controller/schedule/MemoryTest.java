@@ -3,6 +3,7 @@ package dev.rekindle.controller.schedule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
+import dev.rekindle.controller.schedule.Agenda.Memory;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
+import dev.rekindle.controller.schedule.RetentionPass.LastPass;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;
 import java.util.List;

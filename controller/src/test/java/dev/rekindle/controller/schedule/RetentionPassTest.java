@@ -7,6 +7,7 @@ import dev.rekindle.api.backup.DeletionPolicy;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.schedule.RetentionAction;
 import dev.rekindle.api.schedule.RetentionReport;
+import dev.rekindle.controller.schedule.RetentionOutlook.BackupsInUse;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.kubernetes.ApiServer;

@@ -12,6 +12,7 @@ import dev.rekindle.controller.backup.BackupSettings;
 import dev.rekindle.controller.destination.Destinations;
 import dev.rekindle.controller.kube.Install;
 import dev.rekindle.controller.restore.run.InstalledApi;
+import dev.rekindle.controller.schedule.ScheduleResources.ScheduleId;
 import dev.rekindle.objectstore.net.AddressPolicy;
 import dev.rekindle.testing.LoopbackPort;
 import dev.rekindle.testing.TemporaryDirectory;

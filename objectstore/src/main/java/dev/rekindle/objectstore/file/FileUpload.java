@@ -8,9 +8,11 @@ import dev.rekindle.objectstore.ObjectStoreException.Kind;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.Upload;
 import dev.rekindle.objectstore.file.FileStoreOptions.Publication;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -193,6 +195,35 @@ final class FileUpload implements Upload {
     private void requireOpen() {
         if (state != State.OPEN) {
             throw new IllegalStateException("upload of " + key + " is " + state);
+        }
+    }
+
+    /**
+     * Shows other processes that an upload is active. The lock is on a separate empty file because the upload is read
+     * through a second descriptor: closing that would release the lock (fcntl(2)), and on SMB the lock would block the
+     * read.
+     */
+    record UploadLock(Path file, FileChannel channel) implements Closeable {
+
+        static UploadLock of(Path upload) throws IOException {
+            Path file = FileNames.lockOf(upload);
+            FileChannel channel = FileNames.createPrivate(file);
+            try {
+                FileLock _ = channel.tryLock();
+            } catch (IOException _) {
+                // Without working locks (NFS without lockd), only its age protects the upload.
+            }
+            return new UploadLock(file, channel);
+        }
+
+        @Override
+        public void close() {
+            try {
+                channel.close();
+                Files.deleteIfExists(file);
+            } catch (IOException _) {
+                // The next sweep removes it.
+            }
         }
     }
 }

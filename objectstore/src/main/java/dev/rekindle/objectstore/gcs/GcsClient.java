@@ -4,6 +4,7 @@ import com.google.api.client.http.GenericUrl;
 import com.google.api.client.http.HttpContent;
 import com.google.api.client.http.HttpRequest;
 import com.google.api.client.http.HttpRequestFactory;
+import com.google.api.client.http.HttpRequestInitializer;
 import com.google.api.client.http.HttpTransport;
 import com.google.api.client.json.JsonObjectParser;
 import com.google.api.client.json.gson.GsonFactory;
@@ -11,6 +12,8 @@ import com.google.api.gax.retrying.RetrySettings;
 import com.google.auth.Credentials;
 import com.google.auth.oauth2.GoogleCredentials;
 import com.google.cloud.NoCredentials;
+import com.google.cloud.ServiceOptions;
+import com.google.cloud.http.HttpTransportOptions;
 import com.google.cloud.storage.Storage;
 import com.google.cloud.storage.StorageOptions;
 import dev.rekindle.objectstore.ObjectKey;
@@ -166,6 +169,34 @@ final class GcsClient implements AutoCloseable {
                     Kind.DENIED,
                     "cannot open " + options.location() + ": no credentials found; specify a service-account file, set"
                             + " GOOGLE_APPLICATION_CREDENTIALS, or run gcloud auth application-default login");
+        }
+    }
+
+    /** Transport options that disable redirects and logging, and allow one retry to refresh a token. */
+    static final class QuietHttp extends HttpTransportOptions {
+        private static final long serialVersionUID = 1L;
+
+        QuietHttp(HttpTransport transport, GcsDeadlines deadlines) {
+            super(HttpTransportOptions.newBuilder()
+                    .setHttpTransportFactory(() -> transport)
+                    .setConnectTimeout(Math.toIntExact(deadlines.connect().toMillis()))
+                    .setReadTimeout(Math.toIntExact(deadlines.silence().toMillis())));
+        }
+
+        @Override
+        public HttpRequestInitializer getHttpRequestInitializer(ServiceOptions<?, ?> service) {
+            HttpRequestInitializer signedIn = super.getHttpRequestInitializer(service);
+            return request -> {
+                signedIn.initialize(request);
+                quiet(request);
+            };
+        }
+
+        private static void quiet(HttpRequest request) throws IOException {
+            request.setFollowRedirects(false);
+            request.setLoggingEnabled(false);
+            request.setCurlLoggingEnabled(false);
+            request.setNumberOfRetries(1);
         }
     }
 }

@@ -10,6 +10,8 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.channels.ReadableByteChannel;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.ResponseInputStream;
@@ -245,6 +247,27 @@ final class S3Range implements ReadableByteChannel {
         body = null;
         if (source != null) {
             source.abort();
+        }
+    }
+
+    /**
+     * A Content-Range header: {@code bytes 0-99/1234} (RFC 9110 §14.4).
+     *
+     * @param first the start offset, inclusive
+     * @param end the end offset, exclusive
+     * @param total the object's size
+     */
+    record ContentRange(long first, long end, long total) {
+        private static final Pattern FORM = Pattern.compile("bytes ([0-9]{1,18})-([0-9]{1,18})/([0-9]{1,18})");
+
+        static Optional<ContentRange> parse(@Nullable String text) {
+            Matcher matcher = FORM.matcher(text == null ? "" : text);
+            return matcher.matches()
+                    ? Optional.of(new ContentRange(
+                            Long.parseLong(matcher.group(1)),
+                            Long.parseLong(matcher.group(2)) + 1,
+                            Long.parseLong(matcher.group(3))))
+                    : Optional.empty();
         }
     }
 }

@@ -11,7 +11,7 @@ import dev.rekindle.backup.etcd.RangeQuery;
 import dev.rekindle.backup.etcd.RangeResult;
 import dev.rekindle.controller.kube.Pages;
 import dev.rekindle.controller.restore.source.ChosenSnapshot;
-import dev.rekindle.controller.restore.source.EtcdState;
+import dev.rekindle.controller.restore.source.ChosenSnapshot.EtcdState;
 import dev.rekindle.controller.restore.target.TargetFacts;
 import dev.rekindle.controller.status.Sentences;
 import io.fabric8.kubernetes.client.KubernetesClient;

@@ -1,8 +1,8 @@
 package dev.rekindle.controller.restore.preflight;
 
 import dev.rekindle.api.restore.EtcdRestore;
-import dev.rekindle.controller.kube.SecretValues;
 import dev.rekindle.controller.kube.Secrets;
+import dev.rekindle.controller.kube.Secrets.SecretValues;
 import dev.rekindle.controller.restore.preflight.LoginSecrets.GivenLogin.Certificate;
 import dev.rekindle.controller.restore.preflight.LoginSecrets.GivenLogin.Password;
 import dev.rekindle.controller.status.ProblemException;

@@ -5,16 +5,17 @@ import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.InjectionWay;
 import dev.rekindle.api.restore.KeyDifference;
 import dev.rekindle.api.restore.PodRole;
+import dev.rekindle.api.restore.PreflightReport;
 import dev.rekindle.api.restore.Role;
 import dev.rekindle.controller.kube.Pages;
 import dev.rekindle.controller.kube.RestrictedPod;
 import dev.rekindle.controller.restore.preflight.LivingEtcd.Keys;
-import dev.rekindle.controller.restore.run.LocalizeImages;
-import dev.rekindle.controller.restore.run.TemplateTrial;
+import dev.rekindle.controller.restore.run.LocalizeContainer.LocalizeImages;
+import dev.rekindle.controller.restore.run.TemplateInjection.TemplateTrial;
 import dev.rekindle.controller.restore.source.ChosenSnapshot;
-import dev.rekindle.controller.restore.source.EtcdState;
+import dev.rekindle.controller.restore.source.ChosenSnapshot.EtcdState;
 import dev.rekindle.controller.restore.source.SnapshotSources;
-import dev.rekindle.controller.restore.target.QuorumProbe;
+import dev.rekindle.controller.restore.target.PodShape.QuorumProbe;
 import dev.rekindle.controller.restore.target.TargetFacts;
 import dev.rekindle.controller.restore.target.Targets;
 import dev.rekindle.controller.status.ProblemException;
@@ -237,5 +238,22 @@ public final class Preflight {
                         + probes.stream().map(QuorumProbe::text).collect(Collectors.joining(", "))
                         + "); they start without that probe and, once the restored members are verified, are recreated with it, one"
                         + " at a time");
+    }
+
+    /** The result of a preflight. */
+    public sealed interface Verdict {
+
+        /** The restore can start. */
+        record Clear(PreflightReport report, ChosenSnapshot snapshot, TargetFacts target) implements Verdict {}
+
+        /**
+         * All obstacles are temporary; run the preflight again later.
+         *
+         * @param queuePosition the number of restores ahead of this one; empty if it waits for something else
+         */
+        record Waiting(Reason reason, String message, OptionalInt queuePosition) implements Verdict {}
+
+        /** At least one obstacle needs action from the user. */
+        record Refused(PreflightReport report) implements Verdict {}
     }
 }

@@ -2,10 +2,10 @@ package dev.rekindle.controller.restore.preflight;
 
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.Role;
-import dev.rekindle.controller.restore.target.DataMount;
-import dev.rekindle.controller.restore.target.OwnerLayout;
+import dev.rekindle.controller.restore.target.DataVolume.DataMount;
 import dev.rekindle.controller.restore.target.PodShape;
 import dev.rekindle.controller.restore.target.TargetFacts;
+import dev.rekindle.controller.restore.target.TargetFacts.OwnerLayout;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;

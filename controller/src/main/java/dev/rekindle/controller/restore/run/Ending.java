@@ -3,6 +3,8 @@ package dev.rekindle.controller.restore.run;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.PodRole;
 import dev.rekindle.controller.restore.run.PodRemoval.Haste;
+import dev.rekindle.controller.restore.run.RestoreStep.StepResult;
+import dev.rekindle.controller.restore.run.ReturningMembers.ReturnInstructions;
 import dev.rekindle.controller.status.ProblemException;
 import java.util.List;
 import java.util.Optional;

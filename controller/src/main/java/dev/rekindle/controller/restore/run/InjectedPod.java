@@ -1,12 +1,18 @@
 package dev.rekindle.controller.restore.run;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.rekindle.api.Reason;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the spec and status of the restore init container from a pod. */
@@ -76,5 +82,77 @@ final class InjectedPod {
         return Optional.ofNullable(all).orElse(List.of()).stream()
                 .filter(status -> name.equals(status.getName()))
                 .findFirst();
+    }
+
+    /**
+     * The init container's termination message, one JSON object ({@code dev.rekindle.localize.TerminationLine}). A tenant's
+     * pod writes it, so it is displayed, but only the exit code decides what happens next.
+     *
+     * @param reason derived from the exit code if the message has no known reason
+     * @param memberId hex, like {@code clusterId}; present if this run restored the member
+     * @param archive where the old data is stored now
+     */
+    record LocalizeEnd(
+            int exitCode,
+            Reason reason,
+            String message,
+            Optional<String> memberId,
+            Optional<String> clusterId,
+            Optional<String> archive,
+            OptionalLong elapsedMillis) {
+        private static final ObjectMapper JSON = new ObjectMapper();
+        private static final int LONGEST = 1500;
+        private static final int SNAPSHOT = 20;
+        private static final int TARGET = 30;
+        private static final int USAGE = 40;
+
+        /** Parses the termination message, and falls back to the exit code if it is unreadable. */
+        static LocalizeEnd of(ContainerStateTerminated end) {
+            JsonNode line = line(Optional.ofNullable(end.getMessage()).orElse(""));
+            int exitCode = Optional.ofNullable(end.getExitCode()).orElse(-1);
+            return new LocalizeEnd(
+                    exitCode,
+                    Reason.of(line.path("reason").asText())
+                            .orElse(exitCode == 0 ? Reason.RESTORED : Reason.INTERRUPTED),
+                    line.isMissingNode()
+                            ? "it exited with " + exitCode + " ("
+                                    + Optional.ofNullable(end.getReason()).orElse("no reason") + ") and left no message"
+                            : shortened(line),
+                    text(line, "memberId"),
+                    text(line, "clusterId"),
+                    text(line, "archived"),
+                    line.path("elapsedMs").isIntegralNumber()
+                            ? OptionalLong.of(line.path("elapsedMs").asLong())
+                            : OptionalLong.empty());
+        }
+
+        /**
+         * Returns whether a retry cannot help: the snapshot is bad, the target is unsuitable, or the request is invalid.
+         */
+        boolean isFinal() {
+            return exitCode == SNAPSHOT || exitCode == TARGET || exitCode == USAGE;
+        }
+
+        /** Parses the last line of a termination message. Returns a missing node unless it is a JSON object. */
+        static JsonNode line(String message) {
+            List<String> lines = Arrays.asList(message.strip().split("\n", -1));
+            try {
+                JsonNode last = JSON.readTree(lines.getLast());
+                return last != null && last.isObject() ? last : JSON.missingNode();
+            } catch (JsonProcessingException e) {
+                return JSON.missingNode();
+            }
+        }
+
+        private static String shortened(JsonNode line) {
+            String text = line.path("message").asText()
+                    + text(line, "expected").map(value -> "; expected " + value).orElse("")
+                    + text(line, "found").map(value -> "; found " + value).orElse("");
+            return text.length() <= LONGEST ? text : text.substring(0, LONGEST) + "…";
+        }
+
+        private static Optional<String> text(JsonNode line, String name) {
+            return Optional.of(line.path(name).asText()).filter(value -> !value.isEmpty());
+        }
     }
 }

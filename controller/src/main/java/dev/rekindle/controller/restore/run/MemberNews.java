@@ -5,6 +5,7 @@ import dev.rekindle.api.restore.PodRole;
 import dev.rekindle.api.restore.RestoredMember;
 import dev.rekindle.api.restore.Role;
 import dev.rekindle.controller.kube.PodTrouble;
+import dev.rekindle.controller.restore.run.InjectedPod.LocalizeEnd;
 import dev.rekindle.controller.status.Sentences;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -90,5 +91,34 @@ record MemberNews(
                 .memberId(memberId.orElse(null))
                 .archive(archive.orElse(null))
                 .build();
+    }
+
+    /** The values of {@code status.members[].state}. */
+    enum MemberState {
+        /** No injected pod exists. */
+        AWAITED("Awaited"),
+        /** The pod exists, but the init container has not started. */
+        INJECTED("Injected"),
+        /** The init container is running or will be retried. */
+        RESTORING("Restoring"),
+        /** The init container succeeded and etcd is starting. */
+        BOOTING("Booting"),
+        /** The running member passed verification. */
+        PROVED("Proved"),
+        /** The old data is back in place. */
+        ROLLED_BACK("RolledBack"),
+        /** The restore or rollback of this member failed permanently. */
+        FAILED("Failed");
+
+        private final String text;
+
+        MemberState(String text) {
+            this.text = text;
+        }
+
+        @Override
+        public String toString() {
+            return text;
+        }
     }
 }

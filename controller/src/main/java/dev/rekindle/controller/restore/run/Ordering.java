@@ -2,6 +2,7 @@ package dev.rekindle.controller.restore.run;
 
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.internal.RestoreInjection;
+import dev.rekindle.controller.restore.run.RestoreStep.StepResult;
 import dev.rekindle.controller.status.ProblemException;
 import java.util.Optional;
 

@@ -1,8 +1,9 @@
 package dev.rekindle.controller.restore.run;
 
 import dev.rekindle.api.restore.EtcdRestore;
-import dev.rekindle.controller.restore.target.TargetReference;
+import dev.rekindle.controller.restore.run.TrialStep.TrialPods;
 import dev.rekindle.controller.restore.target.Targets;
+import dev.rekindle.controller.restore.target.Targets.TargetReference;
 
 /**
  * Removes what a restore added, in this order: template patch, injections, trial pods, ticket, lock. Objects of other

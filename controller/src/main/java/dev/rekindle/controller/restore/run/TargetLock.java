@@ -2,8 +2,9 @@ package dev.rekindle.controller.restore.run;
 
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.EtcdRestore;
-import dev.rekindle.controller.restore.target.RestoreLock;
-import dev.rekindle.controller.restore.target.TargetReference;
+import dev.rekindle.controller.restore.run.RestoreStep.StepResult;
+import dev.rekindle.controller.restore.target.Targets.RestoreLock;
+import dev.rekindle.controller.restore.target.Targets.TargetReference;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -126,5 +127,18 @@ final class TargetLock {
         return client.genericKubernetesResources(target.apiVersion(), target.kind())
                 .inNamespace(target.namespace())
                 .withName(target.name());
+    }
+
+    /** The result of trying to lock a target. */
+    sealed interface LockOutcome {
+
+        /** This restore holds the lock. */
+        record Held() implements LockOutcome {}
+
+        /** Another restore holds the lock; {@code holder} is the annotation's value. */
+        record Busy(String holder) implements LockOutcome {}
+
+        /** The target does not exist or is being deleted. */
+        record Absent() implements LockOutcome {}
     }
 }

@@ -2,7 +2,8 @@ package dev.rekindle.controller.restore.run;
 
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.EtcdRestore;
-import dev.rekindle.controller.restore.source.IssuedTicket;
+import dev.rekindle.controller.restore.run.RestoreStep.StepResult;
+import dev.rekindle.controller.restore.source.SnapshotSources.IssuedTicket;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.status.Recorded;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -120,5 +121,12 @@ public final class TicketSecret {
         } catch (DateTimeParseException e) {
             return Instant.EPOCH;
         }
+    }
+
+    /** Issues tickets. */
+    @FunctionalInterface
+    public interface TicketValues {
+        /** Issues a ticket whose URL should be valid for {@code life}. */
+        IssuedTicket ticket(EtcdRestore restore, Duration life) throws ProblemException;
     }
 }

@@ -1,7 +1,12 @@
 package dev.rekindle.controller.restore.run;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.rekindle.api.restore.EtcdRestore;
-import dev.rekindle.controller.restore.target.DataMount;
+import dev.rekindle.controller.restore.run.InjectedPod.LocalizeEnd;
+import dev.rekindle.controller.restore.run.LocalizeContainer.LocalizeImages;
+import dev.rekindle.controller.restore.target.DataVolume;
+import dev.rekindle.controller.restore.target.DataVolume.DataMount;
+import dev.rekindle.controller.restore.target.TargetFacts;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
@@ -15,12 +20,15 @@ import io.fabric8.kubernetes.api.model.SecurityContext;
 import io.fabric8.kubernetes.api.model.SecurityContextBuilder;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
+import io.fabric8.kubernetes.api.model.VolumeMount;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -200,5 +208,96 @@ record TrialPod(
                 .map(own)
                 .or(() -> Optional.ofNullable(spec.getSecurityContext()).map(common))
                 .orElse(null);
+    }
+
+    /**
+     * The PersistentVolumeClaim with a running member's data.
+     *
+     * @param directory etcd's data directory inside its container
+     * @param path that directory relative to the volume root: empty, or with a leading slash
+     * @param exclusive whether only one pod at a time can use the claim
+     */
+    record MemberVolume(String claim, String directory, String path, boolean exclusive) {
+
+        /** Returns empty if the data is not on a claim, or if the pod spec does not show where it is. */
+        static Optional<MemberVolume> of(TargetFacts target, Pod member) {
+            String pod = member.getMetadata().getName();
+            boolean exclusive = target.volumes().stream()
+                    .filter(volume -> volume.pod().equals(pod))
+                    .anyMatch(DataVolume::exclusive);
+            return target.etcd().dataDir().flatMap(directory -> of(member, target.container(), directory, exclusive));
+        }
+
+        static Optional<MemberVolume> of(Pod member, String container, String directory, boolean exclusive) {
+            return DataMount.of(member, container, directory)
+                    .flatMap(mount -> mount.claim()
+                            .map(claim ->
+                                    new MemberVolume(claim, directory, path(mount.mount(), directory), exclusive)));
+        }
+
+        private static String path(VolumeMount mount, String directory) {
+            if (mount.getSubPathExpr() != null) {
+                // Only the pod can expand the expression. The volume root still shows the free space.
+                return "";
+            }
+            String above = mount.getSubPath() == null ? "" : "/" + mount.getSubPath();
+            return above
+                    + directory.substring(
+                            mount.getMountPath().replaceAll("/+$", "").length());
+        }
+    }
+
+    /**
+     * The space on a member's volume, from a trial pod's termination message ({@code dev.rekindle.localize.VolumeTrial}).
+     *
+     * @param free free bytes
+     * @param reserved bytes that etcd needs in addition to the snapshot
+     * @param kept the archives of earlier restores, oldest first
+     */
+    record VolumeRoom(long free, long reserved, List<Kept> kept) {
+        /** Anyone who can write to the volume chooses these names, and they end up in a command that the user pastes. */
+        private static final Pattern NAME = Pattern.compile("(archive|rolled-back)-[A-Za-z0-9._-]+");
+
+        /** A directory that an earlier restore left in {@code .rekindle} below etcd's data directory. */
+        record Kept(String name, long bytes) {}
+
+        VolumeRoom {
+            kept = List.copyOf(kept);
+        }
+
+        /** Returns empty if the message has no volume report. */
+        static Optional<VolumeRoom> of(String message) {
+            JsonNode line = LocalizeEnd.line(message);
+            if (!line.path("freeBytes").isIntegralNumber()) {
+                return Optional.empty();
+            }
+            var kept = new ArrayList<Kept>();
+            for (JsonNode one : line.path("kept")) {
+                String name = one.path("name").asText();
+                if (NAME.matcher(name).matches()) {
+                    kept.add(new Kept(name, one.path("bytes").asLong()));
+                }
+            }
+            return Optional.of(new VolumeRoom(
+                    line.path("freeBytes").asLong(), line.path("reservedBytes").asLong(), kept));
+        }
+
+        long needed(long snapshot) {
+            return snapshot + reserved;
+        }
+
+        /** Returns the oldest directories whose deletion frees enough space, or none if deleting all is not enough. */
+        List<Kept> enoughToDelete(long snapshot) {
+            var oldest = new ArrayList<Kept>();
+            long missing = needed(snapshot) - free;
+            for (Kept one : kept) {
+                if (missing <= 0) {
+                    break;
+                }
+                oldest.add(one);
+                missing -= one.bytes();
+            }
+            return missing <= 0 ? oldest : List.of();
+        }
     }
 }

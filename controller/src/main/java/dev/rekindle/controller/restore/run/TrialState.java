@@ -2,6 +2,8 @@ package dev.rekindle.controller.restore.run;
 
 import dev.rekindle.api.Reason;
 import dev.rekindle.controller.kube.PodTrouble;
+import dev.rekindle.controller.restore.run.InjectedPod.LocalizeEnd;
+import dev.rekindle.controller.restore.run.TrialStep.TrialLimits;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStateWaiting;

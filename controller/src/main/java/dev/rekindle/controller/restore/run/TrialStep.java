@@ -1,11 +1,23 @@
 package dev.rekindle.controller.restore.run;
 
 import dev.rekindle.api.Reason;
+import dev.rekindle.api.restore.EtcdRestore;
+import dev.rekindle.api.restore.PreflightReport;
 import dev.rekindle.controller.kube.PodTrouble;
+import dev.rekindle.controller.restore.run.LocalizeContainer.LocalizeImages;
+import dev.rekindle.controller.restore.run.PodRemoval.Haste;
+import dev.rekindle.controller.restore.run.RestoreStep.StepResult;
 import dev.rekindle.controller.restore.run.RunningMembers.Found;
+import dev.rekindle.controller.restore.run.TrialPod.MemberVolume;
+import dev.rekindle.controller.restore.run.TrialPod.VolumeRoom;
+import dev.rekindle.controller.status.Refusal;
+import dev.rekindle.controller.status.Sentences;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.HttpURLConnection;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,7 +26,11 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Runs trial pods before any old pod is deleted. They read the snapshot on each node with a running member, then check
@@ -211,5 +227,98 @@ public final class TrialStep implements RestoreStep {
         pods.remove(context.restore());
         TrialWarning.add(context.draft(), why);
         return new StepResult.Again();
+    }
+
+    /**
+     * Timeouts for trial pods. An image pull or download in progress is limited only by the restore's deadline.
+     *
+     * @param failing how long pulling or starting may keep failing, from the pod's creation
+     * @param idle how long a pod may be unscheduled, or scheduled but not started
+     * @param election how long a cluster may lack a leader before it counts as having no quorum
+     */
+    public record TrialLimits(Duration failing, Duration idle, Duration election) {
+        /** A kubelet tries a pull three or four times in a minute. Elections take a second or two. */
+        public static final TrialLimits USUAL =
+                new TrialLimits(Duration.ofMinutes(1), Duration.ofMinutes(2), Duration.ofSeconds(10));
+    }
+
+    /**
+     * The entry in {@code status.preflight.warnings} that no trial succeeded. A restarted controller recognizes it by its
+     * prefix and skips the trials.
+     */
+    static final class TrialWarning {
+        private static final String BEGINNING = "the restore went on without a successful trial: ";
+
+        /** The CRD's limits on the number and length of warnings. */
+        private static final int MOST = 64;
+
+        private static final int LONGEST = 1024;
+
+        private TrialWarning() {}
+
+        static boolean isIn(StatusDraft draft) {
+            return Optional.ofNullable(draft.status().preflight()).map(PreflightReport::warnings).stream()
+                    .flatMap(List::stream)
+                    .anyMatch(warning -> warning.startsWith(BEGINNING));
+        }
+
+        static void add(StatusDraft draft, String why) {
+            PreflightReport report = Objects.requireNonNull(draft.status().preflight());
+            List<String> warnings = Stream.concat(
+                            Stream.of(Sentences.fitted(BEGINNING + why, LONGEST)), report.warnings().stream())
+                    .limit(MOST)
+                    .toList();
+            draft.status()
+                    .preflight(PreflightReportBuilder.builder(report)
+                            .warnings(warnings)
+                            .build());
+        }
+    }
+
+    /** Creates, lists and deletes trial pods. They are found by label and owner, whichever controller created them. */
+    static final class TrialPods {
+        private final KubernetesClient client;
+        private final PodRemoval removal;
+
+        TrialPods(KubernetesClient client, PodRemoval removal) {
+            this.client = client;
+            this.removal = removal;
+        }
+
+        List<Pod> of(EtcdRestore restore) {
+            return client
+                    .pods()
+                    .inNamespace(restore.getMetadata().getNamespace())
+                    .withLabel(TrialPod.LABEL, TrialPod.APP)
+                    .list()
+                    .getItems()
+                    .stream()
+                    .filter(pod -> Owned.isOf(restore, pod))
+                    .toList();
+        }
+
+        Map<String, Pod> byName(EtcdRestore restore) {
+            return of(restore).stream()
+                    .collect(Collectors.toMap(pod -> pod.getMetadata().getName(), Function.identity()));
+        }
+
+        /** Creates the pod unless another controller already has. */
+        TrialState create(TrialPod trial) {
+            try {
+                client.resource(trial.object()).create();
+            } catch (KubernetesClientException e) {
+                if (Refusal.isForAPerson(e)) {
+                    return new TrialState.Refused(Refusal.said(e));
+                }
+                if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
+                    throw e;
+                }
+            }
+            return new TrialState.Underway("its pod is being created");
+        }
+
+        void remove(EtcdRestore restore) {
+            of(restore).forEach(pod -> removal.remove(pod, Haste.AT_ONCE));
+        }
     }
 }

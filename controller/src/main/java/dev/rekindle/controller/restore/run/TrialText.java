@@ -1,6 +1,7 @@
 package dev.rekindle.controller.restore.run;
 
 import dev.rekindle.api.Reason;
+import dev.rekindle.controller.restore.run.TrialPod.VolumeRoom;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import java.util.List;
 import java.util.Optional;

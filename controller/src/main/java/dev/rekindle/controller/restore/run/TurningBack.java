@@ -5,6 +5,8 @@ import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.api.restore.RestoredMember;
 import dev.rekindle.api.restore.Role;
 import dev.rekindle.api.restore.Rollback;
+import dev.rekindle.controller.restore.run.MemberNews.MemberState;
+import dev.rekindle.controller.restore.run.RestoreStep.StepResult;
 import java.util.stream.Stream;
 
 /** Decides whether a failed or cancelled restore is rolled back. */

@@ -8,7 +8,7 @@ import dev.rekindle.backup.etcd.MemberList;
 import dev.rekindle.backup.etcd.MemberStatus;
 import dev.rekindle.backup.etcd.RangeQuery;
 import dev.rekindle.controller.etcd.InitialCluster;
-import dev.rekindle.controller.restore.run.ProofResult.Hash;
+import dev.rekindle.controller.restore.run.MemberProof.ProofResult.Hash;
 import dev.rekindle.controller.status.ProblemException;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.ArrayList;

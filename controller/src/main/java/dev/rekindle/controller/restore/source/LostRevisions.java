@@ -3,6 +3,7 @@ package dev.rekindle.controller.restore.source;
 import dev.rekindle.api.restore.AftermathReport;
 import dev.rekindle.api.restore.EtcdRestoreStatus;
 import dev.rekindle.api.restore.RestorePhase;
+import dev.rekindle.controller.restore.source.ChosenSnapshot.EtcdState;
 import dev.rekindle.controller.restore.source.RevisionHistory.SeenEtcd;
 import java.time.Instant;
 import java.util.ArrayList;

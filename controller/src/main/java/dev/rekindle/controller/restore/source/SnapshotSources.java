@@ -9,6 +9,7 @@ import dev.rekindle.controller.destination.DestinationExposure;
 import dev.rekindle.controller.destination.Destinations;
 import dev.rekindle.controller.destination.OpenDestination;
 import dev.rekindle.controller.kube.Install;
+import dev.rekindle.controller.restore.source.ChosenSnapshot.EtcdState;
 import dev.rekindle.controller.restore.source.ChosenSnapshot.SnapshotOrigin;
 import dev.rekindle.controller.restore.source.Inspection.ChosenManifest;
 import dev.rekindle.controller.restore.source.Ticketing.Pinned;
@@ -22,8 +23,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Chooses the snapshot of a restore and issues tickets for pods to read it. Read-only and thread-safe. */
 public final class SnapshotSources {
@@ -218,5 +222,25 @@ public final class SnapshotSources {
          * @param why a clause for the user
          */
         record Unread(String why) implements SnapshotUser {}
+    }
+
+    /**
+     * A ticket for the pods of a restore.
+     *
+     * @param files contents by file name; they contain secrets
+     * @param life how long the store accepts it from now, which may be less than requested
+     */
+    public record IssuedTicket(SortedMap<String, String> files, Duration life) {
+        /** Returns a copy with additional files. */
+        public IssuedTicket with(Map<String, String> more) {
+            var all = new TreeMap<>(files);
+            all.putAll(more);
+            return new IssuedTicket(all, life);
+        }
+
+        @Override
+        public String toString() {
+            return "IssuedTicket" + files.keySet() + " for " + life;
+        }
     }
 }

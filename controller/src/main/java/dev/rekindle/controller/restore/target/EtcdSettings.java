@@ -1,6 +1,7 @@
 package dev.rekindle.controller.restore.target;
 
 import dev.rekindle.controller.etcd.EtcdContainer;
+import dev.rekindle.controller.restore.target.DataVolume.DataMount;
 import dev.rekindle.snapshot.EtcdFlags;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;

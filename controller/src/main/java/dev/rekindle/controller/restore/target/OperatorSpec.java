@@ -2,6 +2,7 @@ package dev.rekindle.controller.restore.target;
 
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.EtcdClusterTemplate;
+import dev.rekindle.controller.restore.target.DataVolume.DataMount;
 import dev.rekindle.controller.restore.target.TargetReads.Surroundings;
 import dev.rekindle.controller.status.ProblemException;
 import io.fabric8.kubernetes.api.model.Container;

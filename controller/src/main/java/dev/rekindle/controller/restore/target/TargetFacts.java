@@ -3,6 +3,9 @@ package dev.rekindle.controller.restore.target;
 import dev.rekindle.api.internal.LiftedProbe;
 import dev.rekindle.api.internal.PodOwner;
 import dev.rekindle.api.restore.PodRole;
+import dev.rekindle.controller.restore.target.DataVolume.DataMount;
+import dev.rekindle.controller.restore.target.PodShape.QuorumProbe;
+import dev.rekindle.controller.restore.target.Targets.TargetReference;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -93,5 +96,48 @@ public record TargetFacts(
                                 .isPresent())
                         .filter(probe -> QuorumProbe.in(found, probe).isEmpty()))
                 .toList();
+    }
+
+    /** How the layout was determined. */
+    public enum Evidence {
+        /** From objects that the owner created for this target. */
+        SEEN,
+        /** From the owner's other clusters or the default, because the target has no objects yet. */
+        GUESSED
+    }
+
+    /** Which parts of the target already exist. */
+    public enum Situation {
+        /** Nothing that could hold data. */
+        NEW,
+        /** No member exists or is requested yet, but an earlier cluster of this name has left volumes. */
+        VOLUMES_SURVIVE,
+        /** The target has members, whether or not they are running. */
+        IN_PLACE
+    }
+
+    /** How the owner of an etcd runs its members. */
+    public enum OwnerLayout {
+        /** etcd-operator, with a StatefulSet that it overwrites. */
+        OPERATOR_STATEFUL_SET,
+        /** etcd-operator, with pods and claims of its own. */
+        OPERATOR_BARE_PODS,
+        /** A StatefulSet without an owner. All members are in the initial cluster. */
+        PLAIN_STATEFUL_SET,
+        /** Any other owner. The user assigns the roles. */
+        OTHER
+    }
+
+    /** The order in which the owner creates pods. */
+    public enum PodManagement {
+        /** Each pod is created once all earlier ones are ready. */
+        ORDERED_READY,
+        /** Pods are created without waiting for others. */
+        PARALLEL;
+
+        static PodManagement of(StatefulSet set) {
+            String policy = set.getSpec().getPodManagementPolicy();
+            return policy == null || policy.equals("OrderedReady") ? ORDERED_READY : PARALLEL;
+        }
     }
 }

@@ -2,6 +2,8 @@ package dev.rekindle.controller.restore.target;
 
 import dev.rekindle.controller.etcd.EtcdContainer;
 import dev.rekindle.controller.kube.EtcdClusters;
+import dev.rekindle.controller.restore.target.DataVolume.DataMount;
+import dev.rekindle.controller.restore.target.Targets.RestoreLock;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;

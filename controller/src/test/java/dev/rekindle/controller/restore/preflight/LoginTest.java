@@ -7,6 +7,7 @@ import dev.rekindle.api.backup.StoredObjectReport;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.PreflightReport;
 import dev.rekindle.api.restore.PreflightReport.Obstacle;
+import dev.rekindle.controller.restore.preflight.Preflight.Verdict;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.SnapshotShape;

@@ -13,6 +13,7 @@ import dev.rekindle.api.restore.PreflightReport;
 import dev.rekindle.api.restore.PreflightReport.Obstacle;
 import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.controller.Definitions;
+import dev.rekindle.controller.restore.preflight.Preflight.Verdict;
 import dev.rekindle.controller.restore.source.ChosenSnapshot;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.testing.EtcdVersion;

@@ -6,6 +6,7 @@ import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.StoredObjectReport;
 import dev.rekindle.api.restore.InjectionWay;
 import dev.rekindle.api.restore.PreflightReport;
+import dev.rekindle.controller.restore.preflight.Preflight.Verdict;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.SnapshotShape;
 import dev.rekindle.testing.kubernetes.ApiServer;

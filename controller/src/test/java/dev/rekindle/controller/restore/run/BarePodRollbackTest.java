@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.api.restore.RestoredMember;
+import dev.rekindle.controller.restore.run.ReturningMembers.ReturnInstructions;
 import dev.rekindle.controller.restore.target.Targets;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdCluster;

@@ -2,6 +2,7 @@ package dev.rekindle.controller.restore.run;
 
 import dev.rekindle.api.internal.RestoreInjection;
 import dev.rekindle.controller.Definitions;
+import dev.rekindle.controller.restore.run.LocalizeContainer.LocalizeImages;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.Command;
 import dev.rekindle.testing.TestCache;

@@ -7,6 +7,8 @@ import dev.rekindle.api.restore.PodRole;
 import dev.rekindle.api.restore.RestoredMember;
 import dev.rekindle.api.restore.Role;
 import dev.rekindle.controller.kube.PodTrouble;
+import dev.rekindle.controller.restore.run.InjectedPod.LocalizeEnd;
+import dev.rekindle.controller.restore.run.MemberNews.MemberState;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateBuilder;
 import io.fabric8.kubernetes.api.model.ContainerStatus;

@@ -1,5 +1,6 @@
 package dev.rekindle.controller.restore.run;
 
+import dev.rekindle.controller.restore.run.TrialStep.TrialLimits;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodStatus;

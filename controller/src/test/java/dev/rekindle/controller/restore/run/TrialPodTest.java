@@ -3,6 +3,7 @@ package dev.rekindle.controller.restore.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.restore.EtcdRestore;
+import dev.rekindle.controller.restore.run.TrialPod.MemberVolume;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;

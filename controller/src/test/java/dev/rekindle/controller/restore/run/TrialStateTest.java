@@ -3,6 +3,7 @@ package dev.rekindle.controller.restore.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.Reason;
+import dev.rekindle.controller.restore.run.TrialStep.TrialLimits;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.client.utils.Serialization;

@@ -6,6 +6,7 @@ import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.EtcdRestoreStatus;
 import dev.rekindle.api.restore.RestorePhase;
+import dev.rekindle.controller.restore.run.LocalizeContainer.LocalizeImages;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;

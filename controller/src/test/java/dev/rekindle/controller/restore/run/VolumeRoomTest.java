@@ -2,7 +2,9 @@ package dev.rekindle.controller.restore.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rekindle.controller.restore.run.VolumeRoom.Kept;
+import dev.rekindle.controller.restore.run.TrialPod.MemberVolume;
+import dev.rekindle.controller.restore.run.TrialPod.VolumeRoom;
+import dev.rekindle.controller.restore.run.TrialPod.VolumeRoom.Kept;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;

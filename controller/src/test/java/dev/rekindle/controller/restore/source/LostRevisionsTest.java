@@ -3,6 +3,7 @@ package dev.rekindle.controller.restore.source;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.restore.EtcdRestore;
+import dev.rekindle.controller.restore.source.ChosenSnapshot.EtcdState;
 import dev.rekindle.controller.restore.source.RevisionHistory.SeenEtcd;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;

@@ -8,6 +8,7 @@ import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.RevisionBump;
+import dev.rekindle.controller.restore.source.ChosenSnapshot.EtcdState;
 import dev.rekindle.controller.restore.source.ChosenSnapshot.SnapshotOrigin;
 import dev.rekindle.controller.restore.source.RevisionHistory.SeenEtcd;
 import dev.rekindle.controller.status.ProblemException;
