@@ -3,7 +3,7 @@ package dev.rekindle.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.rekindle.api.ResourceServer.Refusal;
+import dev.rekindle.api.ResourceServer.ValidationError;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -37,15 +37,15 @@ class InvalidObjectsTest {
         for (List<String> row : rows) {
             JsonNode object = Change.parse(row.get(1)).apply(Samples.named(row.get(0)));
 
-            assertSaid(softly, row, server.refusalsToCreate(object));
+            assertErrors(softly, row, server.refusalsToCreate(object));
         }
         softly.assertAll();
         assertThat(rows).doesNotHaveDuplicates().hasSizeGreaterThanOrEqualTo(FEWEST);
     }
 
     /** Asserts that the server reports exactly the row's errors. */
-    private static void assertSaid(SoftAssertions softly, List<String> row, List<Refusal> refusals) {
-        List<Refusal> expected = expected(row);
+    private static void assertErrors(SoftAssertions softly, List<String> row, List<ValidationError> refusals) {
+        List<ValidationError> expected = expected(row);
         softly.assertThat(refusals)
                 .as(String.join(" | ", row))
                 .allMatch(refusal -> expected.stream().anyMatch(one -> isSaidBy(one, refusal)));
@@ -55,14 +55,14 @@ class InvalidObjectsTest {
                 .allMatch(one -> refusals.stream().anyMatch(refusal -> isSaidBy(one, refusal)));
     }
 
-    private static boolean isSaidBy(Refusal expected, Refusal refusal) {
+    private static boolean isSaidBy(ValidationError expected, ValidationError refusal) {
         return refusal.field().equals(expected.field()) && refusal.message().contains(expected.message());
     }
 
-    private static List<Refusal> expected(List<String> row) {
-        var expected = new ArrayList<Refusal>();
+    private static List<ValidationError> expected(List<String> row) {
+        var expected = new ArrayList<ValidationError>();
         for (int i = 2; i < row.size(); i += 2) {
-            expected.add(new Refusal(row.get(i).equals("-") ? "" : row.get(i), row.get(i + 1)));
+            expected.add(new ValidationError(row.get(i).equals("-") ? "" : row.get(i), row.get(i + 1)));
         }
         return expected;
     }
@@ -98,17 +98,17 @@ class InvalidObjectsTest {
                         .findFirst()
                         .orElseThrow();
 
-                List<Refusal> refusals =
+                List<ValidationError> refusals =
                         server.refusalsToReplace(Change.parse(row.get(1)).apply(there));
 
                 if (row.get(2).equals("accepted")) {
                     softly.assertThat(refusals).as(String.join(" | ", row)).isEmpty();
                 } else {
-                    assertSaid(softly, row, refusals);
+                    assertErrors(softly, row, refusals);
                 }
             }
         } finally {
-            created.stream().filter(ResourceServer::isForTheWholeCluster).forEach(server::delete);
+            created.stream().filter(ResourceServer::isClusterScoped).forEach(server::delete);
         }
         softly.assertAll();
     }
@@ -118,7 +118,7 @@ class InvalidObjectsTest {
         JsonNode cancelled =
                 server.create(Change.parse("spec.cancel = true").apply(Samples.named("restore-new-cluster")));
 
-        List<Refusal> refusals =
+        List<ValidationError> refusals =
                 server.refusalsToReplace(Change.parse("spec.cancel = false").apply(cancelled));
 
         assertThat(refusals).singleElement().satisfies(refusal -> {
@@ -131,7 +131,7 @@ class InvalidObjectsTest {
     @Test
     void failsRowWithWrongExpectation() {
         JsonNode noSource = Change.parse("spec.source -").apply(Samples.named("backup-etcdcluster-s3"));
-        List<Refusal> refusals = server.refusalsToCreate(noSource);
+        List<ValidationError> refusals = server.refusalsToCreate(noSource);
 
         assertThat(failures(refusals, "spec.source", "Required value")).isEmpty();
         assertThat(failures(refusals, "spec.source", "Invalid value")).isNotEmpty();
@@ -142,10 +142,10 @@ class InvalidObjectsTest {
         assertThat(failures(List.of(), "spec.source", "Required value")).isNotEmpty();
     }
 
-    /** Returns the failures of {@link #assertSaid} for a row with these expectations. */
-    private static List<Throwable> failures(List<Refusal> refusals, String... expected) {
+    /** Returns the failures of {@link #assertErrors} for a row with these expectations. */
+    private static List<Throwable> failures(List<ValidationError> refusals, String... expected) {
         var softly = new SoftAssertions();
-        assertSaid(
+        assertErrors(
                 softly,
                 Stream.concat(Stream.of("a sample", "a change"), Stream.of(expected))
                         .toList(),

@@ -1,7 +1,7 @@
 package dev.rekindle.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.rekindle.api.crd.Definitions;
+import dev.rekindle.api.crd.GeneratedCrds;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.Command;
 import dev.rekindle.testing.CommandResult;
@@ -39,14 +39,14 @@ final class ResourceServer {
     }
 
     /** A validation error. The field is empty if the error concerns the whole request. */
-    record Refusal(String field, String message) {}
+    record ValidationError(String field, String message) {}
 
     /** Applies the committed CRDs, and waits until they are served. */
     static ResourceServer install(KubernetesApi api, KubernetesClient client, TestNamespace namespace) {
         var server = new ResourceServer(api, client, namespace);
-        server.kubectl("apply", "--server-side", "-k", Definitions.COMMITTED.toString())
+        server.kubectl("apply", "--server-side", "-k", GeneratedCrds.COMMITTED.toString())
                 .orFail();
-        for (String name : Definitions.trees().keySet()) {
+        for (String name : GeneratedCrds.trees().keySet()) {
             Await.until(name + " to be served", SOON, () -> server.isServed(name));
         }
         server.installed = true;
@@ -54,18 +54,18 @@ final class ResourceServer {
     }
 
     private boolean isServed(String name) {
-        JsonNode definition = definition(name);
-        String version = "/apis/" + definition.at("/spec/group").asText() + "/v1alpha1";
-        String plural = definition.at("/spec/names/plural").asText();
+        JsonNode crd = crd(name);
+        String version = "/apis/" + crd.at("/spec/group").asText() + "/v1alpha1";
+        String plural = crd.at("/spec/names/plural").asText();
         // kubectl needs the discovery document, which is updated later.
-        return isTrue(definition, "Established")
+        return isTrue(crd, "Established")
                 && refusals(() -> client.raw(version + "/" + plural, "GET", null))
                         .isEmpty()
                 && String.valueOf(client.raw(version)).contains("\"" + plural + "\"");
     }
 
-    static boolean isTrue(JsonNode definition, String condition) {
-        for (JsonNode one : definition.at("/status/conditions")) {
+    static boolean isTrue(JsonNode crd, String condition) {
+        for (JsonNode one : crd.at("/status/conditions")) {
             if (one.path("type").asText().equals(condition)) {
                 return one.path("status").asText().equals("True");
             }
@@ -73,7 +73,7 @@ final class ResourceServer {
         return false;
     }
 
-    JsonNode definition(String name) {
+    JsonNode crd(String name) {
         return tree(
                 Objects.requireNonNull(client.raw("/apis/apiextensions.k8s.io/v1/customresourcedefinitions/" + name)));
     }
@@ -91,25 +91,25 @@ final class ResourceServer {
     private CommandResult kubectl(List<String> more, String... arguments) {
         return Command.of(TestCache.binary("kube-api", "kubectl"), arguments)
                 .with(more)
-                .environment("KUBECACHEDIR", discovered().toString())
+                .environment("KUBECACHEDIR", discoveryCache().toString())
                 .environment("KUBECONFIG", api.server().kubeconfig(api.admin()).toString())
                 .within(Duration.ofMinutes(2))
                 .run();
     }
 
     /** Returns a separate discovery cache for kubectl, since one from before the CRDs were installed is stale. */
-    private Path discovered() {
+    private Path discoveryCache() {
         return Path.of("target", "kubectl", namespace.name(), installed ? "after" : "before")
                 .toAbsolutePath();
     }
 
     /** Returns the validation errors for creating the object. */
-    List<Refusal> refusalsToCreate(JsonNode object) {
+    List<ValidationError> refusalsToCreate(JsonNode object) {
         return refusals(() -> client.raw(collection(object) + "?dryRun=All&fieldValidation=Strict", "POST", object));
     }
 
     /** Returns the validation errors for replacing the object. */
-    List<Refusal> refusalsToReplace(JsonNode object) {
+    List<ValidationError> refusalsToReplace(JsonNode object) {
         return refusals(() -> client.raw(path(object) + "?dryRun=All&fieldValidation=Strict", "PUT", object));
     }
 
@@ -137,7 +137,7 @@ final class ResourceServer {
                 .delete();
     }
 
-    private static List<Refusal> refusals(Callable<?> request) {
+    private static List<ValidationError> refusals(Callable<?> request) {
         try {
             request.call();
             return List.of();
@@ -148,12 +148,12 @@ final class ResourceServer {
         }
     }
 
-    private static List<Refusal> refusals(KubernetesClientException refused) {
+    private static List<ValidationError> refusals(KubernetesClientException refused) {
         var status = refused.getStatus();
         if (status == null
                 || status.getDetails() == null
                 || status.getDetails().getCauses().isEmpty()) {
-            return List.of(new Refusal("", status == null ? refused.toString() : status.getMessage()));
+            return List.of(new ValidationError("", status == null ? refused.toString() : status.getMessage()));
         }
         return status.getDetails().getCauses().stream()
                 .filter(cause -> !cause.getMessage().contains(STOPPED_EARLY))
@@ -161,8 +161,9 @@ final class ResourceServer {
                 .toList();
     }
 
-    private static Refusal refusal(StatusCause cause) {
-        return new Refusal(Objects.requireNonNullElse(cause.getField(), "").replace("<nil>", ""), cause.getMessage());
+    private static ValidationError refusal(StatusCause cause) {
+        return new ValidationError(
+                Objects.requireNonNullElse(cause.getField(), "").replace("<nil>", ""), cause.getMessage());
     }
 
     private String path(JsonNode object) {
@@ -171,12 +172,12 @@ final class ResourceServer {
 
     private String collection(JsonNode object) {
         String kind = object.path("kind").asText();
-        String where = isForTheWholeCluster(object) ? "" : "/namespaces/" + namespace.name();
+        String where = isClusterScoped(object) ? "" : "/namespaces/" + namespace.name();
         String plural = (kind.toLowerCase(Locale.ROOT) + "s").replaceFirst("ys$", "ies");
         return "/apis/" + object.path("apiVersion").asText() + where + "/" + plural;
     }
 
-    static boolean isForTheWholeCluster(JsonNode object) {
+    static boolean isClusterScoped(JsonNode object) {
         return Set.of("EtcdBackupDestination", "EtcdBackupPolicy")
                 .contains(object.path("kind").asText());
     }

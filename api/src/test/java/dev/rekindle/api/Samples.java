@@ -31,7 +31,7 @@ final class Samples {
     }
 
     /** Returns the published samples by name, such as {@code destination-aws}. */
-    static SortedMap<String, JsonNode> forPeople() {
+    static SortedMap<String, JsonNode> published() {
         return in(FOR_PEOPLE);
     }
 

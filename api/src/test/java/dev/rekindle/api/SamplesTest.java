@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.rekindle.api.crd.Definitions;
+import dev.rekindle.api.crd.GeneratedCrds;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
@@ -54,16 +54,16 @@ class SamplesTest {
                             .orFail()
                             .out()
                             .lines())
-                    .hasSameSizeAs(Samples.forPeople().keySet());
+                    .hasSameSizeAs(Samples.published().keySet());
         } finally {
             server.kubectlAnywhere("delete", "-f", "../config/samples", "--wait=false")
                     .orFail();
-            letGoOfVolumes();
+            releaseVolumes();
         }
     }
 
     /** Stands in for the Kubernetes controllers. Without volume protection, the volumes are already deleted. */
-    private void letGoOfVolumes() {
+    private void releaseVolumes() {
         for (String volume : List.of("pv/node-backups", "pvc/node-backups")) {
             server.kubectlAnywhere(
                     "patch",
@@ -110,7 +110,7 @@ class SamplesTest {
 
     /** Makes every {@code Word} and {@code Sentence} in the status longer than the CRD allows. */
     private static JsonNode withLongTexts(ObjectNode object) {
-        JsonNode schema = Definitions.trees().values().stream()
+        JsonNode schema = GeneratedCrds.trees().values().stream()
                 .filter(one -> one.at("/spec/names/kind").equals(object.get("kind")))
                 .findFirst()
                 .orElseThrow()
@@ -172,13 +172,13 @@ class SamplesTest {
 
     @Test
     void crdsAreValidAndCanBeReapplied() {
-        for (String name : Definitions.trees().keySet()) {
-            JsonNode before = server.definition(name);
+        for (String name : GeneratedCrds.trees().keySet()) {
+            JsonNode before = server.crd(name);
 
-            server.kubectl("apply", "--server-side", "-k", Definitions.COMMITTED.toString())
+            server.kubectl("apply", "--server-side", "-k", GeneratedCrds.COMMITTED.toString())
                     .orFail();
 
-            JsonNode after = server.definition(name);
+            JsonNode after = server.crd(name);
             assertThat(after.at("/metadata/resourceVersion")).isEqualTo(before.at("/metadata/resourceVersion"));
             assertThat(ResourceServer.isTrue(after, "Established")).as(name).isTrue();
             assertThat(ResourceServer.isTrue(after, "NamesAccepted")).as(name).isTrue();
@@ -189,7 +189,7 @@ class SamplesTest {
     @Test
     void everyFieldIsExplained() {
         // The server publishes its descriptions a second or so after it serves a kind.
-        Await.patiently(
+        Await.pollSlowly(
                 "restores to be explained",
                 Duration.ofSeconds(60),
                 () -> server.kubectl("explain", "er.spec").exit() == 0);
@@ -220,7 +220,7 @@ class SamplesTest {
     }
 
     private static JsonNode throughItsType(JsonNode object) {
-        Class<? extends CustomResource<?, ?>> type = Definitions.KINDS.stream()
+        Class<? extends CustomResource<?, ?>> type = GeneratedCrds.KINDS.stream()
                 .filter(kind -> kind.getSimpleName().equals(object.path("kind").asText()))
                 .findFirst()
                 .orElseThrow();

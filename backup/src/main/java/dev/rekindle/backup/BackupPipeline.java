@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Takes a backup: selects a member, runs a {@link BackupAttempt}, and retries on another member if the first one caused
+ * Takes a backup: selects a member, runs a {@link SnapshotAttempt}, and retries on another member if the first one caused
  * the failure. The object is published only after verification, and the manifest last.
  *
  * <p>Runs on the caller's thread. An interrupt aborts the upload and cancels the etcd call. A pipeline can run several
@@ -27,7 +27,7 @@ import java.util.Optional;
  */
 public final class BackupPipeline {
     private final ObjectStore store;
-    private final Publication publication;
+    private final Publication publisher;
     private final BackupListener listener;
     private final InstantSource clock;
 
@@ -40,7 +40,7 @@ public final class BackupPipeline {
     public BackupPipeline(
             ObjectStore store, Optional<ManifestSigner> signer, BackupListener listener, InstantSource clock) {
         this.store = store;
-        this.publication = new Publication(store, signer);
+        this.publisher = new Publication(store, signer);
         this.listener = listener;
         this.clock = clock;
     }
@@ -50,7 +50,7 @@ public final class BackupPipeline {
      * ObjectStoreException}, or {@link BackupException} if no member is eligible or members differ.
      */
     public BackupResult run(BackupRequest request) throws IOException {
-        publication.requireFree(request.keys());
+        publisher.requireFree(request.keys());
         try (var survey = new ClusterSurvey(
                 request.endpoints(), request.connection(), request.options().discovery())) {
             return run(request, survey);
@@ -62,7 +62,7 @@ public final class BackupPipeline {
         Optional<IOException> last = Optional.empty();
         while (true) {
             boolean confirmed = request.options().quorum() == Quorum.REQUIRED;
-            ClusterView cluster = confirmed ? survey.look() : survey.lookAtSurvivor();
+            ClusterView cluster = confirmed ? survey.inspect() : survey.inspectSurvivor();
             MemberChoice choice =
                     confirmed ? MemberChoice.of(cluster, suspects) : MemberChoice.survivor(cluster, suspects);
             if (choice.chosen().isEmpty()) {
@@ -73,13 +73,13 @@ public final class BackupPipeline {
             try {
                 EtcdConnection connection = survey.connection(source.member().id())
                         .orElseThrow(() -> new IllegalStateException("the chosen member has no connection"));
-                var origin = new BackupAttempt.Origin(cluster, source, connection, survey);
-                return new BackupAttempt(request, origin, store, publication, listener, clock).run();
+                var origin = new SnapshotAttempt.Origin(cluster, source, connection, survey);
+                return new SnapshotAttempt(request, origin, store, publisher, listener, clock).run();
             } catch (IOException e) {
                 if (Thread.currentThread().isInterrupted()) {
                     throw cancelled(e);
                 }
-                if (!isTheMembersOwn(e)) {
+                if (!isMemberSpecific(e)) {
                     throw e;
                 }
                 String reason = String.valueOf(e.getMessage());
@@ -92,7 +92,7 @@ public final class BackupPipeline {
     }
 
     /** Returns whether the backup may succeed on another member. */
-    private static boolean isTheMembersOwn(IOException failure) {
+    private static boolean isMemberSpecific(IOException failure) {
         return switch (failure) {
             case SnapshotCorruptException ignored -> true;
             case EtcdException e ->

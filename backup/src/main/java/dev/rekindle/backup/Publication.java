@@ -28,7 +28,7 @@ import java.util.Optional;
 public final class Publication {
     private static final Metadata JSON = new Metadata("application/json", Map.of());
 
-    private static final long LONGEST_MANIFEST = 1 << 20;
+    private static final long MAX_MANIFEST_BYTES = 1 << 20;
 
     private final ObjectStore store;
     private final Optional<ManifestSigner> signer;
@@ -55,7 +55,7 @@ public final class Publication {
      * @throws BackupException {@code STORE_DIFFERS}; the caller must then {@link #withdraw} the object
      */
     public void prove(StoredObject written, long size, String sha256) throws IOException {
-        new StoredProof(store).require(written, size, sha256);
+        new UploadVerifier(store).verify(written, size, sha256);
     }
 
     /** Writes the optional signature and then the manifest. A failure leaves neither. */
@@ -71,7 +71,7 @@ public final class Publication {
             put(keys.manifest(), json);
         } catch (IOException | RuntimeException e) {
             uninterrupted(() -> {
-                if (!holds(keys.manifest(), json, e)) {
+                if (!hasContent(keys.manifest(), json, e)) {
                     remove(stored, e);
                 }
             });
@@ -85,7 +85,7 @@ public final class Publication {
      */
     public void withdraw(BackupKeys keys, StoredObject stored, Exception cause) {
         uninterrupted(() -> {
-            if (!isNamed(keys.manifest(), stored, cause)) {
+            if (!isReferenced(keys.manifest(), stored, cause)) {
                 remove(stored, cause);
             }
         });
@@ -104,14 +104,14 @@ public final class Publication {
     }
 
     /** Returns whether the manifest references the object; true if the store cannot be read. */
-    private boolean isNamed(ObjectKey manifest, StoredObject stored, Exception cause) {
+    private boolean isReferenced(ObjectKey manifest, StoredObject stored, Exception cause) {
         try {
             Optional<StoredObject> there = store.head(manifest);
             if (there.isEmpty()) {
                 return false;
             }
             try (InputStream in = Channels.newInputStream(
-                    store.read(manifest, there.get().version(), new ByteRange(0, LONGEST_MANIFEST)))) {
+                    store.read(manifest, there.get().version(), new ByteRange(0, MAX_MANIFEST_BYTES)))) {
                 Manifest.StoredBytes named =
                         ManifestJson.read(in.readAllBytes(), manifest.value()).object();
                 return named.key().equals(stored.key().value())
@@ -126,9 +126,9 @@ public final class Publication {
     }
 
     /** Returns whether another attempt wrote the same manifest and so needs the signature; true if unknown. */
-    private boolean holds(ObjectKey key, byte[] bytes, Exception cause) {
+    private boolean hasContent(ObjectKey key, byte[] bytes, Exception cause) {
         try {
-            return same(key, bytes).isPresent();
+            return findIdentical(key, bytes).isPresent();
         } catch (IOException e) {
             cause.addSuppressed(e);
             return true;
@@ -150,18 +150,18 @@ public final class Publication {
             return upload.complete();
         } catch (ObjectStoreException e) {
             if (e.kind() == Kind.OUTCOME_UNKNOWN || e.kind() == Kind.ALREADY_EXISTS) {
-                return same(key, bytes).orElseThrow(() -> e);
+                return findIdentical(key, bytes).orElseThrow(() -> e);
             }
             throw e;
         }
     }
 
-    private Optional<StoredObject> same(ObjectKey key, byte[] bytes) throws IOException {
+    private Optional<StoredObject> findIdentical(ObjectKey key, byte[] bytes) throws IOException {
         Optional<StoredObject> there = store.head(key);
-        return there.isPresent() && holds(there.get(), bytes) ? there : Optional.empty();
+        return there.isPresent() && hasContent(there.get(), bytes) ? there : Optional.empty();
     }
 
-    private boolean holds(StoredObject object, byte[] bytes) throws IOException {
+    private boolean hasContent(StoredObject object, byte[] bytes) throws IOException {
         try (InputStream in = Channels.newInputStream(store.read(object.key(), object.version(), ByteRange.ALL))) {
             return Arrays.equals(in.readNBytes(bytes.length + 1), bytes);
         }

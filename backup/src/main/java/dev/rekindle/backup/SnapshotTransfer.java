@@ -38,10 +38,10 @@ final class SnapshotTransfer {
     /** Reads the whole stream and returns the scan report. The caller completes or aborts the upload. */
     SnapshotReport run() throws IOException {
         long total = stream.totalBytes();
-        try (var fan = new ChunkFan(List.of(
-                new ChunkFan.Branch("backup-digest", scanner::updateDigest),
-                new ChunkFan.Branch("backup-pages", this::scanPages),
-                new ChunkFan.Branch("backup-upload", upload::write)))) {
+        try (var fan = new ChunkBroadcaster(List.of(
+                new ChunkBroadcaster.Branch("backup-digest", scanner::updateDigest),
+                new ChunkBroadcaster.Branch("backup-pages", this::scanPages),
+                new ChunkBroadcaster.Branch("backup-upload", upload::write)))) {
             fan.sendAll(
                     stream::read,
                     received -> listener.on(new BackupEvent.Received(received, total, spooled.getAsLong())));

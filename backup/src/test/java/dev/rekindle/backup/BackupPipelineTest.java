@@ -9,7 +9,7 @@ import dev.rekindle.backup.manifest.ManifestJson;
 import dev.rekindle.backup.manifest.ManifestVerifier;
 import dev.rekindle.backup.manifest.SignatureCheck;
 import dev.rekindle.backup.manifest.TestKey;
-import dev.rekindle.backup.spool.HeldUpload;
+import dev.rekindle.backup.spool.BlockingUpload;
 import dev.rekindle.backup.spool.Spool;
 import dev.rekindle.objectstore.ByteRange;
 import dev.rekindle.objectstore.Checksum;
@@ -244,7 +244,7 @@ class BackupPipelineTest {
 
     /** A store that blocks after 1 MiB until it is released. */
     private static final class HoldingStore extends ForwardingStore {
-        private Optional<HeldUpload> upload = Optional.empty();
+        private Optional<BlockingUpload> upload = Optional.empty();
 
         HoldingStore(FileStore files) {
             super(files);
@@ -255,12 +255,12 @@ class BackupPipelineTest {
             if (!key.equals(KEYS.object())) {
                 return super.create(key, metadata, expectedBytes);
             }
-            var held = new HeldUpload(super.create(key, metadata, expectedBytes), 1 << 20);
+            var held = new BlockingUpload(super.create(key, metadata, expectedBytes), 1 << 20);
             upload = Optional.of(held);
             return held;
         }
 
-        HeldUpload held() {
+        BlockingUpload held() {
             return upload.orElseThrow();
         }
     }

@@ -38,7 +38,7 @@ class ClusterBackupTest {
     private static final String TARGET = "the-value-in-which-a-bit-will-flip";
 
     /** For unresponsive members. A JVM's first calls may take longer, so tests take a warm-up backup first. */
-    private static final ConnectionOptions HASTY =
+    private static final ConnectionOptions SHORT_TIMEOUTS =
             ConnectionOptions.DEFAULTS.withTimeouts(Duration.ofSeconds(30), Duration.ofSeconds(3));
 
     @TempDir
@@ -190,13 +190,13 @@ class ClusterBackupTest {
             try {
                 long ahead = leader.api().put("after", "the freeze");
 
-                BackupResult backup = save(urls(cluster.members()), HASTY);
+                BackupResult backup = save(urls(cluster.members()), SHORT_TIMEOUTS);
 
                 assertThat(backup.report().revision()).isEqualTo(ahead);
                 assertThat(backup.manifest().source().memberName())
                         .isNotEqualTo(frozen.plan().name());
                 assertThat(verdicts(backup)).containsExactlyInAnyOrder(Verdict.EQUAL, Verdict.EQUAL, Verdict.UNKNOWN);
-                assertThatThrownBy(() -> save(List.of(frozen.clientUrl()), HASTY))
+                assertThatThrownBy(() -> save(List.of(frozen.clientUrl()), SHORT_TIMEOUTS))
                         .isInstanceOfSatisfying(
                                 EtcdException.class, e -> assertThat(e.kind()).isEqualTo(EtcdException.Kind.TIMEOUT));
             } finally {
@@ -218,7 +218,7 @@ class ClusterBackupTest {
                     Duration.ofMinutes(1),
                     () -> alone.api().maintenance().status().leader() == 0);
 
-            assertThatThrownBy(() -> save(List.of(alone.clientUrl()), HASTY))
+            assertThatThrownBy(() -> save(List.of(alone.clientUrl()), SHORT_TIMEOUTS))
                     .hasMessageContaining("quorum")
                     .isInstanceOfSatisfying(
                             EtcdException.class,

@@ -104,7 +104,7 @@ class SnapshotSaveTest {
                 etcd.etcdctl().run(step.split(" ", -1)).orFail();
             }
             var files = new TlsFiles(
-                    Optional.of(tls.authority()),
+                    Optional.of(tls.ca()),
                     Optional.of(tls.client().certificate()),
                     Optional.of(tls.client().key()),
                     Optional.empty());
@@ -245,13 +245,13 @@ class SnapshotSaveTest {
         try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start()) {
             fillLarge(etcd.api());
             var freezes =
-                    TcpFault.freeze(TcpFault.Direction.TO_CLIENT, 2_000_000).reaching(TcpFault.Reach.FROM_THEN_ON);
+                    TcpFault.freeze(TcpFault.Direction.TO_CLIENT, 2_000_000).withScope(TcpFault.Scope.FROM_THEN_ON);
             try (TcpFaultProxy proxy =
-                    TcpFaultProxy.before(etcd.plan().clientPort().number()).arm(freezes)) {
+                    TcpFaultProxy.inFrontOf(etcd.plan().clientPort().number()).arm(freezes)) {
                 assertThatThrownBy(() -> new SnapshotSave(BackupListener.SILENT, InstantSource.system())
                                 .run(request(List.of(proxy.url()), PATIENT.withTimeouts(patience, patience), quick)))
                         .isInstanceOf(EtcdException.class);
-                assertThat(proxy.struck()).isPositive();
+                assertThat(proxy.injectedFaults()).isPositive();
             }
 
             assertThat(names()).isEmpty();

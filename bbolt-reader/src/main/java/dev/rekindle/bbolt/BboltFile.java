@@ -26,14 +26,14 @@ public final class BboltFile implements AutoCloseable {
     private final PositionalSource source;
     private final long size;
     private final MetaPages metas;
-    private final PageReads reads;
+    private final PageReader reads;
 
     private BboltFile(Optional<Path> path, PositionalSource source, long size, MetaPages metas) {
         this.path = path;
         this.source = source;
         this.size = size;
         this.metas = metas;
-        this.reads = new PageReads(source, metas.chosen());
+        this.reads = new PageReader(source, metas.chosen());
     }
 
     /**
@@ -123,7 +123,7 @@ public final class BboltFile implements AutoCloseable {
         return path.map(Path::toString).orElse("bbolt file") + " (" + size + " bytes, " + meta() + ")";
     }
 
-    PageReads reads() {
+    PageReader reads() {
         return reads;
     }
 

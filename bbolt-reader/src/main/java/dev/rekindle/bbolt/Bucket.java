@@ -16,24 +16,24 @@ public final class Bucket {
     /** The {@link #rootPage} of an inline bucket. */
     public static final long INLINE = 0;
 
-    private final PageReads reads;
+    private final PageReader reads;
     private final long rootPage;
     private final long sequence;
     private final Optional<Page> image;
 
-    private Bucket(PageReads reads, long rootPage, long sequence, Optional<Page> image) {
+    private Bucket(PageReader reads, long rootPage, long sequence, Optional<Page> image) {
         this.reads = reads;
         this.rootPage = rootPage;
         this.sequence = sequence;
         this.image = image;
     }
 
-    static Bucket root(PageReads reads) {
+    static Bucket root(PageReader reads) {
         return new Bucket(reads, reads.meta().root(), reads.meta().rootSequence(), Optional.empty());
     }
 
     /** Reads the bucket in the value of element {@code index} of a leaf. */
-    static Bucket at(PageReads reads, Page leaf, int index) throws IOException {
+    static Bucket at(PageReader reads, Page leaf, int index) throws IOException {
         MemorySegment value = leaf.value(index);
         long offset = leaf.offset() + PageLayout.element(index);
         if (value.byteSize() < PageLayout.BUCKET_HEADER) {
@@ -74,7 +74,7 @@ public final class Bucket {
                                     Long.toUnsignedString(PageLayout.pageId(bytes, 0)),
                                     PageLayout.overflow(bytes, 0)));
         }
-        return Page.of(0, new Extent.InMemory(offset, bytes));
+        return Page.of(0, new PageBytes.InMemory(offset, bytes));
     }
 
     /** Returns the root page of this bucket's tree, or {@link #INLINE}. Does not check that the page exists. */
@@ -118,7 +118,7 @@ public final class Bucket {
         return new Cursor(this);
     }
 
-    PageReads reads() {
+    PageReader reads() {
         return reads;
     }
 

@@ -15,7 +15,7 @@ import java.util.List;
  * the first entry and {@link #previous} at the last, so {@code while (cursor.next())} visits everything. After passing
  * either end, it stays there until it is moved in the other direction.
  *
- * <p>A malicious tree causes a {@link SnapshotCorruptException}: depth is limited to {@link #DEEPEST} pages, keys must
+ * <p>A malicious tree causes a {@link SnapshotCorruptException}: depth is limited to {@link #MAX_DEPTH} pages, keys must
  * advance in the cursor's direction, and at most as many pages are entered between two keys as the file has. So neither
  * a cycle nor a page with two parents can make it hang.
  *
@@ -23,11 +23,11 @@ import java.util.List;
  */
 public final class Cursor {
     /** Even with two children per branch, a tree of this depth would not fit in any file. */
-    static final int DEEPEST = 64;
+    static final int MAX_DEPTH = 64;
 
     private final Bucket bucket;
     private final List<Frame> path = new ArrayList<>();
-    private Place place = Place.FRESH;
+    private Position position = Position.FRESH;
     private long entered;
 
     Cursor(Bucket bucket) {
@@ -36,28 +36,28 @@ public final class Cursor {
 
     /** Moves to the first entry; false if the bucket is empty. */
     public boolean first() throws IOException {
-        return restart(Step.FORWARD);
+        return restart(Direction.FORWARD);
     }
 
     /** Moves to the last entry; false if the bucket is empty. */
     public boolean last() throws IOException {
-        return restart(Step.BACKWARD);
+        return restart(Direction.BACKWARD);
     }
 
     /** Moves to the next entry. If there is none, returns false and stays after the last one. */
     public boolean next() throws IOException {
-        return switch (place) {
-            case FRESH, BEFORE_FIRST -> restart(Step.FORWARD);
-            case ENTRY -> step(Step.FORWARD);
+        return switch (position) {
+            case FRESH, BEFORE_FIRST -> restart(Direction.FORWARD);
+            case ENTRY -> step(Direction.FORWARD);
             case AFTER_LAST -> false;
         };
     }
 
     /** Moves to the previous entry. If there is none, returns false and stays before the first one. */
     public boolean previous() throws IOException {
-        return switch (place) {
-            case FRESH, AFTER_LAST -> restart(Step.BACKWARD);
-            case ENTRY -> step(Step.BACKWARD);
+        return switch (position) {
+            case FRESH, AFTER_LAST -> restart(Direction.BACKWARD);
+            case ENTRY -> step(Direction.BACKWARD);
             case BEFORE_FIRST -> false;
         };
     }
@@ -77,8 +77,8 @@ public final class Cursor {
             descend(frame);
         }
         top().index = top().page.search(key);
-        place = Place.ENTRY;
-        return top().index < top().page.count() || advance(Step.FORWARD);
+        position = Position.ENTRY;
+        return top().index < top().page.count() || advance(Direction.FORWARD);
     }
 
     /** Returns the current key, read-only. */
@@ -109,10 +109,10 @@ public final class Cursor {
         return leaf().page;
     }
 
-    private boolean restart(Step step) throws IOException {
+    private boolean restart(Direction step) throws IOException {
         enter(bucket.first());
         top().index = step.start(top().page);
-        return arrive(step);
+        return descendToEntry(step);
     }
 
     private void enter(Page root) {
@@ -121,7 +121,7 @@ public final class Cursor {
         entered = 0;
     }
 
-    private boolean step(Step step) throws IOException {
+    private boolean step(Direction step) throws IOException {
         MemorySegment before = key();
         boolean sameLeaf = advanceInLeaf(step);
         if (!sameLeaf && !advance(step)) {
@@ -129,17 +129,18 @@ public final class Cursor {
         }
         MemorySegment after = key();
         int order = PageLayout.compareKeys(before, after);
-        if (step == Step.FORWARD ? order >= 0 : order <= 0) {
+        if (step == Direction.FORWARD ? order >= 0 : order <= 0) {
             throw corrupt(KEY_ORDER, "keys of a bucket")
                     .page(top().page.id())
                     .offset(top().page.offset() + PageLayout.element(top().index))
-                    .expected("a key " + (step == Step.FORWARD ? "after " : "before ") + PageLayout.describe(before))
+                    .expected(
+                            "a key " + (step == Direction.FORWARD ? "after " : "before ") + PageLayout.describe(before))
                     .found(PageLayout.describe(after));
         }
         return true;
     }
 
-    private boolean advanceInLeaf(Step step) {
+    private boolean advanceInLeaf(Direction step) {
         int index = top().index + step.delta;
         if (index < 0 || index >= top().page.count()) {
             return false;
@@ -149,20 +150,20 @@ public final class Cursor {
     }
 
     /** Moves from the current leaf to the nearest entry of the next one. */
-    private boolean advance(Step step) throws IOException {
+    private boolean advance(Direction step) throws IOException {
         entered = 0;
-        return climb(step) && arrive(step);
+        return climb(step) && descendToEntry(step);
     }
 
     /** Descends from the top of the path, whose index is set, to the nearest non-empty leaf. */
-    private boolean arrive(Step step) throws IOException {
+    private boolean descendToEntry(Direction step) throws IOException {
         while (true) {
             while (top().page.type() == Page.Type.BRANCH) {
                 descend(top());
                 top().index = step.start(top().page);
             }
             if (top().page.count() > 0) {
-                place = Place.ENTRY;
+                position = Position.ENTRY;
                 return true;
             }
             if (!climb(step)) {
@@ -172,7 +173,7 @@ public final class Cursor {
     }
 
     /** Ascends to the nearest branch with another child and selects it. Returns false at the end of the bucket. */
-    private boolean climb(Step step) {
+    private boolean climb(Direction step) {
         path.removeLast();
         while (!path.isEmpty()) {
             if (advanceInLeaf(step)) {
@@ -180,16 +181,16 @@ public final class Cursor {
             }
             path.removeLast();
         }
-        place = step == Step.FORWARD ? Place.AFTER_LAST : Place.BEFORE_FIRST;
+        position = step == Direction.FORWARD ? Position.AFTER_LAST : Position.BEFORE_FIRST;
         return false;
     }
 
     private void descend(Frame frame) throws IOException {
         long child = frame.page.child(frame.index);
-        if (path.size() >= DEEPEST) {
+        if (path.size() >= MAX_DEPTH) {
             throw corrupt(DEPTH, "tree of " + bucket)
                     .page(frame.page.id())
-                    .expected("at most " + DEEPEST + " levels")
+                    .expected("at most " + MAX_DEPTH + " levels")
                     .found("one more, page " + Long.toUnsignedString(child)
                             + "; the pages form a cycle or were forged");
         }
@@ -208,26 +209,26 @@ public final class Cursor {
     }
 
     private Frame leaf() {
-        if (place != Place.ENTRY) {
+        if (position != Position.ENTRY) {
             throw new IllegalStateException("the cursor is not at an entry");
         }
         return top();
     }
 
-    private enum Place {
+    private enum Position {
         FRESH,
         BEFORE_FIRST,
         ENTRY,
         AFTER_LAST
     }
 
-    private enum Step {
+    private enum Direction {
         FORWARD(1),
         BACKWARD(-1);
 
         private final int delta;
 
-        Step(int delta) {
+        Direction(int delta) {
             this.delta = delta;
         }
 

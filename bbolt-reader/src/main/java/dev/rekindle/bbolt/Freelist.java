@@ -29,7 +29,7 @@ record Freelist(Page page, long start, long count) {
         long start = PageLayout.PAGE_HEADER;
         long count = page.count();
         if (count == PageLayout.FREELIST_COUNT_FOLLOWS) {
-            count = page.extent().slice(start, PageLayout.FREELIST_ENTRY).get(PageLayout.U64, 0);
+            count = page.bytes().slice(start, PageLayout.FREELIST_ENTRY).get(PageLayout.U64, 0);
             start += PageLayout.FREELIST_ENTRY;
         }
         long room = (page.size() - start) / PageLayout.FREELIST_ENTRY;
@@ -48,7 +48,7 @@ record Freelist(Page page, long start, long count) {
         long previous = LAST_META;
         long end = start + count * PageLayout.FREELIST_ENTRY;
         for (long at = start; at < end; at += READ_BYTES) {
-            MemorySegment ids = page.extent().slice(at, Math.min(READ_BYTES, end - at));
+            MemorySegment ids = page.bytes().slice(at, Math.min(READ_BYTES, end - at));
             for (long i = 0; i < ids.byteSize(); i += PageLayout.FREELIST_ENTRY) {
                 long id = ids.get(PageLayout.U64, i);
                 long offset = page.offset() + at + i;

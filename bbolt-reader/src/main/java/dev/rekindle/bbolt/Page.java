@@ -22,16 +22,16 @@ public final class Page {
      * The maximum value size in bytes, so that a forged size cannot exhaust the heap. etcd rejects requests over 1.5
      * MiB by default, and warns if configured above 10 MiB.
      */
-    static final int LARGEST_VALUE = 64 << 20;
+    static final int MAX_VALUE_BYTES = 64 << 20;
 
     private final long id;
-    private final Extent extent;
+    private final PageBytes bytes;
     private final Type type;
     private final int count;
 
-    private Page(long id, Extent extent, Type type, int count) {
+    private Page(long id, PageBytes bytes, Type type, int count) {
         this.id = id;
-        this.extent = extent;
+        this.bytes = bytes;
         this.type = type;
         this.count = count;
     }
@@ -41,27 +41,27 @@ public final class Page {
      *
      * @param id the page's number, already compared with the header, or 0 for the image inside an inline bucket
      */
-    static Page of(long id, Extent extent) throws SnapshotCorruptException {
-        int flags = PageLayout.flags(extent.table(), 0);
+    static Page of(long id, PageBytes bytes) throws SnapshotCorruptException {
+        int flags = PageLayout.flags(bytes.table(), 0);
         Type type = Type.of(flags);
         if (type == Type.UNKNOWN) {
             throw corrupt(PAGE_FLAGS, "page type")
                     .page(id)
-                    .offset(extent.start() + PageLayout.PAGE_FLAGS)
+                    .offset(bytes.start() + PageLayout.PAGE_FLAGS)
                     .expected("exactly one of 0x01, 0x02, 0x04, 0x10")
                     .found("0x%02x".formatted(flags));
         }
-        int count = PageLayout.count(extent.table(), 0);
-        if (type.hasElements() && PageLayout.element(count) > extent.size()) {
-            throw corrupt(PAGE_RANGE, "element count of a page of " + extent.size() + " bytes")
+        int count = PageLayout.count(bytes.table(), 0);
+        if (type.hasElements() && PageLayout.element(count) > bytes.size()) {
+            throw corrupt(PAGE_RANGE, "element count of a page of " + bytes.size() + " bytes")
                     .page(id)
-                    .offset(extent.start() + PageLayout.PAGE_COUNT)
+                    .offset(bytes.start() + PageLayout.PAGE_COUNT)
                     .expected("at most "
-                            + (extent.size() - PageLayout.PAGE_HEADER) / PageLayout.LEAF_ELEMENT
+                            + (bytes.size() - PageLayout.PAGE_HEADER) / PageLayout.LEAF_ELEMENT
                             + " elements")
                     .found(Integer.toString(count));
         }
-        return new Page(id, extent, type, count);
+        return new Page(id, bytes, type, count);
     }
 
     /** Returns the page number, or 0 for the image inside an inline bucket. */
@@ -81,42 +81,42 @@ public final class Page {
 
     /** Returns the size in bytes, including overflow pages. */
     public long size() {
-        return extent.size();
+        return bytes.size();
     }
 
     /** Returns the page's byte offset in the file. */
     public long offset() {
-        return extent.start();
+        return bytes.start();
     }
 
     /** Returns the key of element {@code index} of a branch or leaf. It is never empty. */
     public MemorySegment key(int index) throws IOException {
         long element = element(index);
-        return extent.slice(keyStart(element), keySize(element));
+        return bytes.slice(keyStart(element), keySize(element));
     }
 
     /** Returns the value of element {@code index} of a leaf. For a bucket this is its header and page image. */
     public MemorySegment value(int index) throws IOException {
         long element = element(index);
         long size = valueSize(element);
-        if (size > LARGEST_VALUE) {
+        if (size > MAX_VALUE_BYTES) {
             throw corrupt(ENTRY_SIZE, "value size of element " + index)
                     .page(id)
-                    .offset(extent.start() + element + PageLayout.LEAF_VALUE_SIZE)
-                    .expected("at most " + LARGEST_VALUE + " bytes")
+                    .offset(bytes.start() + element + PageLayout.LEAF_VALUE_SIZE)
+                    .expected("at most " + MAX_VALUE_BYTES + " bytes")
                     .found(size + " bytes");
         }
-        return extent.slice(keyStart(element) + keySize(element), size);
+        return bytes.slice(keyStart(element) + keySize(element), size);
     }
 
     /** Returns whether element {@code index} of a leaf is a bucket. */
     public boolean isBucket(int index) throws SnapshotCorruptException {
         long element = element(index);
-        long flags = PageLayout.unsigned(extent.table(), element + PageLayout.LEAF_FLAGS);
+        long flags = PageLayout.unsigned(bytes.table(), element + PageLayout.LEAF_FLAGS);
         if (flags > PageLayout.ENTRY_BUCKET) {
             throw corrupt(PAGE_FLAGS, "flags of element " + index)
                     .page(id)
-                    .offset(extent.start() + element + PageLayout.LEAF_FLAGS)
+                    .offset(bytes.start() + element + PageLayout.LEAF_FLAGS)
                     .expected("0 or " + PageLayout.ENTRY_BUCKET)
                     .found("0x%x".formatted(flags));
         }
@@ -125,7 +125,7 @@ public final class Page {
 
     /** Returns the child page of element {@code index} of a branch, unchecked: it may be any 64-bit number. */
     public long child(int index) {
-        return extent.table().get(PageLayout.U64, element(index) + PageLayout.BRANCH_CHILD);
+        return bytes.table().get(PageLayout.U64, element(index) + PageLayout.BRANCH_CHILD);
     }
 
     /**
@@ -151,27 +151,27 @@ public final class Page {
         if (!type.hasElements()) {
             throw corrupt(PAGE_FLAGS, "page in a tree")
                     .page(id)
-                    .offset(extent.start() + PageLayout.PAGE_FLAGS)
+                    .offset(bytes.start() + PageLayout.PAGE_FLAGS)
                     .expected("a branch or a leaf")
                     .found("a " + type.name().toLowerCase(Locale.ROOT) + " page");
         }
         if (type == Type.BRANCH && count == 0) {
             throw corrupt(PAGE_RANGE, "element count of a branch")
                     .page(id)
-                    .offset(extent.start() + PageLayout.PAGE_COUNT)
+                    .offset(bytes.start() + PageLayout.PAGE_COUNT)
                     .expected("at least one child")
                     .found("none");
         }
         return this;
     }
 
-    Extent extent() {
-        return extent;
+    PageBytes bytes() {
+        return bytes;
     }
 
     @Override
     public String toString() {
-        return type + " page " + id + " with " + count + " elements in " + extent.size() + " bytes";
+        return type + " page " + id + " with " + count + " elements in " + bytes.size() + " bytes";
     }
 
     private long element(int index) {
@@ -183,11 +183,11 @@ public final class Page {
 
     private long keySize(long element) {
         return PageLayout.unsigned(
-                extent.table(), element + (type == Type.LEAF ? PageLayout.LEAF_KEY_SIZE : PageLayout.BRANCH_KEY_SIZE));
+                bytes.table(), element + (type == Type.LEAF ? PageLayout.LEAF_KEY_SIZE : PageLayout.BRANCH_KEY_SIZE));
     }
 
     private long valueSize(long element) {
-        return type == Type.LEAF ? PageLayout.unsigned(extent.table(), element + PageLayout.LEAF_VALUE_SIZE) : 0;
+        return type == Type.LEAF ? PageLayout.unsigned(bytes.table(), element + PageLayout.LEAF_VALUE_SIZE) : 0;
     }
 
     /**
@@ -196,21 +196,21 @@ public final class Page {
      */
     private long keyStart(long element) throws SnapshotCorruptException {
         long position = PageLayout.unsigned(
-                extent.table(), element + (type == Type.LEAF ? PageLayout.LEAF_POSITION : PageLayout.BRANCH_POSITION));
+                bytes.table(), element + (type == Type.LEAF ? PageLayout.LEAF_POSITION : PageLayout.BRANCH_POSITION));
         long start = element + position;
         long keySize = keySize(element);
         long end = start + keySize + valueSize(element);
-        if (start < PageLayout.element(count) || end > extent.size()) {
+        if (start < PageLayout.element(count) || end > bytes.size()) {
             throw corrupt(ELEMENT_BOUNDS, "key and value of an element")
                     .page(id)
-                    .offset(extent.start() + element)
-                    .expected("bytes " + PageLayout.element(count) + " to " + extent.size() + " of the page")
+                    .offset(bytes.start() + element)
+                    .expected("bytes " + PageLayout.element(count) + " to " + bytes.size() + " of the page")
                     .found("bytes " + start + " to " + end);
         }
         if (keySize == 0 || keySize > PageLayout.LONGEST_KEY) {
             throw corrupt(ELEMENT_BOUNDS, "key size of an element")
                     .page(id)
-                    .offset(extent.start() + element)
+                    .offset(bytes.start() + element)
                     .expected("1 to " + PageLayout.LONGEST_KEY + " bytes")
                     .found(keySize + " bytes");
         }

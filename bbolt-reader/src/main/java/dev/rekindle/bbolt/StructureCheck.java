@@ -31,10 +31,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StructureCheck {
     /** A bitmap for this many pages takes 64 MiB. etcd's recommended limit of 8 GiB is only 2 million pages. */
-    private static final long MOST_PAGES = 1L << 29;
+    private static final long MAX_PAGES = 1L << 29;
 
     private final BboltFile file;
-    private final PageReads reads;
+    private final PageReader reads;
     private final int highWaterMark;
     private final BitSet reachable = new BitSet();
     private final BitSet free = new BitSet();
@@ -42,9 +42,9 @@ public final class StructureCheck {
 
     private StructureCheck(BboltFile file) throws SnapshotCorruptException {
         long pages = file.meta().highWaterMark();
-        if (pages > MOST_PAGES) {
+        if (pages > MAX_PAGES) {
             throw corrupt(PAGE_RANGE, "high-water mark")
-                    .expected("at most " + MOST_PAGES + " pages")
+                    .expected("at most " + MAX_PAGES + " pages")
                     .found(pages + " pages");
         }
         this.file = file;
@@ -106,11 +106,11 @@ public final class StructureCheck {
 
     /** Checks a page that has been claimed, and everything below it. */
     private void tree(Page page, Range range, int depth) throws IOException {
-        if (depth > Cursor.DEEPEST) {
+        if (depth > Cursor.MAX_DEPTH) {
             throw corrupt(DEPTH, "nesting of trees and buckets")
                     .page(page.id())
                     .offset(page.offset())
-                    .expected("at most " + Cursor.DEEPEST + " levels")
+                    .expected("at most " + Cursor.MAX_DEPTH + " levels")
                     .found("one more");
         }
         requireOrder(page, range);

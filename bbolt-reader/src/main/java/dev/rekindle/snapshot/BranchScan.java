@@ -4,17 +4,17 @@ import static dev.rekindle.bbolt.SnapshotCorruptException.Kind.PAGE_RANGE;
 
 import dev.rekindle.bbolt.PageLayout;
 import dev.rekindle.bbolt.SnapshotCorruptException;
-import dev.rekindle.snapshot.BranchLog.KeyForm;
+import dev.rekindle.snapshot.BranchIndex.KeyForm;
 
 /** Verifies a branch that is entirely in memory, and records its children. Not thread-safe. */
 final class BranchScan {
     private static final long FIRST_TREE_PAGE = 2;
 
-    private final KeyRun keys = new KeyRun();
-    private final BranchLog children;
+    private final PageKeyTracker keys = new PageKeyTracker();
+    private final BranchIndex children;
     private final long highWaterMark;
 
-    BranchScan(BranchLog children, long highWaterMark) {
+    BranchScan(BranchIndex children, long highWaterMark) {
         this.children = children;
         this.highWaterMark = highWaterMark;
     }
@@ -22,7 +22,7 @@ final class BranchScan {
     /**
      * Scans a branch.
      *
-     * @return the position of its children in the {@link BranchLog}
+     * @return the position of its children in the {@link BranchIndex}
      * @throws SnapshotCorruptException if it is invalid
      */
     long scan(PageImage branch) throws SnapshotCorruptException {
@@ -38,11 +38,11 @@ final class BranchScan {
             int from = branch.from() + (int) branch.branchKeyStart(i, tableEnd);
             int to = from + (int) branch.branchKeySize(i);
             if (!keys.add(branch.bytes(), from, to)) {
-                throw branch.disorder(i, branch.bytes(), from, to);
+                throw branch.keyOutOfOrder(i, branch.bytes(), from, to);
             }
             checkChild(branch, i);
         }
-        children.begin(keys.rowKeys() ? KeyForm.ROWS : KeyForm.RAW);
+        children.startBranch(keys.rowKeys() ? KeyForm.ROWS : KeyForm.RAW);
         for (int i = 0; i < count; i++) {
             int from = branch.from() + (int) branch.branchKeyStart(i, tableEnd);
             children.child(branch.bytes(), from, from + (int) branch.branchKeySize(i), branch.child(i));

@@ -41,8 +41,9 @@ final class ContentsWalk {
     private ContentsWalk(PageScanner scanned) {
         this.scanned = scanned;
         this.trees = new TreeWalk(scanned);
-        this.liveKeys =
-                scanned.rows().log().map(log -> new LiveKeys(log, scanned.rows().emptyKey()));
+        this.liveKeys = scanned.rows()
+                .buffer()
+                .map(log -> new LiveKeys(log, scanned.rows().emptyKey()));
     }
 
     /** Verifies everything that is reachable from the root. */
@@ -87,8 +88,8 @@ final class ContentsWalk {
 
     /** Returns the rows, if all of them were collected. */
     Optional<LiveKeys> liveKeys() {
-        return liveKeys.filter(
-                rows -> scanned.rows().log().filter(log -> !log.isOver()).isPresent());
+        return liveKeys.filter(rows ->
+                scanned.rows().buffer().filter(log -> !log.isOverBudget()).isPresent());
     }
 
     private void rootLeaf(long page, Leaf leaf, int depth) throws SnapshotCorruptException {
@@ -118,7 +119,7 @@ final class ContentsWalk {
 
     /** Verifies the page of an inline bucket. */
     private Leaf inline(PageImage image) throws SnapshotCorruptException {
-        var log = new PageLog();
+        var log = new PageIndex();
         log.leaf(scanned.leaves().scan(image));
         return (Leaf) log.read(0);
     }
@@ -163,7 +164,7 @@ final class ContentsWalk {
             try {
                 value(bucket, rows, i);
             } catch (SnapshotCorruptException wrong) {
-                String what = "entry " + JsonReader.printable(rows.name(i)) + " of bucket " + bucket;
+                String what = "entry " + JsonPullReader.printable(rows.name(i)) + " of bucket " + bucket;
                 throw damage(wrong.kind(), what, rows.leaf().page())
                         .expected(wrong.expected())
                         .found(wrong.found());
@@ -189,7 +190,7 @@ final class ContentsWalk {
                 revision = leaf.last().main();
                 liveKeys.ifPresent(rows -> rows.addLeaf(leaf.pointer(), leaf.count()));
             }
-            case UNSOUND_ROWS ->
+            case INVALID_ROWS ->
                 throw scanned.finding(page)
                         .filter(finding -> finding.kind() == KEY_VALUE)
                         .orElseGet(() -> damage(KEY_VALUE, "value of a row in bucket key", page)

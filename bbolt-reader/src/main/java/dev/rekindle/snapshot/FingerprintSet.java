@@ -10,8 +10,8 @@ final class FingerprintSet {
     private final int[] second;
 
     /** Creates a set with the given maximum number of fingerprints. */
-    FingerprintSet(long most) {
-        int slots = Math.toIntExact(most + most / 3 + 1);
+    FingerprintSet(long capacity) {
+        int slots = Math.toIntExact(capacity + capacity / 3 + 1);
         first = new long[slots];
         second = new int[slots];
     }

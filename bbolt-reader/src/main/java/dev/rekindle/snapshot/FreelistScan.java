@@ -19,11 +19,11 @@ final class FreelistScan {
 
     private final Meta meta;
     /** The delta from each entry to the previous one: one or two bytes each. */
-    private final ByteLog distances = new ByteLog();
+    private final ChunkedBuffer distances = new ChunkedBuffer();
 
     private long overflow;
     private long entries;
-    private long taken;
+    private long consumed;
     private long previous;
 
     FreelistScan(Meta meta) {
@@ -31,7 +31,7 @@ final class FreelistScan {
     }
 
     /** Returns whether page {@code id} belongs to the freelist. All earlier pages must have been consumed. */
-    boolean wants(long id) {
+    boolean covers(long id) {
         return meta.hasFreelist() && id >= meta.freelist() && id <= meta.freelist() + overflow;
     }
 
@@ -41,12 +41,12 @@ final class FreelistScan {
     }
 
     /** Consumes the next page. */
-    void take(PageImage image) throws SnapshotCorruptException {
+    void accept(PageImage image) throws SnapshotCorruptException {
         int at = 0;
         if (image.page() == meta.freelist()) {
-            at = begin(image);
+            at = readHeader(image);
         }
-        for (; taken < entries && at < meta.pageSize(); at += PageLayout.FREELIST_ENTRY) {
+        for (; consumed < entries && at < meta.pageSize(); at += PageLayout.FREELIST_ENTRY) {
             entry(image, at);
         }
     }
@@ -54,16 +54,16 @@ final class FreelistScan {
     /** Returns the free pages. */
     BitSet pages() {
         var pages = new BitSet();
-        ByteLog.Reader reader = distances.read(0);
+        ChunkedBuffer.Reader reader = distances.read(0);
         long page = 0;
-        for (long i = 0; i < taken; i++) {
+        for (long i = 0; i < consumed; i++) {
             page += reader.getVarint();
             pages.set(Math.toIntExact(page));
         }
         return pages;
     }
 
-    private int begin(PageImage image) throws SnapshotCorruptException {
+    private int readHeader(PageImage image) throws SnapshotCorruptException {
         if (image.id() != image.page()) {
             throw image.damage(PAGE_ID, "freelist page", PageLayout.PAGE_ID)
                     .expected("page number " + image.page())
@@ -105,6 +105,6 @@ final class FreelistScan {
         }
         distances.putVarint(page - previous);
         previous = page;
-        taken++;
+        consumed++;
     }
 }

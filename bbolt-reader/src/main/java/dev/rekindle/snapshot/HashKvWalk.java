@@ -51,7 +51,7 @@ final class HashKvWalk {
         var walk = new HashKvWalk(compacted, finished);
         var cursor = new RowCursor(keys);
         for (boolean more = cursor.atOrBefore(revision); more; more = cursor.earlier()) {
-            walk.take(cursor);
+            walk.addRow(cursor);
         }
         var name = new CRC32C();
         name.update(NAME);
@@ -59,7 +59,7 @@ final class HashKvWalk {
         return new HashKv(Integer.toUnsignedLong(rows.after(name)), revision, compacted);
     }
 
-    private void take(RowCursor cursor) throws IOException {
+    private void addRow(RowCursor cursor) throws IOException {
         MemorySegment message = cursor.message();
         long main = cursor.revision().main();
         boolean deletion = cursor.change() == Row.Change.DELETE;

@@ -20,7 +20,7 @@ final class KeptLeaves implements AutoCloseable {
     private final List<byte[]> groups = new ArrayList<>();
     private final List<Integer> sizes = new ArrayList<>();
     private final Deflater deflater = new Deflater(Deflater.BEST_SPEED, true);
-    private ByteLog filling = new ByteLog();
+    private ChunkedBuffer filling = new ChunkedBuffer();
     private long memory;
     private int inflatedGroup = -1;
     private byte[] inflated = new byte[0];
@@ -63,7 +63,7 @@ final class KeptLeaves implements AutoCloseable {
         deflater.reset();
         deflater.setInput(filling.read(0).getBytes(size));
         deflater.finish();
-        var compressed = new ByteLog();
+        var compressed = new ChunkedBuffer();
         var buffer = new byte[GROUP];
         while (!deflater.finished()) {
             compressed.put(buffer, 0, deflater.deflate(buffer));
@@ -72,7 +72,7 @@ final class KeptLeaves implements AutoCloseable {
         groups.add(group);
         sizes.add(size);
         memory += group.length + Long.BYTES * 4;
-        filling = new ByteLog();
+        filling = new ChunkedBuffer();
     }
 
     private byte[] inflate(int group) {

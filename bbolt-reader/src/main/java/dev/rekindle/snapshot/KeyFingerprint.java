@@ -13,7 +13,7 @@ final class KeyFingerprint {
     static final int BYTES = Long.BYTES + Integer.BYTES;
 
     private static final long PRIME = (1L << 61) - 1;
-    private static final long LEAST_BASE = 1L << 32;
+    private static final long MIN_BASE = 1L << 32;
 
     private final long base1;
     private final long base2;
@@ -24,8 +24,8 @@ final class KeyFingerprint {
 
     KeyFingerprint() {
         var random = new SecureRandom();
-        base1 = random.nextLong(LEAST_BASE, PRIME);
-        base2 = random.nextLong(LEAST_BASE, PRIME);
+        base1 = random.nextLong(MIN_BASE, PRIME);
+        base2 = random.nextLong(MIN_BASE, PRIME);
     }
 
     private KeyFingerprint(long base1, long base2) {
@@ -41,13 +41,13 @@ final class KeyFingerprint {
     /** Returns the fingerprint of the empty key. */
     KeyFingerprint ofEmptyKey() {
         KeyFingerprint empty = sibling();
-        empty.begin();
+        empty.reset();
         empty.end();
         return empty;
     }
 
     /** Starts the next key. */
-    void begin() {
+    void reset() {
         hash1 = 0;
         hash2 = 0;
         length = 0;

@@ -28,7 +28,7 @@ public record KubernetesValue(String apiVersion, String kind) {
     /** A JSON prefix of this length contains both names, if they come first. */
     private static final int JSON_HEAD = 512;
 
-    private static final int LONGEST_NAME = 253;
+    private static final int MAX_NAME_LENGTH = 253;
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9./-]*");
     private static final Pattern JSON = Pattern.compile("\\s*\\{\\s*\"(apiVersion|kind)\"\\s*:\\s*\"([^\"\\\\]*)\"\\s*,"
             + "\\s*\"(apiVersion|kind)\"\\s*:\\s*\"([^\"\\\\]*)\"");
@@ -63,8 +63,8 @@ public record KubernetesValue(String apiVersion, String kind) {
     }
 
     private static Optional<KubernetesValue> named(String apiVersion, String kind) {
-        boolean plausible = apiVersion.length() <= LONGEST_NAME
-                && kind.length() <= LONGEST_NAME
+        boolean plausible = apiVersion.length() <= MAX_NAME_LENGTH
+                && kind.length() <= MAX_NAME_LENGTH
                 && NAME.matcher(apiVersion).matches()
                 && NAME.matcher(kind).matches();
         return plausible ? Optional.of(new KubernetesValue(apiVersion, kind)) : Optional.empty();

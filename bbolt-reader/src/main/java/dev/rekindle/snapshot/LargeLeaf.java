@@ -16,11 +16,11 @@ final class LargeLeaf implements SpanningPage {
     private final int tableEnd;
     private final long overflow;
     private final RowScan rows;
-    private final KeyRun keys = new KeyRun();
+    private final PageKeyTracker keys = new PageKeyTracker();
     private final CRC32C crc = new CRC32C();
 
     /** Bytes of the page consumed so far. */
-    private long passed;
+    private long consumed;
 
     private int index;
     private long length;
@@ -33,14 +33,14 @@ final class LargeLeaf implements SpanningPage {
      *
      * @param header the page's first piece, with its header
      * @param size bytes of the page with all its overflow
-     * @param rows a scan from {@link RowScan#aside}
+     * @param rows a scan from {@link RowScan#fork}
      */
     LargeLeaf(PageImage header, long size, RowScan rows) throws SnapshotCorruptException {
         this.overflow = header.overflow();
         this.tableEnd = new PageImage(header.bytes(), header.from(), size, header.page(), header.offset()).tableEnd();
         this.table = new PageImage(new byte[tableEnd], 0, size, header.page(), header.offset());
         this.rows = rows;
-        rows.beginLeaf();
+        rows.startLeaf();
     }
 
     @Override
@@ -59,31 +59,31 @@ final class LargeLeaf implements SpanningPage {
     }
 
     @Override
-    public void take(byte[] bytes, int from, int count) throws SnapshotCorruptException {
+    public void accept(byte[] bytes, int from, int count) throws SnapshotCorruptException {
         int to = from + count;
         for (int at = from; at < to; ) {
             int n = step(bytes, at, to - at);
             at += n;
-            passed += n;
+            consumed += n;
         }
     }
 
     /** Returns the summary once the whole page is consumed, and moves the rows to {@code all}. */
-    LeafFacts facts(RowScan all) {
+    LeafSummary summary(RowScan all) {
         LeafContent content = LeafContent.PLAIN;
         if (keys.rowKeys()) {
-            content = rows.sound() ? LeafContent.ROWS : LeafContent.UNSOUND_ROWS;
+            content = rows.valid() ? LeafContent.ROWS : LeafContent.INVALID_ROWS;
         }
-        long pointer = content == LeafContent.ROWS ? all.append(rows) : LeafFacts.NOWHERE;
-        return new LeafFacts(keys, (int) crc.getValue(), length, content, pointer);
+        long pointer = content == LeafContent.ROWS ? all.append(rows) : LeafSummary.NO_POINTER;
+        return new LeafSummary(keys, (int) crc.getValue(), length, content, pointer);
     }
 
     /** Consumes up to {@code count} bytes of one table, key, value or gap, and returns how many. */
     private int step(byte[] bytes, int at, int count) throws SnapshotCorruptException {
-        if (passed < tableEnd) {
-            int n = (int) Math.min(count, tableEnd - passed);
-            System.arraycopy(bytes, at, table.bytes(), (int) passed, n);
-            if (passed + n == tableEnd) {
+        if (consumed < tableEnd) {
+            int n = (int) Math.min(count, tableEnd - consumed);
+            System.arraycopy(bytes, at, table.bytes(), (int) consumed, n);
+            if (consumed + n == tableEnd) {
                 checkTable();
             }
             return n;
@@ -94,18 +94,18 @@ final class LargeLeaf implements SpanningPage {
         long keyStart = table.leafKeyStart(index, tableEnd);
         long valueStart = keyStart + table.leafKeySize(index);
         long end = valueStart + table.leafValueSize(index);
-        if (passed < keyStart) {
-            return (int) Math.min(count, keyStart - passed);
+        if (consumed < keyStart) {
+            return (int) Math.min(count, keyStart - consumed);
         }
-        int n = (int) Math.min(count, (passed < valueStart ? valueStart : end) - passed);
+        int n = (int) Math.min(count, (consumed < valueStart ? valueStart : end) - consumed);
         crc.update(bytes, at, n);
         length += n;
-        if (passed < valueStart) {
-            key(bytes, at, n, (int) (passed - keyStart), valueStart);
+        if (consumed < valueStart) {
+            key(bytes, at, n, (int) (consumed - keyStart), valueStart);
         } else if (inRow) {
             rows.update(bytes, at, at + n);
         }
-        if (passed + n == end) {
+        if (consumed + n == end) {
             endEntry();
         }
         return n;
@@ -117,19 +117,19 @@ final class LargeLeaf implements SpanningPage {
             key = new byte[size];
         }
         System.arraycopy(bytes, at, key, done, n);
-        if (passed + n < valueStart) {
+        if (consumed + n < valueStart) {
             return;
         }
         if (!keys.add(key, 0, size)) {
-            throw table.disorder(index, key, 0, size);
+            throw table.keyOutOfOrder(index, key, 0, size);
         }
         if (index == 0) {
             keys.copyFirst();
         }
         inRow = keys.rowKeys();
         if (inRow) {
-            rows.begin(key, 0, size, table.leafValueSize(index));
-        } else if (SmallBuckets.isNamed(key, 0, size)) {
+            rows.startRow(key, 0, size, table.leafValueSize(index));
+        } else if (SmallBuckets.isKnownKey(key, 0, size)) {
             throw unsupported("no entry of bucket meta, cluster or auth", "one");
         }
     }

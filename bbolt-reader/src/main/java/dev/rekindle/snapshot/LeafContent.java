@@ -5,7 +5,7 @@ enum LeafContent {
     /** Row keys, and every value is a valid KeyValue. */
     ROWS(2),
     /** Row keys, and at least one value is not a valid KeyValue. */
-    UNSOUND_ROWS(3),
+    INVALID_ROWS(3),
     /** Leases keyed by their ids. */
     LEASES(4),
     /** Entries that matter only for the hash. */
@@ -21,7 +21,7 @@ enum LeafContent {
         this.code = code;
     }
 
-    /** Returns the code used in a {@link PageLog}. */
+    /** Returns the code used in a {@link PageIndex}. */
     int code() {
         return code;
     }

@@ -65,7 +65,7 @@ record LeafEntries(PageImage leaf) {
 
     /** Creates the exception for an invalid entry. */
     SnapshotCorruptException damage(int index, String expected, String found) {
-        return leaf.damage(BUCKET, "entry " + JsonReader.printable(name(index)), PageImage.element(index))
+        return leaf.damage(BUCKET, "entry " + JsonPullReader.printable(name(index)), PageImage.element(index))
                 .expected(expected)
                 .found(found);
     }

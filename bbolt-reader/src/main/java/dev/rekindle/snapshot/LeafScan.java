@@ -16,7 +16,7 @@ import java.util.zip.CRC32C;
 final class LeafScan {
     private static final int NONE = -1;
 
-    private final KeyRun keys = new KeyRun();
+    private final PageKeyTracker keys = new PageKeyTracker();
     private final CRC32C crc = new CRC32C();
     private final RowScan rows;
     private final KeptLeaves kept;
@@ -32,7 +32,7 @@ final class LeafScan {
     private boolean leases;
     private boolean buckets;
     private boolean read;
-    private int unsound;
+    private int firstInvalid;
     private Nested nested = Nested.POSSIBLE;
 
     /** Whether a leaf other than the root can hold buckets. */
@@ -51,14 +51,14 @@ final class LeafScan {
      *
      * @throws SnapshotCorruptException if its structure is invalid; not for a malformed KeyValue
      */
-    LeafFacts scan(PageImage leaf) throws SnapshotCorruptException {
+    LeafSummary scan(PageImage leaf) throws SnapshotCorruptException {
         keys.clear();
-        rows.beginLeaf();
+        rows.startLeaf();
         length = 0;
         start = 0;
         end = 0;
         furthest = leaf.tableEnd();
-        unsound = NONE;
+        firstInvalid = NONE;
         contiguous = true;
         leases = true;
         buckets = false;
@@ -68,7 +68,7 @@ final class LeafScan {
         for (int i = 0; i < count; i++) {
             entry(leaf, i, tableEnd);
         }
-        return new LeafFacts(keys, checksum(leaf, tableEnd), length, content(), pointer(leaf));
+        return new LeafSummary(keys, checksum(leaf, tableEnd), length, content(), pointer(leaf));
     }
 
     /** Treats any later leaf that contains buckets as a stale root. */
@@ -76,9 +76,9 @@ final class LeafScan {
         nested = Nested.IMPOSSIBLE;
     }
 
-    /** Creates the exception for the leaf just scanned, whose content is {@link LeafContent#UNSOUND_ROWS}. */
-    SnapshotCorruptException unsoundRow(PageImage leaf) {
-        return leaf.damage(KEY_VALUE, "value of element " + unsound, PageImage.element(unsound))
+    /** Creates the exception for the leaf just scanned, whose content is {@link LeafContent#INVALID_ROWS}. */
+    SnapshotCorruptException invalidRow(PageImage leaf) {
+        return leaf.damage(KEY_VALUE, "value of element " + firstInvalid, PageImage.element(firstInvalid))
                 .expected("a protobuf message mvccpb.KeyValue")
                 .found("malformed bytes");
     }
@@ -91,18 +91,18 @@ final class LeafScan {
         int keyTo = keyFrom + (int) leaf.leafKeySize(index);
         int valueTo = keyTo + (int) valueSize;
         if (!keys.add(bytes, keyFrom, keyTo)) {
-            throw leaf.disorder(index, bytes, keyFrom, keyTo);
+            throw leaf.keyOutOfOrder(index, bytes, keyFrom, keyTo);
         }
         place(leaf, index, keyStart, valueTo - keyFrom);
         if (isBucket(leaf, index)) {
             buckets = true;
             leases = false;
         } else if (keys.rowKeys()) {
-            rows.begin(bytes, keyFrom, keyTo, valueSize);
+            rows.startRow(bytes, keyFrom, keyTo, valueSize);
             rows.update(bytes, keyTo, valueTo);
             rows.end();
-            if (unsound == NONE && !rows.sound()) {
-                unsound = index;
+            if (firstInvalid == NONE && !rows.valid()) {
+                firstInvalid = index;
             }
         } else {
             leases = leases && isLease(bytes, keyFrom, keyTo, valueTo);
@@ -169,7 +169,7 @@ final class LeafScan {
             return LeafContent.KEPT;
         }
         if (keys.rowKeys()) {
-            return rows.sound() ? LeafContent.ROWS : LeafContent.UNSOUND_ROWS;
+            return rows.valid() ? LeafContent.ROWS : LeafContent.INVALID_ROWS;
         }
         return leases && keys.count() > 0 ? LeafContent.LEASES : LeafContent.PLAIN;
     }
@@ -177,9 +177,9 @@ final class LeafScan {
     private long pointer(PageImage leaf) {
         return switch (content()) {
             case ROWS -> rows.keep();
-            case UNSOUND_ROWS, LEASES, PLAIN, NESTED -> {
+            case INVALID_ROWS, LEASES, PLAIN, NESTED -> {
                 rows.drop();
-                yield LeafFacts.NOWHERE;
+                yield LeafSummary.NO_POINTER;
             }
             case KEPT -> {
                 rows.drop();

@@ -19,15 +19,15 @@ final class LiveKeys {
     private static final byte[] SEED = "key".getBytes(StandardCharsets.US_ASCII);
     private static final int LEAF_BYTES = Long.BYTES + Integer.BYTES;
 
-    private final RowLog rows;
+    private final RowBuffer rows;
     private final KeyFingerprint emptyKey;
     /** The position and count of the rows of each leaf of bucket key, in order. */
-    private final ByteLog leaves = new ByteLog();
+    private final ChunkedBuffer leaves = new ChunkedBuffer();
 
     private long rowCount;
 
     /** Creates an instance; {@code emptyKey} is the fingerprint that these rows use for the empty key. */
-    LiveKeys(RowLog rows, KeyFingerprint emptyKey) {
+    LiveKeys(RowBuffer rows, KeyFingerprint emptyKey) {
         this.rows = rows;
         this.emptyKey = emptyKey;
     }
@@ -106,8 +106,8 @@ final class LiveKeys {
     }
 
     private Rows read(long leaf) {
-        ByteLog.Reader entry = leaves.read(leaf * LEAF_BYTES);
-        ByteLog.Reader reader = rows.read(entry.getLong());
+        ChunkedBuffer.Reader entry = leaves.read(leaf * LEAF_BYTES);
+        ChunkedBuffer.Reader reader = rows.read(entry.getLong());
         var result = new Rows(entry.getInt());
         long main = 0;
         for (int i = 0; i < result.count(); i++) {

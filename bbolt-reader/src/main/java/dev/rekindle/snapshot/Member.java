@@ -33,7 +33,7 @@ public record Member(long id, String name, List<String> peerUrls, List<String> c
      */
     public static Member parse(MemorySegment key, MemorySegment value) throws SnapshotCorruptException {
         String keyText = new String(key.toArray(ValueLayout.JAVA_BYTE), StandardCharsets.ISO_8859_1);
-        var json = new JsonReader(value, "member " + JsonReader.printable(keyText));
+        var json = new JsonPullReader(value, "member " + JsonPullReader.printable(keyText));
         var member = new Fields();
         json.object(name -> {
             switch (name) {
@@ -48,7 +48,7 @@ public record Member(long id, String name, List<String> peerUrls, List<String> c
         json.end();
         if (!Long.toHexString(member.id).equals(keyText)) {
             throw corrupt(SCHEMA_VALUE, "id in a row of bucket members")
-                    .expected(JsonReader.printable(keyText) + ", its key")
+                    .expected(JsonPullReader.printable(keyText) + ", its key")
                     .found(Long.toHexString(member.id));
         }
         return new Member(member.id, member.name, member.peerUrls, member.clientUrls, member.role);

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * length at the end, and fails early if the stream is too long. Not thread-safe, except for {@link #announcedLength}.
  */
 final class PageFeed {
-    private static final long MOST_PAGES = 1L << 29;
+    private static final long MAX_PAGES = 1L << 29;
     /** A page size is a multiple of this, and so is the size of every bbolt file; a snapshot's is 32 more. */
     private static final int SIZE_UNIT = 512;
 
@@ -67,7 +67,7 @@ final class PageFeed {
             if (filled < head.length) {
                 return;
             }
-            pages = begin();
+            pages = startScanner();
         }
         pages(pages, bytes);
         bytes.position(bytes.limit());
@@ -78,7 +78,7 @@ final class PageFeed {
 
     /** Ends the stream; the scanner then has all pages. */
     PageScanner finish() throws SnapshotCorruptException {
-        PageScanner pages = scanner == null ? begin() : scanner;
+        PageScanner pages = scanner == null ? startScanner() : scanner;
         if (!pages.isComplete()) {
             throw corrupt(LENGTH, "length")
                     .expected(pages.meta().length() + " bytes of pages")
@@ -105,18 +105,18 @@ final class PageFeed {
         return trailer ? Ending.TRAILER : Ending.NOTHING;
     }
 
-    private PageScanner begin() throws SnapshotCorruptException {
+    private PageScanner startScanner() throws SnapshotCorruptException {
         MetaPages metas = MetaPages.read(MemorySegment.ofArray(head).asSlice(0, filled));
         if (policy == TrailerPolicy.REQUIRED) {
             metas.requireBoth();
         }
         Meta meta = metas.chosen();
-        if (meta.highWaterMark() > MOST_PAGES) {
+        if (meta.highWaterMark() > MAX_PAGES) {
             throw corrupt(LIMIT, "high-water mark")
-                    .expected("at most " + MOST_PAGES + " pages")
+                    .expected("at most " + MAX_PAGES + " pages")
                     .found(meta.highWaterMark() + " pages");
         }
-        streamed = areOfOneTransaction(metas);
+        streamed = areStreamedMetas(metas);
         if (streamed) {
             announced = meta.length() + BodyDigest.TRAILER;
         }
@@ -133,7 +133,7 @@ final class PageFeed {
      * Returns whether the metas are as bbolt's {@code Tx.WriteTo} writes them: equal, except that the transaction of
      * page 1 is one less.
      */
-    private static boolean areOfOneTransaction(MetaPages metas) {
+    private static boolean areStreamedMetas(MetaPages metas) {
         return metas.zero()
                 .filter(zero -> metas.one()
                         .filter(one -> one.equals(new Meta(

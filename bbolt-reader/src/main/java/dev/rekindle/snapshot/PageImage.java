@@ -88,7 +88,7 @@ final class PageImage {
     /** Requires a meta page header. */
     void requireMeta() throws SnapshotCorruptException {
         if (id() != page) {
-            throw strangeId("meta page");
+            throw wrongId("meta page");
         }
         if (flags() != FLAG_META) {
             throw damage(PAGE_FLAGS, "header of meta page " + page, PageLayout.PAGE_FLAGS)
@@ -105,7 +105,7 @@ final class PageImage {
     /** Creates the exception for a page that has the wrong number or is neither branch nor leaf. */
     SnapshotCorruptException notATree() {
         if (id() != page) {
-            return strangeId("page in a tree");
+            return wrongId("page in a tree");
         }
         return damage(PAGE_FLAGS, "page in a tree", PageLayout.PAGE_FLAGS)
                 .expected("a branch or a leaf")
@@ -166,7 +166,7 @@ final class PageImage {
     }
 
     /** Creates the exception for an element whose key does not sort after the previous one. */
-    SnapshotCorruptException disorder(int index, byte[] key, int keyFrom, int keyTo) {
+    SnapshotCorruptException keyOutOfOrder(int index, byte[] key, int keyFrom, int keyTo) {
         return damage(KEY_ORDER, "key of element " + index, element(index))
                 .expected("a key greater than the one before")
                 .found(Key.show(key, keyFrom, keyTo));
@@ -177,7 +177,7 @@ final class PageImage {
         return PAGE_HEADER + index * LEAF_ELEMENT;
     }
 
-    private SnapshotCorruptException strangeId(String what) {
+    private SnapshotCorruptException wrongId(String what) {
         return damage(PAGE_ID, what, PageLayout.PAGE_ID)
                 .expected("page number " + page)
                 .found("page number " + Long.toUnsignedString(id()));

@@ -14,11 +14,11 @@ sealed interface PageRecord {
      * @param overflow number of overflow pages
      * @param first its first key; empty if it has no entries
      * @param last its last key
-     * @param crc see {@link LeafFacts}
+     * @param crc see {@link LeafSummary}
      */
     record Leaf(long overflow, int count, Key first, Key last, int crc, long length, LeafContent content, long pointer)
             implements PageRecord {}
 
-    /** A branch; its children are in the {@link BranchLog}. */
+    /** A branch; its children are in the {@link BranchIndex}. */
     record Branch(long overflow, int count, long children) implements PageRecord {}
 }

@@ -18,19 +18,19 @@ import java.util.Optional;
  */
 final class PageScanner implements SpanningPages.Outcome, AutoCloseable {
     /** Larger pages are not assembled in memory. etcd's default request limit is 1.5 MiB. */
-    private static final long LARGEST_WHOLE_PAGE = 1 << 20;
+    private static final long MAX_IN_MEMORY_PAGE_BYTES = 1 << 20;
 
-    private static final int MOST_FINDINGS = 256;
+    private static final int MAX_FINDINGS = 256;
     /** An etcd snapshot needs 24 bytes per page, and 64 at worst. A file that exceeds this allowance is forged. */
     private static final long MEMORY_FLOOR = 32L << 20;
 
-    private static final long MEMORY_A_PAGE = 64;
-    private static final long MOST_BRANCH_MEMORY = 1L << 30;
+    private static final long MEMORY_PER_PAGE = 64;
+    private static final long MAX_BRANCH_MEMORY = 1L << 30;
     private static final int CHECK_MEMORY_EVERY = 64;
 
     private final Meta meta;
-    private final PageLog pages = new PageLog();
-    private final BranchLog children = new BranchLog();
+    private final PageIndex pages = new PageIndex();
+    private final BranchIndex children = new BranchIndex();
     private final KeptLeaves kept = new KeptLeaves();
     private final RowScan rows;
     private final LeafScan leaves;
@@ -64,21 +64,21 @@ final class PageScanner implements SpanningPages.Outcome, AutoCloseable {
         if (id == meta.root() && !tree) {
             throw image.notATree();
         }
-        if (freelist.wants(id)) {
-            freelist.take(image);
+        if (freelist.covers(id)) {
+            freelist.accept(image);
         }
         if (id < 2 || image.id() != id) {
             pages.unknown();
         } else if (!tree) {
-            remember(id, image.notATree());
+            recordDamage(id, image.notATree());
             pages.damaged();
         } else if (image.overflow() == 0) {
             single(image);
         } else {
-            begin(image);
+            startSpanningPage(image);
         }
         if (!spanning.isEmpty()) {
-            spanning.take(image, this);
+            spanning.accept(image, this);
         }
         if (id % CHECK_MEMORY_EVERY == 0) {
             checkMemory();
@@ -89,11 +89,11 @@ final class PageScanner implements SpanningPages.Outcome, AutoCloseable {
         return meta;
     }
 
-    PageLog pages() {
+    PageIndex pages() {
         return pages;
     }
 
-    BranchLog children() {
+    BranchIndex children() {
         return children;
     }
 
@@ -138,15 +138,15 @@ final class PageScanner implements SpanningPages.Outcome, AutoCloseable {
                 pages.leaf(leaf(image));
             }
         } catch (SnapshotCorruptException damage) {
-            note(image.page(), damage);
+            recordOrThrow(image.page(), damage);
             pages.damaged();
         }
     }
 
-    private LeafFacts leaf(PageImage image) throws SnapshotCorruptException {
-        LeafFacts facts = leaves.scan(image);
-        if (facts.content() == LeafContent.UNSOUND_ROWS) {
-            remember(image.page(), leaves.unsoundRow(image));
+    private LeafSummary leaf(PageImage image) throws SnapshotCorruptException {
+        LeafSummary facts = leaves.scan(image);
+        if (facts.content() == LeafContent.INVALID_ROWS) {
+            recordDamage(image.page(), leaves.invalidRow(image));
         }
         if (image.page() == meta.root() && EtcdBucket.areAllOf(new LeafEntries(image))) {
             leaves.expectNoNestedBuckets();
@@ -154,16 +154,16 @@ final class PageScanner implements SpanningPages.Outcome, AutoCloseable {
         return facts;
     }
 
-    private void begin(PageImage image) throws SnapshotCorruptException {
-        long ticket = pages.reserve();
+    private void startSpanningPage(PageImage image) throws SnapshotCorruptException {
+        long handle = pages.reserve();
         SpanningPage page;
         try {
             page = spanningPage(image);
         } catch (SnapshotCorruptException damage) {
-            damaged(image.page(), ticket, damage);
+            damaged(image.page(), handle, damage);
             return;
         }
-        spanning.add(page, ticket, image, this);
+        spanning.add(page, handle, image, this);
     }
 
     private SpanningPage spanningPage(PageImage image) throws SnapshotCorruptException {
@@ -173,59 +173,59 @@ final class PageScanner implements SpanningPages.Outcome, AutoCloseable {
                     .found(image.overflow() + " more pages");
         }
         long size = (image.overflow() + 1) * meta.pageSize();
-        if (size <= LARGEST_WHOLE_PAGE) {
+        if (size <= MAX_IN_MEMORY_PAGE_BYTES) {
             return new WholePage(image.page(), image.overflow(), meta.pageSize());
         }
         if (image.flags() == PageLayout.FLAG_BRANCH) {
             throw image.damage(LIMIT, "branch", PageLayout.PAGE_OVERFLOW)
-                    .expected("at most " + LARGEST_WHOLE_PAGE + " bytes")
+                    .expected("at most " + MAX_IN_MEMORY_PAGE_BYTES + " bytes")
                     .found(size + " bytes");
         }
-        return new LargeLeaf(image, size, rows.aside());
+        return new LargeLeaf(image, size, rows.fork());
     }
 
     /** Checks a page after its last overflow page. */
     @Override
-    public void ended(SpanningPage page, long ticket) throws SnapshotCorruptException {
+    public void ended(SpanningPage page, long handle) throws SnapshotCorruptException {
         switch (page) {
-            case LargeLeaf large -> pages.lateLeaf(ticket, page.overflow(), large.facts(rows));
+            case LargeLeaf large -> pages.lateLeaf(handle, page.overflow(), large.summary(rows));
             case WholePage whole -> {
                 PageImage image = whole.image();
                 if (image.flags() == PageLayout.FLAG_BRANCH) {
                     long place = branches.scan(image);
-                    pages.lateBranch(ticket, page.overflow(), image.count(), place);
+                    pages.lateBranch(handle, page.overflow(), image.count(), place);
                 } else {
-                    pages.lateLeaf(ticket, page.overflow(), leaf(image));
+                    pages.lateLeaf(handle, page.overflow(), leaf(image));
                 }
             }
         }
     }
 
     @Override
-    public void damaged(long page, long ticket, SnapshotCorruptException damage) throws SnapshotCorruptException {
-        note(page, damage);
-        pages.lateDamaged(ticket);
+    public void damaged(long page, long handle, SnapshotCorruptException damage) throws SnapshotCorruptException {
+        recordOrThrow(page, damage);
+        pages.lateDamaged(handle);
     }
 
     /** Records damage in a page that may be live. Throws if it is the root page. */
-    private void note(long page, SnapshotCorruptException damage) throws SnapshotCorruptException {
+    private void recordOrThrow(long page, SnapshotCorruptException damage) throws SnapshotCorruptException {
         if (page == meta.root()) {
             throw damage;
         }
-        remember(page, damage);
+        recordDamage(page, damage);
     }
 
-    private void remember(long page, SnapshotCorruptException damage) {
-        if (findings.size() < MOST_FINDINGS) {
+    private void recordDamage(long page, SnapshotCorruptException damage) {
+        if (findings.size() < MAX_FINDINGS) {
             findings.put(page, damage);
         }
     }
 
     private void checkMemory() throws SnapshotCorruptException {
-        long most = MEMORY_FLOOR + MEMORY_A_PAGE * pages.pages();
-        if (memory() > most || children.memory() > MOST_BRANCH_MEMORY) {
+        long limit = MEMORY_FLOOR + MEMORY_PER_PAGE * pages.pages();
+        if (memory() > limit || children.memory() > MAX_BRANCH_MEMORY) {
             throw corrupt(LIMIT, "memory for the index of " + pages.pages() + " pages")
-                    .expected("at most " + most + " bytes")
+                    .expected("at most " + limit + " bytes")
                     .found(memory() + " bytes");
         }
     }

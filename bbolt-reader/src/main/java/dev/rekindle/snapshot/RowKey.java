@@ -42,7 +42,7 @@ record RowKey(long main, long sub, Mark deletion) {
     }
 
     /** Appends a row key as its distance from {@code base}, the main revision of an earlier one, or 0. */
-    static void write(ByteLog log, long base, byte[] bytes, int from, int to) {
+    static void write(ChunkedBuffer log, long base, byte[] bytes, int from, int to) {
         long tail = (sub(bytes, from) << 1) + (to - from - Revision.KEY_LENGTH);
         log.putVarint(((main(bytes, from) - base) << 1) + (tail == 0 ? 0 : 1));
         if (tail != 0) {
@@ -51,14 +51,14 @@ record RowKey(long main, long sub, Mark deletion) {
     }
 
     /** Reads what {@link #write} wrote. */
-    static RowKey read(ByteLog.Reader log, long base) {
+    static RowKey read(ChunkedBuffer.Reader log, long base) {
         long head = log.getVarint();
         long tail = (head & 1) == 0 ? 0 : log.getVarint();
         return new RowKey(base + (head >>> 1), tail >>> 1, (tail & 1) == 0 ? Mark.WRITE : Mark.DELETION);
     }
 
     /** Skips what {@link #write} wrote. */
-    static void skip(ByteLog.Reader log) {
+    static void skip(ChunkedBuffer.Reader log) {
         if ((log.getVarint() & 1) != 0) {
             log.getVarint();
         }

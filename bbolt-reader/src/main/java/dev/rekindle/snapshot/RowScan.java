@@ -5,16 +5,16 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Scans rows leaf by leaf. Verifies that each value is a KeyValue, and collects the rows if it has a {@link RowLog}. A
+ * Scans rows leaf by leaf. Verifies that each value is a KeyValue, and collects the rows if it has a {@link RowBuffer}. A
  * row's bytes may arrive in pieces. Not thread-safe.
  */
 final class RowScan {
-    private final KeyValueWalk values;
+    private final KeyValueValidator values;
     private final @Nullable KeyFingerprint userKey;
-    private final @Nullable RowLog log;
+    private final @Nullable RowBuffer buffer;
     private final CRC32C crc = new CRC32C();
 
-    private boolean sound = true;
+    private boolean valid = true;
     private long start;
     private long count;
     private long lastMain;
@@ -23,45 +23,47 @@ final class RowScan {
     private int keyTo;
     private long valueLength;
 
-    private RowScan(@Nullable KeyFingerprint userKey, @Nullable RowLog log) {
-        this.values = new KeyValueWalk(userKey);
+    private RowScan(@Nullable KeyFingerprint userKey, @Nullable RowBuffer buffer) {
+        this.values = new KeyValueValidator(userKey);
         this.userKey = userKey;
-        this.log = log;
+        this.buffer = buffer;
     }
 
     /** Creates a scan that only verifies. */
-    static RowScan proving() {
+    static RowScan verifying() {
         return new RowScan(null, null);
     }
 
     /** Creates a scan that also collects rows. */
-    static RowScan remembering(RowLog log) {
-        return new RowScan(new KeyFingerprint(), log);
+    static RowScan collecting(RowBuffer buffer) {
+        return new RowScan(new KeyFingerprint(), buffer);
     }
 
     /**
      * Creates a scan for a leaf that is interleaved with others. It collects its rows separately, for {@link #append}.
      */
-    RowScan aside() {
-        return userKey == null || log == null ? proving() : new RowScan(userKey.sibling(), new RowLog(log.budget()));
+    RowScan fork() {
+        return userKey == null || buffer == null
+                ? verifying()
+                : new RowScan(userKey.sibling(), new RowBuffer(buffer.budget()));
     }
 
     /** Starts the next leaf. */
-    void beginLeaf() {
-        sound = true;
+    void startLeaf() {
+        valid = true;
         count = 0;
         lastMain = 0;
-        start = log == null ? LeafFacts.NOWHERE : log.position();
+        start = buffer == null ? LeafSummary.NO_POINTER : buffer.position();
     }
 
     /** Starts the next row. Its key must stay in {@code bytes} until {@link #end}. */
-    void begin(byte[] bytes, int from, int to, long lengthOfValue) {
+    void startRow(byte[] bytes, int from, int to, long lengthOfValue) {
         key = bytes;
         keyFrom = from;
         keyTo = to;
         valueLength = lengthOfValue;
-        values.begin(lengthOfValue);
-        if (log != null) {
+        values.start(lengthOfValue);
+        if (buffer != null) {
             crc.reset();
             crc.update(bytes, from, to - from);
         }
@@ -70,47 +72,47 @@ final class RowScan {
     /** Consumes the next bytes of the row's value. */
     void update(byte[] bytes, int from, int to) {
         values.update(bytes, from, to);
-        if (log != null) {
+        if (buffer != null) {
             crc.update(bytes, from, to - from);
         }
     }
 
     /** Ends the row. */
     void end() {
-        sound &= values.end();
-        if (log != null && userKey != null) {
-            log.add(userKey, (int) crc.getValue(), keyTo - keyFrom + valueLength, lastMain, key, keyFrom, keyTo);
+        valid &= values.end();
+        if (buffer != null && userKey != null) {
+            buffer.add(userKey, (int) crc.getValue(), keyTo - keyFrom + valueLength, lastMain, key, keyFrom, keyTo);
             lastMain = RowKey.main(key, keyFrom);
         }
         count++;
     }
 
     /** Returns whether all values of this leaf so far are valid KeyValues. */
-    boolean sound() {
-        return sound;
+    boolean valid() {
+        return valid;
     }
 
-    /** Ends a leaf and keeps its rows. Returns their position, or {@link LeafFacts#NOWHERE}. */
+    /** Ends a leaf and keeps its rows. Returns their position, or {@link LeafSummary#NO_POINTER}. */
     long keep() {
-        return log == null || log.isOver() ? LeafFacts.NOWHERE : start;
+        return buffer == null || buffer.isOverBudget() ? LeafSummary.NO_POINTER : start;
     }
 
     /** Ends a leaf and discards its rows. */
     void drop() {
-        if (log != null) {
-            log.truncate(start, count);
+        if (buffer != null) {
+            buffer.truncate(start, count);
         }
         count = 0;
     }
 
-    /** Appends the rows of a scan from {@link #aside}, and returns their position. */
-    long append(RowScan aside) {
-        if (log == null || aside.log == null) {
-            return LeafFacts.NOWHERE;
+    /** Appends the rows of a scan from {@link #fork}, and returns their position. */
+    long append(RowScan fork) {
+        if (buffer == null || fork.buffer == null) {
+            return LeafSummary.NO_POINTER;
         }
-        long position = log.position();
-        log.addAll(aside.log);
-        return log.isOver() ? LeafFacts.NOWHERE : position;
+        long position = buffer.position();
+        buffer.addAll(fork.buffer);
+        return buffer.isOverBudget() ? LeafSummary.NO_POINTER : position;
     }
 
     /** Returns the fingerprint that the collected rows use for the empty key. */
@@ -122,7 +124,7 @@ final class RowScan {
     }
 
     /** Returns the rows, if they are collected. */
-    Optional<RowLog> log() {
-        return Optional.ofNullable(log);
+    Optional<RowBuffer> buffer() {
+        return Optional.ofNullable(buffer);
     }
 }

@@ -150,7 +150,7 @@ final class SchemaRows {
     }
 
     private static void json(String key, MemorySegment value) throws SnapshotCorruptException {
-        var json = new JsonReader(value, key);
+        var json = new JsonPullReader(value, key);
         json.object(name -> json.skip());
         json.end();
     }

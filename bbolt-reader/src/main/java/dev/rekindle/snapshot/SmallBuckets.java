@@ -25,8 +25,8 @@ final class SmallBuckets {
             .map(name -> name.getBytes(StandardCharsets.US_ASCII))
             .toArray(byte[][]::new);
 
-    private static final int LONGEST_MEMBER_ID = 16;
-    private static final int LONGEST_ALARM = 32;
+    private static final int MAX_MEMBER_ID_LENGTH = 16;
+    private static final int MAX_ALARM_LENGTH = 32;
 
     private SmallBuckets() {}
 
@@ -36,13 +36,13 @@ final class SmallBuckets {
      * @param valueFrom the value's offset in {@code bytes}, if it is not empty
      */
     static boolean mayHold(byte[] bytes, int keyFrom, int keyTo, int valueFrom, long valueSize) {
-        return isNamed(bytes, keyFrom, keyTo)
-                || (valueSize == 0 && keyTo - keyFrom <= LONGEST_ALARM)
+        return isKnownKey(bytes, keyFrom, keyTo)
+                || (valueSize == 0 && keyTo - keyFrom <= MAX_ALARM_LENGTH)
                 || (valueSize > 0 && bytes[valueFrom] == '{' && isMemberId(bytes, keyFrom, keyTo));
     }
 
     /** Returns whether this is a known key of bucket meta, cluster or auth. */
-    static boolean isNamed(byte[] bytes, int from, int to) {
+    static boolean isKnownKey(byte[] bytes, int from, int to) {
         for (byte[] name : NAMES) {
             if (Arrays.equals(bytes, from, to, name, 0, name.length)) {
                 return true;
@@ -59,6 +59,6 @@ final class SmallBuckets {
                 return false;
             }
         }
-        return to - from <= LONGEST_MEMBER_ID;
+        return to - from <= MAX_MEMBER_ID_LENGTH;
     }
 }

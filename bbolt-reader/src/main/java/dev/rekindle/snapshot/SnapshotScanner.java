@@ -42,8 +42,8 @@ public final class SnapshotScanner {
     public SnapshotScanner(ScanOptions options) {
         this.options = options;
         RowScan rows = switch (options.rows()) {
-            case RowPolicy.None() -> RowScan.proving();
-            case RowPolicy.Collect(long budget) -> RowScan.remembering(new RowLog(budget));
+            case RowPolicy.None() -> RowScan.verifying();
+            case RowPolicy.Collect(long budget) -> RowScan.collecting(new RowBuffer(budget));
         };
         this.feed = new PageFeed(options.trailer(), rows);
     }

@@ -21,5 +21,5 @@ sealed interface SpanningPage permits WholePage, LargeLeaf {
      *
      * @throws SnapshotCorruptException if the page is invalid
      */
-    void take(byte[] bytes, int from, int length) throws SnapshotCorruptException;
+    void accept(byte[] bytes, int from, int length) throws SnapshotCorruptException;
 }

@@ -13,22 +13,22 @@ import java.util.List;
  * A page inside another was written later, so the outermost is the least likely to be live. Not thread-safe.
  */
 final class SpanningPages {
-    private static final int MOST = 64;
-    private static final long MOST_MEMORY = 16L << 20;
+    private static final int MAX_OPEN = 64;
+    private static final long MAX_MEMORY = 16L << 20;
 
     private final List<Open> open = new ArrayList<>();
     private long memory;
 
-    /** A page and its handle in the {@link PageLog}. */
-    private record Open(SpanningPage page, long ticket) {}
+    /** A page and its handle in the {@link PageIndex}. */
+    private record Open(SpanningPage page, long handle) {}
 
     /** Receives the result for each page. */
     interface Outcome {
         /** Reports that a page is complete. */
-        void ended(SpanningPage page, long ticket) throws SnapshotCorruptException;
+        void ended(SpanningPage page, long handle) throws SnapshotCorruptException;
 
         /** Reports that a page is damaged or was dropped. */
-        void damaged(long page, long ticket, SnapshotCorruptException damage) throws SnapshotCorruptException;
+        void damaged(long page, long handle, SnapshotCorruptException damage) throws SnapshotCorruptException;
     }
 
     boolean isEmpty() {
@@ -36,34 +36,34 @@ final class SpanningPages {
     }
 
     /** Starts tracking a page that has not consumed any bytes yet. */
-    void add(SpanningPage page, long ticket, PageImage start, Outcome outcome) throws SnapshotCorruptException {
-        open.add(new Open(page, ticket));
+    void add(SpanningPage page, long handle, PageImage start, Outcome outcome) throws SnapshotCorruptException {
+        open.add(new Open(page, handle));
         memory += page.memory();
-        while (open.size() > MOST || memory > MOST_MEMORY) {
+        while (open.size() > MAX_OPEN || memory > MAX_MEMORY) {
             Open oldest = open.getFirst();
             remove(0);
             outcome.damaged(
                     oldest.page.page(),
-                    oldest.ticket,
+                    oldest.handle,
                     start.damage(LIMIT, "headers of pages with overflow", 0)
-                            .expected("at most " + MOST + " that overlap one another, and " + MOST_MEMORY
+                            .expected("at most " + MAX_OPEN + " that overlap one another, and " + MAX_MEMORY
                                     + " bytes of small ones")
                             .found("more, the first of them at page " + oldest.page.page()));
         }
     }
 
     /** Passes the next file page to every tracked page that covers it. */
-    void take(PageImage next, Outcome outcome) throws SnapshotCorruptException {
+    void accept(PageImage next, Outcome outcome) throws SnapshotCorruptException {
         for (int i = 0; i < open.size(); ) {
             Open each = open.get(i);
             boolean done = each.page.page() + each.page.overflow() == next.page();
             try {
-                each.page.take(next.bytes(), next.from(), (int) next.size());
+                each.page.accept(next.bytes(), next.from(), (int) next.size());
                 if (done) {
-                    outcome.ended(each.page, each.ticket);
+                    outcome.ended(each.page, each.handle);
                 }
             } catch (SnapshotCorruptException damage) {
-                outcome.damaged(each.page.page(), each.ticket, damage);
+                outcome.damaged(each.page.page(), each.handle, damage);
                 done = true;
             }
             if (done) {

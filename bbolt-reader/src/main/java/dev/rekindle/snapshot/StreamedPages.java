@@ -26,7 +26,7 @@ import java.util.Map;
  */
 public final class StreamedPages implements PositionalSource {
     private final long size;
-    private final int mostKept;
+    private final int maxKeptBytes;
     private final byte[] head;
     private final int pageSize;
     private final InputStream pages;
@@ -36,9 +36,10 @@ public final class StreamedPages implements PositionalSource {
     /** Remaining overflow pages of the last page that was kept. */
     private long overflow;
 
-    private StreamedPages(InputStream stream, long size, int mostKept, byte[] head) throws SnapshotCorruptException {
+    private StreamedPages(InputStream stream, long size, int maxKeptBytes, byte[] head)
+            throws SnapshotCorruptException {
         this.size = size;
-        this.mostKept = mostKept;
+        this.maxKeptBytes = maxKeptBytes;
         this.head = head;
         this.pageSize = MetaPages.read(MemorySegment.ofArray(head)).chosen().pageSize();
         this.pages = new SequenceInputStream(new ByteArrayInputStream(head), stream);
@@ -49,12 +50,12 @@ public final class StreamedPages implements PositionalSource {
      *
      * @param stream the snapshot from its first byte; closed with the result, or if opening fails
      * @param size of the whole snapshot
-     * @param mostKept maximum bytes of pages to keep
+     * @param maxKeptBytes maximum bytes of pages to keep
      * @throws SnapshotCorruptException if it is not a bbolt file
      */
-    public static StreamedPages open(InputStream stream, long size, int mostKept) throws IOException {
+    public static StreamedPages open(InputStream stream, long size, int maxKeptBytes) throws IOException {
         try {
-            return new StreamedPages(stream, size, mostKept, stream.readNBytes(MetaPages.HEAD_BYTES));
+            return new StreamedPages(stream, size, maxKeptBytes, stream.readNBytes(MetaPages.HEAD_BYTES));
         } catch (IOException | RuntimeException failure) {
             stream.close();
             throw failure;
@@ -72,8 +73,8 @@ public final class StreamedPages implements PositionalSource {
         if (end <= head.length) {
             return Arrays.copyOfRange(head, (int) position, (int) end);
         }
-        if (length > mostKept) {
-            throw tooMuch("an entry of " + length + " bytes");
+        if (length > maxKeptBytes) {
+            throw limitExceeded("an entry of " + length + " bytes");
         }
         var bytes = new byte[length];
         for (long at = position; at < end; ) {
@@ -97,8 +98,8 @@ public final class StreamedPages implements PositionalSource {
             }
             if (isNeeded(next, MemorySegment.ofArray(page))) {
                 kept.put(next, page);
-                if ((long) kept.size() * pageSize > mostKept) {
-                    throw tooMuch("more");
+                if ((long) kept.size() * pageSize > maxKeptBytes) {
+                    throw limitExceeded("more");
                 }
             }
             next++;
@@ -145,9 +146,9 @@ public final class StreamedPages implements PositionalSource {
         return start + length > page.byteSize() || !Revision.isRowKey(page.asSlice(start, length));
     }
 
-    private SnapshotCorruptException tooMuch(String found) {
+    private SnapshotCorruptException limitExceeded(String found) {
         return corrupt(LIMIT, "pages without keys")
-                .expected("at most " + mostKept + " bytes")
+                .expected("at most " + maxKeptBytes + " bytes")
                 .found(found);
     }
 

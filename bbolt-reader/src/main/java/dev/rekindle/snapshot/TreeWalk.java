@@ -10,7 +10,7 @@ import static dev.rekindle.bbolt.SnapshotCorruptException.corrupt;
 
 import dev.rekindle.bbolt.Meta;
 import dev.rekindle.bbolt.SnapshotCorruptException;
-import dev.rekindle.snapshot.BranchLog.Child;
+import dev.rekindle.snapshot.BranchIndex.Child;
 import dev.rekindle.snapshot.PageRecord.Branch;
 import dev.rekindle.snapshot.PageRecord.Damaged;
 import dev.rekindle.snapshot.PageRecord.Leaf;
@@ -26,7 +26,7 @@ import java.util.Optional;
  */
 final class TreeWalk {
     /** As in {@code StructureCheck}: a tree of this depth would not fit on any disk. */
-    private static final int DEEPEST = 64;
+    private static final int MAX_DEPTH = 64;
 
     private final PageScanner scanned;
     private final Meta meta;
@@ -81,9 +81,9 @@ final class TreeWalk {
     }
 
     private void subtree(long page, Range range, int depth, LeafVisitor visitor) throws SnapshotCorruptException {
-        if (depth > DEEPEST) {
+        if (depth > MAX_DEPTH) {
             throw damage(DEPTH, "nesting of trees and buckets", page)
-                    .expected("at most " + DEEPEST + " levels")
+                    .expected("at most " + MAX_DEPTH + " levels")
                     .found("one more");
         }
         switch (scanned.pages().read(page)) {

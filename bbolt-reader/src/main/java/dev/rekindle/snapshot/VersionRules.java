@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * @param cluster the snapshot's cluster version
  */
 public record VersionRules(Optional<EtcdMinor> storage, Optional<EtcdMinor> cluster) {
-    private static final EtcdMinor FIRST_TO_LOOK = new EtcdMinor(3, 6);
+    private static final EtcdMinor FIRST_TO_CHECK_VERSION = new EtcdMinor(3, 6);
     private static final EtcdMinor LAST_TO_REFUSE_ALL = new EtcdMinor(3, 4);
 
     /** Parses the version strings of a snapshot. */
@@ -40,7 +40,7 @@ public record VersionRules(Optional<EtcdMinor> storage, Optional<EtcdMinor> clus
         if (newest().isEmpty() || newest().get().compareTo(target) <= 0) {
             return Fit.FITS;
         }
-        boolean refuses = target.compareTo(FIRST_TO_LOOK) >= 0
+        boolean refuses = target.compareTo(FIRST_TO_CHECK_VERSION) >= 0
                 || (target.compareTo(LAST_TO_REFUSE_ALL) <= 0 && storage.isPresent());
         return refuses ? Fit.REFUSED : Fit.GOES_BACK;
     }

@@ -32,7 +32,7 @@ final class WholePage implements SpanningPage {
     }
 
     @Override
-    public void take(byte[] source, int from, int length) {
+    public void accept(byte[] source, int from, int length) {
         System.arraycopy(source, from, bytes, filled, length);
         filled += length;
     }

@@ -28,17 +28,17 @@ class MutationTest {
     @ValueSource(longs = {1, 2, 3, 4, 5})
     void rejectsOrFinishesReadingDamagedFiles(long seed) {
         var random = new Random(seed);
-        byte[] sound = sound();
+        byte[] valid = valid();
 
         for (int round = 0; round < ROUNDS; round++) {
-            byte[] damaged = damage(sound.clone(), random);
+            byte[] damaged = damage(valid.clone(), random);
             Assertions.assertTimeoutPreemptively(
                     Duration.ofMinutes(2), () -> browse(damaged), "seed " + seed + ", round " + round);
         }
     }
 
     private void browse(byte[] bytes) throws IOException {
-        Browse.everything(Files.write(directory.resolve("damaged.db"), bytes));
+        FullTraversal.everything(Files.write(directory.resolve("damaged.db"), bytes));
     }
 
     private static byte[] damage(byte[] bytes, Random random) {
@@ -77,7 +77,7 @@ class MutationTest {
         MemorySegment.ofArray(bytes).set(PageLayout.U64, at, random.nextInt(bytes.length / PAGE_SIZE));
     }
 
-    private static byte[] sound() {
+    private static byte[] valid() {
         var entries = new TreeMap<String, String>();
         for (int i = 0; i < 120; i++) {
             entries.put("key-%03d".formatted(i), "v".repeat(i % 50));

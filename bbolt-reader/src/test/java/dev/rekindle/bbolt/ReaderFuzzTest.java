@@ -18,13 +18,13 @@ class ReaderFuzzTest {
     @FuzzTest(maxDuration = "60s")
     void readsAnyBytes(byte[] bytes) throws IOException {
         Path file = directory.resolve("any.db");
-        Browse.everything(Files.write(file, bytes));
+        FullTraversal.everything(Files.write(file, bytes));
 
         if (bytes.length >= 2 * PageLayout.SMALLEST_PAGE) {
             MemorySegment sealed = MemorySegment.ofArray(bytes.clone());
             BboltImage.seal(sealed, 0);
             BboltImage.seal(sealed, PageLayout.SMALLEST_PAGE);
-            Browse.everything(Files.write(file, sealed.toArray(java.lang.foreign.ValueLayout.JAVA_BYTE)));
+            FullTraversal.everything(Files.write(file, sealed.toArray(java.lang.foreign.ValueLayout.JAVA_BYTE)));
         }
     }
 }

@@ -35,7 +35,7 @@ class StructureCheckTest {
     private Path directory;
 
     /** Leaves 3 and 4 under branch 5, which is bucket "b"; the root is leaf 2. */
-    private static BboltImage sound() {
+    private static BboltImage valid() {
         return new BboltImage(4096)
                 .leaf(3, entry("a", "1"), entry("b", "2"))
                 .leaf(4, entry("c", "3"), entry("d", "4"))
@@ -45,7 +45,7 @@ class StructureCheckTest {
 
     /** The same with free page 6 and a freelist on page 7. */
     private static BboltImage withFreelist(long... free) {
-        return sound().freelist(7, free);
+        return valid().freelist(7, free);
     }
 
     static Stream<Arguments> hostileShapes() {
@@ -56,56 +56,56 @@ class StructureCheckTest {
         long firstValueSize = PageLayout.PAGE_HEADER + PageLayout.LEAF_VALUE_SIZE;
         long firstChild = PageLayout.PAGE_HEADER + PageLayout.BRANCH_CHILD;
         return Stream.of(
-                shape("page with another number", Kind.PAGE_ID, sound().poke64(3, 0, 4)),
-                shape("page with number -1", Kind.PAGE_ID, sound().poke64(3, 0, -1)),
-                shape("page without a type", Kind.PAGE_FLAGS, sound().poke16(3, flags, 0)),
-                shape("page of two types", Kind.PAGE_FLAGS, sound().poke16(3, flags, 3)),
-                shape("page of an unknown type", Kind.PAGE_FLAGS, sound().poke16(3, flags, 0x8002)),
-                shape("meta page in a tree", Kind.PAGE_FLAGS, sound().poke64(5, firstChild, 1)),
-                shape("freelist page in a tree", Kind.PAGE_FLAGS, sound().poke16(3, flags, PageLayout.FLAG_FREELIST)),
-                shape("meta 0 of another type", Kind.PAGE_FLAGS, sound().poke16(0, flags, PageLayout.FLAG_LEAF)),
-                shape("meta 1 with another number", Kind.PAGE_ID, sound().poke64(1, 0, 0)),
-                shape("child at the high-water mark", Kind.PAGE_RANGE, sound().poke64(5, firstChild, 6)),
-                shape("child far outside", Kind.PAGE_RANGE, sound().poke64(5, firstChild, Long.MAX_VALUE)),
-                shape("child with the sign bit", Kind.PAGE_RANGE, sound().poke64(5, firstChild, Long.MIN_VALUE | 3)),
-                shape("bucket far outside", Kind.PAGE_RANGE, sound().leaf(2, bucket("b", 1L << 60))),
-                shape("overflow behind the end", Kind.PAGE_RANGE, sound().poke32(5, overflow, 1)),
-                shape("overflow of 2^32-1 pages", Kind.PAGE_RANGE, sound().poke32(3, overflow, -1)),
-                shape("overflow over another page", Kind.PAGE_REFERENCED_TWICE, sound().poke32(3, overflow, 1)),
-                shape("too many leaf elements", Kind.PAGE_RANGE, sound().poke16(3, COUNT, 256)),
-                shape("65,535 leaf elements", Kind.PAGE_RANGE, sound().poke16(3, COUNT, 0xFFFF)),
-                shape("65,535 branch elements", Kind.PAGE_RANGE, sound().poke16(5, COUNT, 0xFFFF)),
-                shape("branch without children", Kind.PAGE_RANGE, sound().poke16(5, COUNT, 0)),
-                shape("elements that are not there", Kind.ELEMENT_BOUNDS, sound().poke16(3, COUNT, 3)),
-                shape("key before the page's data", Kind.ELEMENT_BOUNDS, sound().poke32(3, firstPosition, 0)),
-                shape("key inside the element table", Kind.ELEMENT_BOUNDS, sound().poke32(3, firstPosition, 16)),
-                shape("key behind the page", Kind.ELEMENT_BOUNDS, sound().poke32(3, firstPosition, 4096)),
-                shape("key 4 GiB away", Kind.ELEMENT_BOUNDS, sound().poke32(3, firstPosition, -1)),
-                shape("key without bytes", Kind.ELEMENT_BOUNDS, sound().poke32(3, firstKeySize, 0)),
-                shape("key of 4 GiB", Kind.ELEMENT_BOUNDS, sound().poke32(3, firstKeySize, -1)),
-                shape("value of 4 GiB", Kind.ELEMENT_BOUNDS, sound().poke32(3, firstValueSize, -1)),
-                shape("branch key without bytes", Kind.ELEMENT_BOUNDS, sound().branch(5, child("", 3), child("c", 4))),
+                shape("page with another number", Kind.PAGE_ID, valid().poke64(3, 0, 4)),
+                shape("page with number -1", Kind.PAGE_ID, valid().poke64(3, 0, -1)),
+                shape("page without a type", Kind.PAGE_FLAGS, valid().poke16(3, flags, 0)),
+                shape("page of two types", Kind.PAGE_FLAGS, valid().poke16(3, flags, 3)),
+                shape("page of an unknown type", Kind.PAGE_FLAGS, valid().poke16(3, flags, 0x8002)),
+                shape("meta page in a tree", Kind.PAGE_FLAGS, valid().poke64(5, firstChild, 1)),
+                shape("freelist page in a tree", Kind.PAGE_FLAGS, valid().poke16(3, flags, PageLayout.FLAG_FREELIST)),
+                shape("meta 0 of another type", Kind.PAGE_FLAGS, valid().poke16(0, flags, PageLayout.FLAG_LEAF)),
+                shape("meta 1 with another number", Kind.PAGE_ID, valid().poke64(1, 0, 0)),
+                shape("child at the high-water mark", Kind.PAGE_RANGE, valid().poke64(5, firstChild, 6)),
+                shape("child far outside", Kind.PAGE_RANGE, valid().poke64(5, firstChild, Long.MAX_VALUE)),
+                shape("child with the sign bit", Kind.PAGE_RANGE, valid().poke64(5, firstChild, Long.MIN_VALUE | 3)),
+                shape("bucket far outside", Kind.PAGE_RANGE, valid().leaf(2, bucket("b", 1L << 60))),
+                shape("overflow behind the end", Kind.PAGE_RANGE, valid().poke32(5, overflow, 1)),
+                shape("overflow of 2^32-1 pages", Kind.PAGE_RANGE, valid().poke32(3, overflow, -1)),
+                shape("overflow over another page", Kind.PAGE_REFERENCED_TWICE, valid().poke32(3, overflow, 1)),
+                shape("too many leaf elements", Kind.PAGE_RANGE, valid().poke16(3, COUNT, 256)),
+                shape("65,535 leaf elements", Kind.PAGE_RANGE, valid().poke16(3, COUNT, 0xFFFF)),
+                shape("65,535 branch elements", Kind.PAGE_RANGE, valid().poke16(5, COUNT, 0xFFFF)),
+                shape("branch without children", Kind.PAGE_RANGE, valid().poke16(5, COUNT, 0)),
+                shape("elements that are not there", Kind.ELEMENT_BOUNDS, valid().poke16(3, COUNT, 3)),
+                shape("key before the page's data", Kind.ELEMENT_BOUNDS, valid().poke32(3, firstPosition, 0)),
+                shape("key inside the element table", Kind.ELEMENT_BOUNDS, valid().poke32(3, firstPosition, 16)),
+                shape("key behind the page", Kind.ELEMENT_BOUNDS, valid().poke32(3, firstPosition, 4096)),
+                shape("key 4 GiB away", Kind.ELEMENT_BOUNDS, valid().poke32(3, firstPosition, -1)),
+                shape("key without bytes", Kind.ELEMENT_BOUNDS, valid().poke32(3, firstKeySize, 0)),
+                shape("key of 4 GiB", Kind.ELEMENT_BOUNDS, valid().poke32(3, firstKeySize, -1)),
+                shape("value of 4 GiB", Kind.ELEMENT_BOUNDS, valid().poke32(3, firstValueSize, -1)),
+                shape("branch key without bytes", Kind.ELEMENT_BOUNDS, valid().branch(5, child("", 3), child("c", 4))),
                 shape(
                         "branch key behind the page",
                         Kind.ELEMENT_BOUNDS,
-                        sound().poke32(5, PageLayout.PAGE_HEADER + PageLayout.BRANCH_POSITION, 5000)),
+                        valid().poke32(5, PageLayout.PAGE_HEADER + PageLayout.BRANCH_POSITION, 5000)),
                 shape(
                         "key longer than bbolt's limit",
                         Kind.ELEMENT_BOUNDS,
-                        sound().leaf(6, entry("k".repeat(32_769), "")).leaf(2, bucket("b", 6))),
-                shape("element with unknown flags", Kind.PAGE_FLAGS, sound().poke32(3, LEAF_2_FIRST, 2)),
-                shape("keys in the wrong order", Kind.KEY_ORDER, sound().leaf(3, entry("b", "1"), entry("a", "2"))),
-                shape("the same key twice", Kind.KEY_ORDER, sound().leaf(3, entry("a", "1"), entry("a", "2"))),
-                shape("children in the wrong order", Kind.KEY_ORDER, sound().branch(5, child("c", 4), child("a", 3))),
-                shape("key before its separator", Kind.SEPARATOR, sound().leaf(4, entry("bb", "3"), entry("d", "4"))),
+                        valid().leaf(6, entry("k".repeat(32_769), "")).leaf(2, bucket("b", 6))),
+                shape("element with unknown flags", Kind.PAGE_FLAGS, valid().poke32(3, LEAF_2_FIRST, 2)),
+                shape("keys in the wrong order", Kind.KEY_ORDER, valid().leaf(3, entry("b", "1"), entry("a", "2"))),
+                shape("the same key twice", Kind.KEY_ORDER, valid().leaf(3, entry("a", "1"), entry("a", "2"))),
+                shape("children in the wrong order", Kind.KEY_ORDER, valid().branch(5, child("c", 4), child("a", 3))),
+                shape("key before its separator", Kind.SEPARATOR, valid().leaf(4, entry("bb", "3"), entry("d", "4"))),
                 shape(
                         "key behind the next separator",
                         Kind.SEPARATOR,
-                        sound().leaf(3, entry("a", "1"), entry("c", "2"))),
+                        valid().leaf(3, entry("a", "1"), entry("c", "2"))),
                 shape(
                         "key outside what the grandparent allows",
                         Kind.SEPARATOR,
-                        sound().leaf(6, entry("e", "5"))
+                        valid().leaf(6, entry("e", "5"))
                                 .leaf(7, entry("f", "5"), entry("z", "6"))
                                 .branch(8, child("e", 6), child("f", 7))
                                 .leaf(9, entry("k", "7"))
@@ -114,25 +114,25 @@ class StructureCheckTest {
                 shape(
                         "page with two parents",
                         Kind.PAGE_REFERENCED_TWICE,
-                        sound().branch(5, child("a", 3), child("c", 3))),
+                        valid().branch(5, child("a", 3), child("c", 3))),
                 shape(
                         "branch that is its own child",
                         Kind.PAGE_REFERENCED_TWICE,
-                        sound().branch(5, child("a", 3), child("c", 5))),
-                shape("root that is its own bucket", Kind.PAGE_REFERENCED_TWICE, sound().leaf(2, bucket("b", 2))),
+                        valid().branch(5, child("a", 3), child("c", 5))),
+                shape("root that is its own bucket", Kind.PAGE_REFERENCED_TWICE, valid().leaf(2, bucket("b", 2))),
                 shape(
                         "two buckets with one tree",
                         Kind.PAGE_REFERENCED_TWICE,
-                        sound().leaf(2, bucket("b", 5), bucket("c", 5))),
-                shape("bucket header cut short", Kind.BUCKET, sound().leaf(2, new BboltImage.Entry("b", "short", 1))),
+                        valid().leaf(2, bucket("b", 5), bucket("c", 5))),
+                shape("bucket header cut short", Kind.BUCKET, valid().leaf(2, new BboltImage.Entry("b", "short", 1))),
                 shape(
                         "inline bucket without a page",
                         Kind.BUCKET,
-                        sound().leaf(2, new BboltImage.Entry("b", "\0".repeat(31), 1))),
+                        valid().leaf(2, new BboltImage.Entry("b", "\0".repeat(31), 1))),
                 shape(
                         "inline bucket of zeroes",
                         Kind.BUCKET,
-                        sound().leaf(2, new BboltImage.Entry("b", "\0".repeat(64), 1))),
+                        valid().leaf(2, new BboltImage.Entry("b", "\0".repeat(64), 1))),
                 shape("inline bucket with too many elements", Kind.PAGE_RANGE, inlinePoked(COUNT, 500)),
                 shape("inline bucket that is a branch", Kind.BUCKET, inlinePoked(flags, PageLayout.FLAG_BRANCH)),
                 shape("inline bucket with a page number", Kind.BUCKET, inlinePoked(0, 9)),
@@ -141,7 +141,7 @@ class StructureCheckTest {
                 shape(
                         "inline bucket out of order",
                         Kind.KEY_ORDER,
-                        sound().leaf(2, inline("i", entry("b", ""), entry("a", "")))),
+                        valid().leaf(2, inline("i", entry("b", ""), entry("a", "")))),
                 shape("freelist with a page in use", Kind.FREELIST, withFreelist(3, 6)),
                 shape("freelist with itself", Kind.FREELIST, withFreelist(6, 7)),
                 shape("freelist with a meta page", Kind.FREELIST, withFreelist(1, 6)),
@@ -149,7 +149,7 @@ class StructureCheckTest {
                 shape("freelist behind the end", Kind.FREELIST, withFreelist(6, 8)),
                 shape("freelist with page -1", Kind.FREELIST, withFreelist(6, -1)),
                 shape("freelist with a page twice", Kind.FREELIST, withFreelist(6, 6)),
-                shape("freelist out of order", Kind.FREELIST, sound().leaf(8).freelist(7, 8, 6)),
+                shape("freelist out of order", Kind.FREELIST, valid().leaf(8).freelist(7, 8, 6)),
                 shape("freelist that forgets a page", Kind.FREELIST, withFreelist()),
                 shape(
                         "freelist with too great a count",
@@ -166,8 +166,8 @@ class StructureCheckTest {
                 shape(
                         "freelist that is a leaf",
                         Kind.PAGE_FLAGS,
-                        sound().leaf(6).freelistAt(6)),
-                shape("freelist that is in use", Kind.PAGE_FLAGS, sound().freelistAt(5)));
+                        valid().leaf(6).freelistAt(6)),
+                shape("freelist that is in use", Kind.PAGE_FLAGS, valid().freelistAt(5)));
     }
 
     @ParameterizedTest(name = "{0}: {1}")
@@ -180,15 +180,15 @@ class StructureCheckTest {
         assertThat(refusal).as(name).isNotNull();
         assertThat(refusal.kind()).as(refusal.getMessage()).isEqualTo(kind);
         assertThat(refusal.getMessage()).contains("expected ", "found ").doesNotContain("null");
-        assertTimeoutPreemptively(Duration.ofMinutes(2), () -> Browse.everything(path));
+        assertTimeoutPreemptively(Duration.ofMinutes(2), () -> FullTraversal.everything(path));
     }
 
     @Test
     void acceptsValidShapes() throws IOException {
-        assertThat(check(sound())).isEqualTo(new StructureCheck.Counts(6, 0, 5));
+        assertThat(check(valid())).isEqualTo(new StructureCheck.Counts(6, 0, 5));
         assertThat(check(withFreelist(6))).isEqualTo(new StructureCheck.Counts(7, 1, 5));
         assertThat(check(new BboltImage(512).leaf(2))).isEqualTo(new StructureCheck.Counts(3, 0, 0));
-        assertThat(check(sound().leaf(9).highWaterMark(10))).isEqualTo(new StructureCheck.Counts(6, 4, 5));
+        assertThat(check(valid().leaf(9).highWaterMark(10))).isEqualTo(new StructureCheck.Counts(6, 4, 5));
     }
 
     @ParameterizedTest
@@ -206,7 +206,7 @@ class StructureCheckTest {
 
     @Test
     void rejectsCycleOfBranchesInCursorsToo() throws IOException {
-        var image = sound().branch(5, child("a", 5), child("c", 4));
+        var image = valid().branch(5, child("a", 5), child("c", 4));
 
         try (BboltFile file = BboltFile.open(image.in(directory))) {
             Bucket bucket = file.root().bucket(new byte[] {'b'}).orElseThrow();
@@ -301,7 +301,7 @@ class StructureCheckTest {
 
     @Test
     void noticesAFileThatShrinksAfterOpening() throws IOException {
-        Path path = sound().in(directory);
+        Path path = valid().in(directory);
 
         try (BboltFile file = BboltFile.open(path);
                 var writer = Files.newByteChannel(path, StandardOpenOption.WRITE)) {

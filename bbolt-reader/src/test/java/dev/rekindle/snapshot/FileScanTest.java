@@ -115,7 +115,7 @@ class FileScanTest {
     private static Boltgen.Facts generate(Path file, String... options) {
         var all = new ArrayList<>(List.of("-snapshot", "-size=6MiB"));
         all.addAll(List.of(options));
-        return Boltgen.make(file, all.toArray(String[]::new));
+        return Boltgen.generate(file, all.toArray(String[]::new));
     }
 
     private static long sizeOf(Path path) {

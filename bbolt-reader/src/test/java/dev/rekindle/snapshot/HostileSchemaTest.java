@@ -75,7 +75,7 @@ class HostileSchemaTest {
             for (int i = 0; i < 3; i++) {
                 damaged[random.nextInt(1024, damaged.length)] = (byte) random.nextInt();
             }
-            Inquiry.everything(Files.write(directory.resolve("damaged.db"), damaged));
+            AllQueries.everything(Files.write(directory.resolve("damaged.db"), damaged));
         }
     }
 

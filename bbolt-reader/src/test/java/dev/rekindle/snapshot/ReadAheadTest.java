@@ -19,7 +19,7 @@ class ReadAheadTest {
     private static final long SIZE = 96 * MIB;
 
     // In the build directory, because read-ahead needs a real disk.
-    @TempDir(factory = OnDisk.class)
+    @TempDir(factory = OnDiskTempDirFactory.class)
     private Path directory;
 
     private Path file = Path.of("");

@@ -43,7 +43,7 @@ record RecordedEtcd(
 
     private static final int OPERATIONS = 250;
     private static final int SAMPLES = 8;
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     static RecordedEtcd run(EtcdVersion version, Path directory) {
         var random = new Random(version.minor().hashCode());
@@ -69,13 +69,13 @@ record RecordedEtcd(
             etcd.api().compact(deletion);
             write(etcd.api(), random, 77);
             // A fast history may end before etcd has decided the cluster version.
-            Await.until("etcd to write the cluster's version", PATIENCE, () -> knowsItsClusterVersion(etcd));
+            Await.until("etcd to write the cluster's version", TIMEOUT, () -> knowsItsClusterVersion(etcd));
             if (version.atLeast(EtcdVersion.V3_6)) {
                 // Until then, etcd reports a version that it infers from the rest of the database.
                 String written = version.minor() + ".0";
                 Await.until(
                         "etcd to write its storage version",
-                        PATIENCE,
+                        TIMEOUT,
                         () -> etcd.api().maintenance().status().storageVersion().equals(written));
             }
             Path late = save(etcd, directory.resolve("late.db"));

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
  */
 class ScanMemoryTest {
     private static final int PAGE = 4096;
-    private static final int ROWS_A_LEAF = 60;
+    private static final int ROWS_PER_LEAF = 60;
     private static final int FANOUT = 60;
     /** A cluster that has seen billions of writes. */
     private static final long FIRST_REVISION = 1L << 33;
@@ -51,7 +51,7 @@ class ScanMemoryTest {
         }
         int top = leaves + middles + tops;
 
-        try (var scanner = new PageScanner(meta(pages), RowScan.proving())) {
+        try (var scanner = new PageScanner(meta(pages), RowScan.verifying())) {
             scanner.page(page(0, PageLayout.FLAG_META), 0);
             scanner.page(page(1, PageLayout.FLAG_META), 0);
             scanner.page(
@@ -62,7 +62,8 @@ class ScanMemoryTest {
             }
 
             assertThat(scanner.memory() / (double) pages).isLessThan(24);
-            assertThat(ContentsWalk.of(scanner).revision()).isEqualTo(FIRST_REVISION + (long) leaves * ROWS_A_LEAF - 1);
+            assertThat(ContentsWalk.of(scanner).revision())
+                    .isEqualTo(FIRST_REVISION + (long) leaves * ROWS_PER_LEAF - 1);
         }
     }
 
@@ -75,7 +76,7 @@ class ScanMemoryTest {
         for (int i = 0; i < FANOUT; i++) {
             middle.add(child(rowKey(FIRST_REVISION + 50L * i, 0), 3 + random.nextInt(pages - 3)));
         }
-        try (var scanner = new PageScanner(meta(pages), RowScan.proving())) {
+        try (var scanner = new PageScanner(meta(pages), RowScan.verifying())) {
             scanner.page(page(0, PageLayout.FLAG_META), 0);
             scanner.page(page(1, PageLayout.FLAG_META), 0);
             scanner.page(at(new BboltImage(PAGE).leaf(2, inline("key"), inline("meta", metaRows())), 2), 0);
@@ -86,7 +87,7 @@ class ScanMemoryTest {
                     // A compaction has moved every leaf.
                     middle.replaceAll(old -> child(old.key(), 3 + random.nextInt(pages - 3)));
                 }
-                scanner.page(remains(id, last, middle), 0);
+                scanner.page(stale(id, last, middle), 0);
             }
 
             assertThat(scanner.memory() / (double) pages).isLessThan(36);
@@ -116,7 +117,7 @@ class ScanMemoryTest {
         }
         long before = usedHeap();
 
-        try (var scanner = new PageScanner(meta(pages), RowScan.remembering(new RowLog(100_000)))) {
+        try (var scanner = new PageScanner(meta(pages), RowScan.collecting(new RowBuffer(100_000)))) {
             scanner.page(page(0, PageLayout.FLAG_META), 0);
             scanner.page(page(1, PageLayout.FLAG_META), 0);
             scanner.page(at(new BboltImage(PAGE).leaf(2, bucket("key", 3), inline("meta")), 2), 0);
@@ -140,7 +141,7 @@ class ScanMemoryTest {
         int pages = 20_000;
         long before = usedHeap();
 
-        try (var scanner = new PageScanner(meta(pages), RowScan.proving())) {
+        try (var scanner = new PageScanner(meta(pages), RowScan.verifying())) {
             scanner.page(page(0, PageLayout.FLAG_META), 0);
             scanner.page(page(1, PageLayout.FLAG_META), 0);
             scanner.page(at(new BboltImage(PAGE).leaf(2, bucket("key", 3), inline("meta")), 2), 0);
@@ -156,7 +157,7 @@ class ScanMemoryTest {
         }
     }
 
-    private static byte[] remains(int id, int last, List<Child> middle) {
+    private static byte[] stale(int id, int last, List<Child> middle) {
         var image = new BboltImage(PAGE);
         return at(
                 switch (id % 4) {
@@ -178,11 +179,11 @@ class ScanMemoryTest {
     }
 
     private static byte[] leaf(int id, int node) {
-        return at(new BboltImage(PAGE).leaf(id, rows(FIRST_REVISION + (long) node * ROWS_A_LEAF)), id);
+        return at(new BboltImage(PAGE).leaf(id, rows(FIRST_REVISION + (long) node * ROWS_PER_LEAF)), id);
     }
 
     private static Entry[] rows(long from) {
-        return IntStream.range(0, ROWS_A_LEAF)
+        return IntStream.range(0, ROWS_PER_LEAF)
                 .mapToObj(i -> entry(rowKey(from + i, 0), keyValue("k", from, from + i, 1, "v", 0)))
                 .toArray(Entry[]::new);
     }
@@ -209,7 +210,7 @@ class ScanMemoryTest {
         } else if (node >= leaves) {
             leaf = (node - leaves) * FANOUT;
         }
-        return FIRST_REVISION + (long) leaf * ROWS_A_LEAF;
+        return FIRST_REVISION + (long) leaf * ROWS_PER_LEAF;
     }
 
     private static Entry[] metaRows() {

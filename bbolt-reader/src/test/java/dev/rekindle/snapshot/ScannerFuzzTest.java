@@ -25,7 +25,7 @@ class ScannerFuzzTest {
             MemorySegment file = MemorySegment.ofArray(sealed);
             BboltImage.seal(file, 0);
             BboltImage.seal(file, PageLayout.SMALLEST_PAGE);
-            scan(SnapshotImage.reseal(sealed), ScanOptions.snapshot().collectingRows(1 << 20));
+            scan(SnapshotImage.fixTrailer(sealed), ScanOptions.snapshot().collectingRows(1 << 20));
         }
     }
 

@@ -26,30 +26,33 @@ final class ScannerSeeds {
         write(
                 directory,
                 "large-page",
-                SnapshotImage.sealed(rows("v".repeat(3000)).bytes()));
-        write(directory, "freelist", SnapshotImage.sealed(rows("v").freelist(4).bytes()));
+                SnapshotImage.withTrailer(rows("v".repeat(3000)).bytes()));
+        write(
+                directory,
+                "freelist",
+                SnapshotImage.withTrailer(rows("v").freelist(4).bytes()));
         write(
                 directory,
                 "freelist-lies",
-                SnapshotImage.sealed(rows("v").freelist(4, 3, 900).bytes()));
+                SnapshotImage.withTrailer(rows("v").freelist(4, 3, 900).bytes()));
         write(
                 directory,
                 "overflow-lies",
-                SnapshotImage.sealed(
+                SnapshotImage.withTrailer(
                         rows("v").poke32(3, PageLayout.PAGE_OVERFLOW, -1).bytes()));
         write(
                 directory,
                 "count-lies",
-                SnapshotImage.sealed(
+                SnapshotImage.withTrailer(
                         rows("v").poke16(3, PageLayout.PAGE_COUNT, -1).bytes()));
         write(
                 directory,
                 "high-water-mark-lies",
-                SnapshotImage.sealed(rows("v").highWaterMark(1L << 40).bytes()));
+                SnapshotImage.withTrailer(rows("v").highWaterMark(1L << 40).bytes()));
         write(
                 directory,
                 "nested",
-                SnapshotImage.sealed(new BboltImage(SnapshotImage.PAGE_SIZE)
+                SnapshotImage.withTrailer(new BboltImage(SnapshotImage.PAGE_SIZE)
                         .leaf(
                                 2,
                                 inline("key"),

@@ -25,7 +25,7 @@ class SnapshotFileFuzzTest {
             for (long start : new long[] {0, PageLayout.SMALLEST_PAGE}) {
                 sealed.set(PageLayout.U64, start + PageLayout.META_CHECKSUM, PageLayout.metaChecksum(sealed, start));
             }
-            Inquiry.everything(Files.write(file, sealed.toArray(ValueLayout.JAVA_BYTE)));
+            AllQueries.everything(Files.write(file, sealed.toArray(ValueLayout.JAVA_BYTE)));
         }
     }
 }

@@ -27,13 +27,13 @@ final class SnapshotImage {
     private SnapshotImage() {}
 
     /** Appends the SHA-256 trailer to the pages. */
-    static byte[] sealed(byte[] pages) {
+    static byte[] withTrailer(byte[] pages) {
         byte[] snapshot = Arrays.copyOf(pages, pages.length + TRAILER);
-        return reseal(snapshot);
+        return fixTrailer(snapshot);
     }
 
     /** Replaces the trailer by the right one, in place. */
-    static byte[] reseal(byte[] snapshot) {
+    static byte[] fixTrailer(byte[] snapshot) {
         int body = snapshot.length - TRAILER;
         try {
             var digest = MessageDigest.getInstance("SHA-256");
@@ -50,7 +50,7 @@ final class SnapshotImage {
      * trees, and the rest is inline.
      */
     static byte[] small() {
-        return sealed(smallPages().bytes());
+        return withTrailer(smallPages().bytes());
     }
 
     /** The pages of {@link #small}, to be changed. */

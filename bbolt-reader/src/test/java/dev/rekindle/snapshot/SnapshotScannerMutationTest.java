@@ -109,7 +109,7 @@ class SnapshotScannerMutationTest {
         }
         BboltImage.seal(file, 0);
         BboltImage.seal(file, PAGE);
-        return SnapshotImage.reseal(snapshot);
+        return SnapshotImage.fixTrailer(snapshot);
     }
 
     private static void copyPage(byte[] snapshot, int from, int to) {
@@ -144,7 +144,7 @@ class SnapshotScannerMutationTest {
         long key = image.tree(3, 3, rows);
         long users = image.tree(key + 1, 3, names);
         long strange = users + 1;
-        return SnapshotImage.sealed(
+        return SnapshotImage.withTrailer(
                 image.leaf(strange, entry("a", "b"), inline("c", entry("d", "e")), bucket("f", strange + 1))
                         .leaf(strange + 1, entry("g", "h"))
                         .leaf(

@@ -54,7 +54,7 @@ class SnapshotScannerShapesTest {
 
     private SnapshotReport assertScansLikeEtcdutl(String options) throws Exception {
         Path path = directory.resolve("db");
-        Boltgen.Facts facts = Boltgen.make(path, options.split(" "));
+        Boltgen.Facts facts = Boltgen.generate(path, options.split(" "));
 
         SnapshotReport report = Scans.scan(path, ANY);
 

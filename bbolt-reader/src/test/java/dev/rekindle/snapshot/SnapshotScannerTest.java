@@ -91,7 +91,7 @@ class SnapshotScannerTest {
 
     @Test
     void announcesLengthAfterMetas() throws Exception {
-        byte[] large = SnapshotImage.sealed(SnapshotImage.smallPages()
+        byte[] large = SnapshotImage.withTrailer(SnapshotImage.smallPages()
                 .leaf(400, dev.rekindle.bbolt.BboltImage.entry("unreachable", ""))
                 .bytes());
         var scanner = new SnapshotScanner(ScanOptions.snapshot());

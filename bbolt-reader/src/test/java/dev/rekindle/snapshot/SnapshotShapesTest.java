@@ -58,7 +58,7 @@ class SnapshotShapesTest {
     @ValueSource(strings = {"-users 40 -roles 30 -alarms 3 -leases 1000 -members 9 -member-urls 6"})
     void listsEverythingButKeys(String options) throws Exception {
         Path path = file();
-        Boltgen.make(path, options.split(" "));
+        Boltgen.generate(path, options.split(" "));
         try (var file = SnapshotFile.open(path)) {
             assertThat(file.auth().users()).hasSize(40).isSorted();
             assertThat(file.auth().roles()).hasSize(30).isSorted();
@@ -72,7 +72,7 @@ class SnapshotShapesTest {
     }
 
     private void assertReadsLikeEtcdutl(Path path, String... options) throws Exception {
-        Boltgen.Facts facts = Boltgen.make(path, options);
+        Boltgen.Facts facts = Boltgen.generate(path, options);
         BboltCli.check(path);
         try (var file = SnapshotFile.open(path)) {
             StructureCheck.Counts counts = file.checkStructure();

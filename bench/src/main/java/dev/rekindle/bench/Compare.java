@@ -1,9 +1,9 @@
 package dev.rekindle.bench;
 
-import static dev.rekindle.bench.Contestants.COPY;
-import static dev.rekindle.bench.Contestants.ETCDCTL;
-import static dev.rekindle.bench.Contestants.ETCDUTL;
-import static dev.rekindle.bench.Contestants.OURS;
+import static dev.rekindle.bench.LocalBenchmarks.COPY;
+import static dev.rekindle.bench.LocalBenchmarks.ETCDCTL;
+import static dev.rekindle.bench.LocalBenchmarks.ETCDUTL;
+import static dev.rekindle.bench.LocalBenchmarks.OURS;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -63,22 +63,22 @@ public final class Compare implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (!Memory.canBeControlled()) {
+        if (!MemoryControl.canBeControlled()) {
             throw new IOException("the page cache and memory cgroups need root; run hack/bench as root");
         }
         Files.createDirectories(scratch);
-        var contest = new Contest(scratch, rounds);
-        var peers = new Contestants(rekindle, etcd, snapshot);
-        Results restore = run(contest, "restore", peers.restore(), LOCAL);
-        Results status = run(contest, "status", peers.status(), LOCAL);
-        Results verify = run(contest, "verify", peers.verify(), List.of(Condition.WARM, Condition.COLD));
-        Results start = run(contest, "start-up", peers.startUp(), List.of(Condition.WARM));
+        var runner = new BenchmarkRunner(scratch, rounds);
+        var commands = new LocalBenchmarks(rekindle, etcd, snapshot);
+        Results restore = run(runner, "restore", commands.restore(), LOCAL);
+        Results status = run(runner, "status", commands.status(), LOCAL);
+        Results verify = run(runner, "verify", commands.verify(), List.of(Condition.WARM, Condition.COLD));
+        Results start = run(runner, "start-up", commands.startUp(), List.of(Condition.WARM));
         var save = new Results("save");
         try (LiveEtcd live = LiveEtcd.serve(etcd, snapshot, Files.createTempDirectory(scratch, "etcd-"))) {
-            save.add(Condition.WARM, contest.run("save", Condition.WARM, snapshot, peers.save(live.endpoint())));
+            save.add(Condition.WARM, runner.run("save", Condition.WARM, snapshot, commands.save(live.endpoint())));
         }
         double firstByte = firstByte();
-        Memory.release();
+        MemoryControl.release();
 
         var page = new StringBuilder();
         page.append(introduction());
@@ -91,11 +91,11 @@ public final class Compare implements Callable<Integer> {
         return 0;
     }
 
-    private Results run(Contest contest, String job, List<Subject> subjects, List<Condition> conditions)
+    private Results run(BenchmarkRunner runner, String job, List<BenchmarkCommand> subjects, List<Condition> conditions)
             throws IOException, InterruptedException {
         var results = new Results(job);
         for (Condition condition : conditions) {
-            results.add(condition, contest.run(job, condition, snapshot, subjects));
+            results.add(condition, runner.run(job, condition, snapshot, subjects));
         }
         return results;
     }
@@ -105,7 +105,7 @@ public final class Compare implements Callable<Integer> {
         List<Measurement> runs = new ArrayList<>();
         for (int i = 0; i < Math.max(5, rounds); i++) {
             Path dir = Files.createTempDirectory(scratch, "first-");
-            try (var server = new FirstByte()) {
+            try (var server = new FirstRequestTimer()) {
                 Path ticket = Files.createDirectories(dir.resolve("ticket"));
                 Files.writeString(ticket.resolve("url"), server.url());
                 Files.writeString(ticket.resolve("cluster-token"), "bench-" + i);
@@ -178,8 +178,8 @@ public final class Compare implements Callable<Integer> {
         return table.toString();
     }
 
-    private static void goal(StringBuilder table, String figure, String reach, Optional<Double> ratio) {
-        table.append("| ").append(figure).append(" | ").append(reach).append(" | ");
+    private static void goal(StringBuilder table, String figure, String target, Optional<Double> ratio) {
+        table.append("| ").append(figure).append(" | ").append(target).append(" | ");
         table.append(ratio.map(r -> String.format(Locale.ROOT, "%.2f×", r)).orElse("not measured"));
         table.append(" |\n");
     }

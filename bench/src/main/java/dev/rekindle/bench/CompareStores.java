@@ -1,10 +1,10 @@
 package dev.rekindle.bench;
 
-import static dev.rekindle.bench.Contestants.OURS;
-import static dev.rekindle.bench.StoreContestants.COPY;
-import static dev.rekindle.bench.StoreContestants.COPY_AND_RESTORE;
-import static dev.rekindle.bench.StoreContestants.NOT_COMPARED;
-import static dev.rekindle.bench.StoreContestants.SAVE_AND_COPY;
+import static dev.rekindle.bench.LocalBenchmarks.OURS;
+import static dev.rekindle.bench.StoreBenchmarks.COPY;
+import static dev.rekindle.bench.StoreBenchmarks.COPY_AND_RESTORE;
+import static dev.rekindle.bench.StoreBenchmarks.NOT_COMPARED;
+import static dev.rekindle.bench.StoreBenchmarks.SAVE_AND_COPY;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -72,28 +72,28 @@ public final class CompareStores implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (!Memory.canBeControlled()) {
+        if (!MemoryControl.canBeControlled()) {
             throw new IOException("the page cache and memory cgroups need root; run hack/bench as root");
         }
         Files.createDirectories(scratch);
-        var contest = new Contest(scratch, rounds, dir -> bucket.resolve(dir.getFileName()));
-        var peers = new StoreContestants(rekindle, etcd, s3cp, store, String.valueOf(bucket.getFileName()));
+        var runner = new BenchmarkRunner(scratch, rounds, dir -> bucket.resolve(dir.getFileName()));
+        var commands = new StoreBenchmarks(rekindle, etcd, s3cp, store, String.valueOf(bucket.getFileName()));
         var backup = new Results("backup to S3");
         var restore = new Results("restore from S3");
         Path base;
         try (LiveEtcd live = LiveEtcd.serve(etcd, snapshot, Files.createTempDirectory(scratch, "etcd-"))) {
-            run(peers.backup(live.endpoint(), BASE + "/"));
+            run(commands.backup(live.endpoint(), BASE + "/"));
             base = object();
-            List<Subject> backups = peers.backup(live.endpoint());
+            List<BenchmarkCommand> backups = commands.backup(live.endpoint());
             for (Condition condition : List.of(Condition.WARM, Condition.CONFINED)) {
-                backup.add(condition, contest.run("backup", condition, snapshot, backups));
+                backup.add(condition, runner.run("backup", condition, snapshot, backups));
             }
         }
-        List<Subject> restores = peers.restore(BASE + "/" + base.getFileName());
+        List<BenchmarkCommand> restores = commands.restore(BASE + "/" + base.getFileName());
         for (Condition condition : Condition.values()) {
-            restore.add(condition, contest.run("restore", condition, base, restores));
+            restore.add(condition, runner.run("restore", condition, base, restores));
         }
-        Memory.release();
+        MemoryControl.release();
         String page = introduction() + goals(backup, restore) + backup.markdown(OURS) + restore.markdown(OURS);
         Files.writeString(out, page);
         System.out.print(page);
@@ -177,8 +177,8 @@ public final class CompareStores implements Callable<Integer> {
                 .toString();
     }
 
-    private static void goal(StringBuilder table, String figure, String reach, Optional<Double> ratio) {
-        table.append("| ").append(figure).append(" | ").append(reach).append(" | ");
+    private static void goal(StringBuilder table, String figure, String target, Optional<Double> ratio) {
+        table.append("| ").append(figure).append(" | ").append(target).append(" | ");
         table.append(ratio.map(r -> String.format(Locale.ROOT, "%.2f×", r)).orElse("not measured"));
         table.append(" |\n");
     }

@@ -8,7 +8,7 @@ enum Condition {
     COLD("cold"),
     /** Page cache dropped, and the process with its page cache confined to a memory cgroup of 512 MiB. */
     CONFINED("512 MiB cgroup"),
-    /** The input is in the page cache, and loopback traffic is limited to {@link Link#SPEED}. */
+    /** The input is in the page cache, and loopback traffic is limited to {@link LoopbackThrottle#SPEED}. */
     LINKED("1 Gbit/s link");
 
     /** The limit of {@link #CONFINED} in bytes. */

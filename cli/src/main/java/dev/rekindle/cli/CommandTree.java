@@ -5,7 +5,7 @@ import dev.rekindle.cli.console.OutputOptions;
 import dev.rekindle.cli.console.PathConverter;
 import dev.rekindle.cli.console.ToolVersion;
 import dev.rekindle.cli.drill.DrillCommand;
-import dev.rekindle.cli.keep.KeepVerb;
+import dev.rekindle.cli.keep.KeepCommand;
 import dev.rekindle.cli.snapshot.SnapshotCommand;
 import dev.rekindle.cli.store.StoreCommands;
 import java.io.PrintWriter;
@@ -25,7 +25,7 @@ final class CommandTree {
         var root = new CommandLine(new RootCommand(options));
         // Top-down, because a command inherits options and --help from its parent when it is added.
         StoreCommands.addTo(root);
-        root.addSubcommand(new KeepVerb());
+        root.addSubcommand(new KeepCommand());
         SnapshotCommand.addTo(root);
         ArchiveCommand.addTo(root);
         root.addSubcommand(new DrillCommand(ToolVersion.text()));

@@ -1,10 +1,10 @@
 package dev.rekindle.cli;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.rekindle.cli.console.Answer;
+import dev.rekindle.cli.console.CommandOutput;
 import dev.rekindle.cli.console.Console;
+import dev.rekindle.cli.console.Subcommand;
 import dev.rekindle.cli.console.TextOutput;
-import dev.rekindle.cli.console.Verb;
 import java.io.IOException;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
             "  rekindle completion bash > /etc/bash_completion.d/rekindle",
             "  rekindle completion zsh > rekindle.zsh"
         })
-final class CompletionCommand implements Verb {
+final class CompletionCommand implements Subcommand {
     @Spec
     private @Nullable CommandSpec spec;
 
@@ -46,11 +46,11 @@ final class CompletionCommand implements Verb {
         if (spec == null) {
             throw new IllegalStateException("run without picocli");
         }
-        console.answer(
+        console.result(
                 new Script(shell, AutoComplete.bash("rekindle", spec.root().commandLine())));
     }
 
-    private record Script(Shell shell, String script) implements Answer {
+    private record Script(Shell shell, String script) implements CommandOutput {
         @Override
         public void writeText(TextOutput out) throws IOException {
             if (shell == Shell.ZSH) {

@@ -15,20 +15,20 @@ final class LeadingOptions {
     private LeadingOptions() {}
 
     /** Moves leading options after the subcommand. */
-    static List<String> behindVerb(CommandLine root, List<String> arguments) {
-        int verb = verb(root, arguments);
-        if (root.getCommandSpec().optionsMap().keySet().containsAll(names(arguments.subList(0, verb)))) {
+    static List<String> moveAfterCommand(CommandLine root, List<String> arguments) {
+        int commandIndex = commandIndex(root, arguments);
+        if (root.getCommandSpec().optionsMap().keySet().containsAll(names(arguments.subList(0, commandIndex)))) {
             return arguments;
         }
-        int end = verb + verbs(root, arguments.subList(verb, arguments.size()));
-        List<String> ordered = new ArrayList<>(arguments.subList(verb, end));
-        ordered.addAll(arguments.subList(0, verb));
+        int end = commandIndex + commandLength(root, arguments.subList(commandIndex, arguments.size()));
+        List<String> ordered = new ArrayList<>(arguments.subList(commandIndex, end));
+        ordered.addAll(arguments.subList(0, commandIndex));
         ordered.addAll(arguments.subList(end, arguments.size()));
         return ordered;
     }
 
     /** Returns the index of the subcommand, or 0 if there is none. */
-    private static int verb(CommandLine root, List<String> arguments) {
+    private static int commandIndex(CommandLine root, List<String> arguments) {
         int at = 0;
         while (at < arguments.size() && arguments.get(at).startsWith("-")) {
             at += takesNextWord(root, arguments.get(at)) ? 2 : 1;
@@ -37,9 +37,10 @@ final class LeadingOptions {
     }
 
     /** Counts the words of the command name, such as two for {@code snapshot save}. */
-    private static int verbs(CommandLine command, List<String> words) {
-        CommandLine below = words.isEmpty() ? null : command.getSubcommands().get(words.getFirst());
-        return below == null ? 0 : 1 + verbs(below, words.subList(1, words.size()));
+    private static int commandLength(CommandLine command, List<String> words) {
+        CommandLine subcommand =
+                words.isEmpty() ? null : command.getSubcommands().get(words.getFirst());
+        return subcommand == null ? 0 : 1 + commandLength(subcommand, words.subList(1, words.size()));
     }
 
     private static boolean takesNextWord(CommandLine root, String option) {
@@ -49,7 +50,7 @@ final class LeadingOptions {
     private static Optional<OptionSpec> find(CommandLine command, String name) {
         return Optional.ofNullable(command.getCommandSpec().optionsMap().get(name))
                 .or(() -> command.getSubcommands().values().stream()
-                        .map(below -> find(below, name).orElse(null))
+                        .map(subcommand -> find(subcommand, name).orElse(null))
                         .filter(Objects::nonNull)
                         .findFirst());
     }

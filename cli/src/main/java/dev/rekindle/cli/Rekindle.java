@@ -4,12 +4,12 @@ import dev.rekindle.cli.console.Console;
 import dev.rekindle.cli.console.OutputClosedException;
 import dev.rekindle.cli.console.OutputOptions;
 import dev.rekindle.cli.console.Streams;
-import dev.rekindle.cli.console.Verb;
-import dev.rekindle.cli.console.Verb.WhenInterrupted;
+import dev.rekindle.cli.console.Subcommand;
+import dev.rekindle.cli.console.Subcommand.InterruptBehavior;
 import dev.rekindle.cli.failure.CommandFailedException;
-import dev.rekindle.cli.failure.Complaint;
-import dev.rekindle.cli.failure.Diagnosis;
-import dev.rekindle.cli.failure.ParameterComplaints;
+import dev.rekindle.cli.failure.ErrorReport;
+import dev.rekindle.cli.failure.ErrorReports;
+import dev.rekindle.cli.failure.UsageErrors;
 import dev.rekindle.localize.failure.ExitCode;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -37,9 +37,9 @@ public final class Rekindle {
     public static void main(String[] args) {
         int status;
         LibraryLogs.silence();
-        SdkVariables.tidy(System.getenv());
-        try (var interrupts = Interrupts.listen(Thread.currentThread())) {
-            status = run(List.of(args), Streams.ofProcess(), interrupts::expect);
+        SdkVariables.normalize(System.getenv());
+        try (var interrupts = InterruptHandler.listen(Thread.currentThread())) {
+            status = run(List.of(args), Streams.ofProcess(), interrupts::setBehavior);
         }
         System.exit(status);
     }
@@ -54,30 +54,30 @@ public final class Rekindle {
         return run(args, streams, _ -> {});
     }
 
-    private static int run(List<String> args, Streams streams, Consumer<WhenInterrupted> interrupts) {
+    private static int run(List<String> args, Streams streams, Consumer<InterruptBehavior> interrupts) {
         var options = new OutputOptions();
         var console = new Console(streams, options);
         CommandLine root = CommandTree.build(options, console.writer());
         try {
             requireReadable(args);
-            Optional<Verb> verb = parse(root, args);
-            if (verb.isPresent()) {
-                interrupts.accept(verb.get().whenInterrupted());
-                verb.get().run(console);
+            Optional<Subcommand> subcommand = parse(root, args);
+            if (subcommand.isPresent()) {
+                interrupts.accept(subcommand.get().interruptBehavior());
+                subcommand.get().run(console);
             }
             console.flush();
             return ExitCode.DONE.status();
         } catch (OutputClosedException _) {
             return ExitCode.DONE.status();
         } catch (ParameterException e) {
-            return complain(console, ParameterComplaints.of(e));
+            return reportError(console, UsageErrors.of(e));
         } catch (Exception | OutOfMemoryError e) {
-            Complaint complaint = Diagnosis.of(e);
-            if (complaint.isInterruption()) {
-                console.complain("", complaint::writeJson); // no text, but -o json still needs an object
+            ErrorReport error = ErrorReports.of(e);
+            if (error.isInterruption()) {
+                console.error("", error::writeJson); // no text, but -o json still needs an object
                 return INTERRUPTED;
             }
-            return complain(console, complaint);
+            return reportError(console, error);
         }
     }
 
@@ -88,16 +88,16 @@ public final class Rekindle {
     private static void requireReadable(List<String> args) throws CommandFailedException {
         boolean utf8 = "UTF-8".equalsIgnoreCase(System.getProperty("sun.jnu.encoding"));
         if (!utf8 && args.stream().anyMatch(argument -> argument.indexOf(UNREADABLE) >= 0)) {
-            throw Complaint.usage(
+            throw ErrorReport.usage(
                             "an argument has characters that the current locale cannot represent", "set LC_ALL=C.UTF-8")
                     .asException();
         }
     }
 
     /** Parses the arguments into a command. Returns empty after printing help or the version. */
-    private static Optional<Verb> parse(CommandLine root, List<String> args) throws CommandFailedException {
-        ParseResult parsed = root.parseArgs(
-                LeadingOptions.behindVerb(root, askedByOption(args)).toArray(String[]::new));
+    private static Optional<Subcommand> parse(CommandLine root, List<String> args) throws CommandFailedException {
+        ParseResult parsed = root.parseArgs(LeadingOptions.moveAfterCommand(root, expandHelpAndVersion(args))
+                .toArray(String[]::new));
         if (CommandLine.executeHelpRequest(parsed) != null) {
             return Optional.empty();
         }
@@ -105,14 +105,14 @@ public final class Rekindle {
             parsed = parsed.subcommand();
         }
         CommandLine command = parsed.commandSpec().commandLine();
-        if (command.getCommand() instanceof Verb verb) {
-            return Optional.of(verb);
+        if (command.getCommand() instanceof Subcommand subcommand) {
+            return Optional.of(subcommand);
         }
-        throw ParameterComplaints.missingVerb(command).asException();
+        throw UsageErrors.missingCommand(command).asException();
     }
 
     /** Translates {@code version} and {@code help snapshot save}, which etcdctl and kubectl accept, to flags. */
-    private static List<String> askedByOption(List<String> args) {
+    private static List<String> expandHelpAndVersion(List<String> args) {
         return switch (args.isEmpty() ? "" : args.getFirst()) {
             case "version" -> List.of("--version");
             case "help" ->
@@ -121,8 +121,8 @@ public final class Rekindle {
         };
     }
 
-    private static int complain(Console console, Complaint complaint) {
-        console.complain(complaint.toText(), complaint::writeJson);
-        return complaint.exitCode().status();
+    private static int reportError(Console console, ErrorReport error) {
+        console.error(error.toText(), error::writeJson);
+        return error.exitCode().status();
     }
 }

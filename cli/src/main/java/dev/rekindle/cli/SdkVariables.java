@@ -1,6 +1,6 @@
 package dev.rekindle.cli;
 
-import dev.rekindle.objectstore.text.TypedText;
+import dev.rekindle.objectstore.text.UserInput;
 import java.util.Map;
 
 /** Cleans up environment variables that the AWS SDK reads verbatim, including any line ending left by an env file. */
@@ -16,11 +16,11 @@ final class SdkVariables {
     private SdkVariables() {}
 
     /** Overrides variables that need trimming with their trimmed values. */
-    static void tidy(Map<String, String> environment) {
+    static void normalize(Map<String, String> environment) {
         PROPERTIES.forEach((variable, property) -> {
-            String typed = environment.getOrDefault(variable, "");
-            String value = TypedText.value(typed);
-            if (!value.equals(typed) && System.getProperty(property) == null) {
+            String raw = environment.getOrDefault(variable, "");
+            String value = UserInput.value(raw);
+            if (!value.equals(raw) && System.getProperty(property) == null) {
                 System.setProperty(property, value);
             }
         });

@@ -38,7 +38,7 @@ final class ExampleStores {
     }
 
     /** Creates the stores and backs up the given etcd to them. */
-    static ExampleStores make(Path directory, String endpoint) throws IOException {
+    static ExampleStores create(Path directory, String endpoint) throws IOException {
         S3Server minio = Minio.shared();
         minio.createBucket("examples");
         Path access = Files.writeString(
@@ -73,7 +73,7 @@ final class ExampleStores {
     }
 
     /** Returns the real value for an example's argument, or empty if it is not a store or key. */
-    Optional<String> meaning(String word, String command, Path workplace) {
+    Optional<String> substitute(String word, String command, Path workplace) {
         String bare = word.replace("'", "");
         if (command.contains("key generate") && word.matches(".*\\.(key|pub)")) {
             return Optional.of(workplace.resolve(word).toString());

@@ -51,12 +51,12 @@ class ExamplesTest {
     private @Nullable ExampleStores stores;
 
     private final List<AutoCloseable> running = new ArrayList<>();
-    private final Map<String, String> meanings = new LinkedHashMap<>();
+    private final Map<String, String> substitutions = new LinkedHashMap<>();
 
     @BeforeAll
     void start(@TempDir Path temporary) throws IOException {
         directory = temporary;
-        KnownSnapshots known = keep(KnownSnapshots.make(EtcdVersion.V3_6, directory));
+        KnownSnapshots known = keep(KnownSnapshots.create(EtcdVersion.V3_6, directory));
         TestCertificates certificates = TestCertificates.create(Files.createDirectory(directory.resolve("tls")));
         EtcdProcess secure =
                 keep(EtcdProcess.of(EtcdVersion.V3_6).tls(certificates).start());
@@ -64,29 +64,30 @@ class ExamplesTest {
         EtcdProcess guarded = keep(EtcdProcess.of(EtcdVersion.V3_6).start());
         guarded.api().put("k", "v");
         guarded.api().auth().enable(PASSWORD);
-        LocalFiles store = keep(LocalFiles.serve(known.backup()));
+        LocalFileServer store = keep(LocalFileServer.serve(known.backup()));
 
-        meanings.put("http://127.0.0.1:2379", known.server().clientUrl());
-        meanings.put("https://10.0.0.1:2379,https://10.0.0.2:2379", secure.clientUrl() + "," + secure.clientUrl());
-        meanings.put("https://10.0.0.1:2379", secure.clientUrl());
-        meanings.put("http://10.0.0.9:2379", guarded.clientUrl());
-        meanings.put("http://backups.example/backup.db", store.url());
-        meanings.put("ca.crt", certificates.authority().toString());
-        meanings.put("client.crt", certificates.client().certificate().toString());
-        meanings.put("client.key", certificates.client().key().toString());
-        meanings.put(
+        substitutions.put("http://127.0.0.1:2379", known.server().clientUrl());
+        substitutions.put("https://10.0.0.1:2379,https://10.0.0.2:2379", secure.clientUrl() + "," + secure.clientUrl());
+        substitutions.put("https://10.0.0.1:2379", secure.clientUrl());
+        substitutions.put("http://10.0.0.9:2379", guarded.clientUrl());
+        substitutions.put("http://backups.example/backup.db", store.url());
+        substitutions.put("ca.crt", certificates.ca().toString());
+        substitutions.put("client.crt", certificates.client().certificate().toString());
+        substitutions.put("client.key", certificates.client().key().toString());
+        substitutions.put(
                 "password.txt",
                 Files.writeString(directory.resolve("password.txt"), PASSWORD).toString());
-        meanings.put("/usr/local/bin", EtcdVersion.V3_6.binaries().directory().toString());
-        meanings.put("100000", "200");
-        meanings.put("backup.db", known.backup().toString());
-        meanings.put("later.db", known.later().toString());
+        substitutions.put(
+                "/usr/local/bin", EtcdVersion.V3_6.binaries().directory().toString());
+        substitutions.put("100000", "200");
+        substitutions.put("backup.db", known.backup().toString());
+        substitutions.put("later.db", known.later().toString());
         CommandLineRun.of("snapshot", "save", "--endpoints", known.server().clientUrl(), directory.resolve("saved.db"))
                 .orFail();
-        meanings.put(
+        substitutions.put(
                 "backup.db.manifest.json",
                 directory.resolve("saved.db.manifest.json").toString());
-        stores = ExampleStores.make(directory, known.server().clientUrl());
+        stores = ExampleStores.create(directory, known.server().clientUrl());
     }
 
     @AfterAll
@@ -110,16 +111,17 @@ class ExamplesTest {
         String command = line.replaceFirst(" > .*", "");
         Object[] arguments = Arrays.stream(command.split(" +", -1))
                 .skip(1)
-                .map(word -> meaning(word, command, workplace))
+                .map(word -> substitute(word, command, workplace))
                 .toArray();
 
         if (command.startsWith("rekindle archive")) {
             // Any ID works if the command does not specify an archive.
             String id = command.contains("/archive-") ? command.replaceFirst(".*/archive-", "") : "some";
-            Path _ = OldData.moveAside(Path.of(meanings.getOrDefault("backup.db", "")), workplace.resolve("etcd"), id);
+            Path _ = ArchiveFixture.create(
+                    Path.of(substitutions.getOrDefault("backup.db", "")), workplace.resolve("etcd"), id);
         }
         if (command.startsWith("rekindle keep")) {
-            backsUpAndStays(arguments);
+            assertBacksUpAndKeepsRunning(arguments);
             return;
         }
         String path = EtcdVersion.V3_6.binaries().directory() + ":" + System.getenv("PATH");
@@ -130,7 +132,7 @@ class ExamplesTest {
         assertThat(run.out() + run.err()).doesNotContain(PASSWORD);
     }
 
-    private static void backsUpAndStays(Object... arguments) {
+    private static void assertBacksUpAndKeepsRunning(Object... arguments) {
         try (RunningCommand keep = RealProcess.command(arguments).start()) {
             Await.until(
                     "a backup",
@@ -145,7 +147,7 @@ class ExamplesTest {
      * Replaces a placeholder. Output files use an empty directory, and the manifest example uses the snapshot that has
      * a manifest.
      */
-    private String meaning(String word, String command, Path workplace) {
+    private String substitute(String word, String command, Path workplace) {
         if (NEW.contains(word) || word.endsWith(".etcd")) {
             return workplace.resolve(word).toString();
         }
@@ -157,8 +159,8 @@ class ExamplesTest {
             return directory.resolve("saved.db").toString();
         }
         return Objects.requireNonNull(stores)
-                .meaning(word, command, workplace)
-                .orElseGet(() -> meanings.getOrDefault(word, word));
+                .substitute(word, command, workplace)
+                .orElseGet(() -> substitutions.getOrDefault(word, word));
     }
 
     /** Returns the footer's lines, with backslash continuations joined. */

@@ -46,19 +46,19 @@ class HowToTest {
     private Path directory;
 
     /** Maps example values to real ones. Longer patterns come first. */
-    private final Map<String, String> meanings = new LinkedHashMap<>();
+    private final Map<String, String> substitutions = new LinkedHashMap<>();
 
     private Instant lastBackup = Instant.EPOCH;
     private String bucket = "";
 
     @BeforeEach
-    void makeStore() throws IOException {
+    void createStore() throws IOException {
         S3Server minio = Minio.shared();
         bucket = "how-to-" + directory.getFileName().toString().replaceAll("[^0-9]", "");
         minio.createBucket(bucket);
         Path id = Files.writeString(directory.resolve("access-key"), minio.accessKey());
         Path secret = Files.writeString(directory.resolve("secret-key"), minio.secretKey());
-        meanings.put(
+        substitutions.put(
                 "s3://backups/prod/([^ ]*)",
                 "s3://" + bucket + "/prod/$1?endpoint=" + minio.endpoint() + "&access-key-file=" + id
                         + "&secret-key-file=" + secret);
@@ -68,7 +68,7 @@ class HowToTest {
     void restoresAWholeClusterFromOneBackup() throws IOException {
         loseACluster("s3://backups/prod/nightly-20261126T020000Z.db");
         ClusterPlan plan = ClusterPlan.loopback(3);
-        meanPeersOf(plan);
+        substitutePeerUrls(plan);
         Path restored = directory.resolve("restored");
 
         for (String command : commands("restore-a-cluster.md")) {
@@ -83,10 +83,10 @@ class HowToTest {
     @Test
     void restoresThreeControlPlaneNodesFromOneDisk() throws IOException {
         Path disk = Files.createDirectory(directory.resolve("disk"));
-        meanings.put("file:///var/lib/rekindle/", disk.toUri().toString());
+        substitutions.put("file:///var/lib/rekindle/", disk.toUri().toString());
         loseACluster("file:///var/lib/rekindle/backup-20261126T021700Z.db");
         ClusterPlan plan = ClusterPlan.loopback(3);
-        meanPeersOf(plan);
+        substitutePeerUrls(plan);
         Path restored = directory.resolve("restored");
         String first = commands("static-pods.md").stream()
                 .filter(command -> command.startsWith("rekindle restore"))
@@ -113,17 +113,17 @@ class HowToTest {
         TestCertificates certificates = TestCertificates.create(Files.createDirectory(directory.resolve("tls")));
         try (EtcdProcess etcd =
                 EtcdProcess.of(EtcdVersion.V3_6).tls(certificates).start()) {
-            meanings.put("https://127\\.0\\.0\\.1:2379", etcd.clientUrl());
-            meanings.put("/pki/ca\\.crt", certificates.authority().toString());
-            meanings.put(
+            substitutions.put("https://127\\.0\\.0\\.1:2379", etcd.clientUrl());
+            substitutions.put("/pki/ca\\.crt", certificates.ca().toString());
+            substitutions.put(
                     "/pki/client\\.crt", certificates.client().certificate().toString());
-            meanings.put("/pki/client\\.key", certificates.client().key().toString());
+            substitutions.put("/pki/client\\.key", certificates.client().key().toString());
             String keep = commands("static-pods.md").stream()
                     .filter(command -> command.startsWith("rekindle keep"))
                     .findFirst()
                     .orElseThrow();
 
-            try (RunningCommand keeper = RealProcess.command(meant(keep)).start()) {
+            try (RunningCommand keeper = RealProcess.command(substituted(keep)).start()) {
                 Await.until(
                         "a backup in the bucket",
                         Duration.ofMinutes(2),
@@ -137,15 +137,15 @@ class HowToTest {
     void savesTheLastMember() throws IOException {
         ClusterPlan plan = ClusterPlan.loopback(3);
         Path restored = directory.resolve("restored");
-        meanings.put("survivor\\.db", directory.resolve("survivor.db").toString());
-        meanPeersOf(plan);
+        substitutions.put("survivor\\.db", directory.resolve("survivor.db").toString());
+        substitutePeerUrls(plan);
         String save;
         String restore;
         try (EtcdCluster cluster = EtcdCluster.start(EtcdVersion.V3_6, 3, directory.resolve("lost"))) {
             cluster.member(0).api().put("greeting", "hello");
             cluster.member(0).kill();
             cluster.member(1).kill();
-            meanings.put("http://10\\.0\\.0\\.3:2379", cluster.member(2).clientUrl());
+            substitutions.put("http://10\\.0\\.0\\.3:2379", cluster.member(2).clientUrl());
             List<String> commands = List.copyOf(commands("save-the-last-member.md"));
             save = commands.getFirst();
             restore = commands.getLast();
@@ -164,9 +164,9 @@ class HowToTest {
     @Test
     void inspectsAndDeletesArchive() throws IOException {
         Path dataDir = directory.resolve("etcd");
-        Path archive =
-                OldData.moveAside(SnapshotShape.MANY_KEYS.of(EtcdVersion.V3_6).file(), dataDir, "7f3k2m9q-etcd");
-        meanings.put("/var/lib/etcd", dataDir.toString());
+        Path archive = ArchiveFixture.create(
+                SnapshotShape.MANY_KEYS.of(EtcdVersion.V3_6).file(), dataDir, "7f3k2m9q-etcd");
+        substitutions.put("/var/lib/etcd", dataDir.toString());
 
         runAll("old-data.md");
 
@@ -186,7 +186,7 @@ class HowToTest {
             Files.copy(directory.resolve("saved.db"), zip);
         }
         Minio.shared().requests().put(bucket, "prod/etcd-snapshot-node-1-1796000000.zip", packed.toByteArray());
-        meanings.put("restored\\.etcd", directory.resolve("restored.etcd").toString());
+        substitutions.put("restored\\.etcd", directory.resolve("restored.etcd").toString());
 
         runAll("other-tools.md");
 
@@ -207,9 +207,9 @@ class HowToTest {
         }
     }
 
-    private void meanPeersOf(ClusterPlan plan) {
+    private void substitutePeerUrls(ClusterPlan plan) {
         for (int i = 0; i < 3; i++) {
-            meanings.put(
+            substitutions.put(
                     "https?://10\\.0\\.0\\." + (i + 1) + ":2380",
                     plan.members().get(i).peerUrl());
         }
@@ -229,8 +229,8 @@ class HowToTest {
     void encryptsAndSigns() throws IOException {
         try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start()) {
             etcd.api().put("greeting", "hello");
-            meanings.put("http://127\\.0\\.0\\.1:2379", etcd.clientUrl());
-            meanings.put("([a-z0-9-]+\\.(key|pub|etcd)\\b)", directory + "/$1");
+            substitutions.put("http://127\\.0\\.0\\.1:2379", etcd.clientUrl());
+            substitutions.put("([a-z0-9-]+\\.(key|pub|etcd)\\b)", directory + "/$1");
 
             runAll("keys.md");
 
@@ -244,13 +244,14 @@ class HowToTest {
         try (EtcdProcess etcd =
                 EtcdProcess.of(EtcdVersion.V3_6).tls(certificates).start()) {
             etcd.api().put("greeting", "hello");
-            meanings.put("https://10\\.0\\.0\\.[123]:2379", etcd.clientUrl());
-            meanings.put("/etc/etcd/ca\\.crt", certificates.authority().toString());
-            meanings.put(
+            substitutions.put("https://10\\.0\\.0\\.[123]:2379", etcd.clientUrl());
+            substitutions.put("/etc/etcd/ca\\.crt", certificates.ca().toString());
+            substitutions.put(
                     "/etc/etcd/backup\\.crt",
                     certificates.client().certificate().toString());
-            meanings.put("/etc/etcd/backup\\.key", certificates.client().key().toString());
-            meanings.put("/var/lib/rekindle/", directory + "/");
+            substitutions.put(
+                    "/etc/etcd/backup\\.key", certificates.client().key().toString());
+            substitutions.put("/var/lib/rekindle/", directory + "/");
 
             runAll("schedule.md");
 
@@ -261,8 +262,8 @@ class HowToTest {
     @Test
     void backsUpToADirectory() throws IOException {
         try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start()) {
-            meanings.put("http://127\\.0\\.0\\.1:2379", etcd.clientUrl());
-            meanings.put("file:///mnt/backups/prod/", directory.toUri().toString());
+            substitutions.put("http://127\\.0\\.0\\.1:2379", etcd.clientUrl());
+            substitutions.put("file:///mnt/backups/prod/", directory.toUri().toString());
 
             commands("stores.md").stream()
                     .filter(command -> command.contains("file:///"))
@@ -286,17 +287,17 @@ class HowToTest {
                     Duration.ofMinutes(1),
                     () -> Instant.now().isAfter(lastBackup.plusSeconds(1)));
         }
-        CommandLineRun.of(meant(command)).orFail();
+        CommandLineRun.of(substituted(command)).orFail();
         lastBackup = Instant.now();
     }
 
     /** Returns the command's arguments with the example values replaced. */
-    private Object[] meant(String command) {
-        String meant = command;
-        for (var meaning : meanings.entrySet()) {
-            meant = meant.replaceAll(meaning.getKey(), meaning.getValue());
+    private Object[] substituted(String command) {
+        String substituted = command;
+        for (var meaning : substitutions.entrySet()) {
+            substituted = substituted.replaceAll(meaning.getKey(), meaning.getValue());
         }
-        return Arrays.stream(meant.split(" +", -1)).skip(1).toArray();
+        return Arrays.stream(substituted.split(" +", -1)).skip(1).toArray();
     }
 
     /** Returns the distinct commands of the code blocks that have no language, with continuation lines joined. */

@@ -52,7 +52,7 @@ class KeepTest {
             Command keep = RealProcess.command(
                     "keep",
                     "--endpoints=" + etcd.clientUrl(),
-                    "--cacert=" + certificates.authority(),
+                    "--cacert=" + certificates.ca(),
                     "--cert=" + certificates.client().certificate(),
                     "--key=" + certificates.client().key(),
                     "--to=" + backups.toUri(),
@@ -93,18 +93,18 @@ class KeepTest {
     void retriesAfterFailure(@EtcdBinary EtcdProcess etcd) throws IOException {
         Files.delete(backups);
         try (RunningCommand keep = keep(etcd).start()) {
-            awaitWord(keep, "does not exist; create it or mount its volume first; retrying at ");
+            awaitOutput(keep, "does not exist; create it or mount its volume first; retrying at ");
 
             Files.createDirectory(backups);
 
-            awaitWord(keep, "backed up: file://" + backups);
+            awaitOutput(keep, "backed up: file://" + backups);
         }
     }
 
     @Test
     void skipsBackupThatWouldFillVolume(@EtcdBinary EtcdProcess etcd) throws IOException {
         try (RunningCommand keep = keep(etcd, "--min-free=900000TB").start()) {
-            awaitWord(keep, "would leave less free space than --min-free: expected 900 PB free, found ");
+            awaitOutput(keep, "would leave less free space than --min-free: expected 900 PB free, found ");
             assertThat(names()).isEmpty();
         }
     }
@@ -115,11 +115,11 @@ class KeepTest {
         "--schedule=@daily, --to=s3://backups/m1/, --min-free requires a file:/// store",
         "--schedule=@daily, --to=/var/backups/, expected a store URL",
     })
-    void exitsOnInvalidOptions(String schedule, String to, String complaint) {
+    void exitsOnInvalidOptions(String schedule, String to, String message) {
         CommandLineRun run = CommandLineRun.of("keep", schedule, to, "--min-free=1GiB");
 
         assertThat(run.exit()).as(run.toString()).isEqualTo(40);
-        assertThat(run.err()).contains(complaint);
+        assertThat(run.err()).contains(message);
     }
 
     private Command keep(EtcdProcess etcd, String... more) {
@@ -130,7 +130,7 @@ class KeepTest {
 
     private static CommandResult until(Command command, String word) {
         try (RunningCommand running = command.start()) {
-            awaitWord(running, word);
+            awaitOutput(running, word);
             Command.of(Path.of("kill"), "-TERM", Long.toString(running.process().pid()))
                     .run()
                     .orFail();
@@ -138,7 +138,7 @@ class KeepTest {
         }
     }
 
-    private static void awaitWord(RunningCommand command, String word) {
+    private static void awaitOutput(RunningCommand command, String word) {
         Await.until(word, DEADLINE, () -> command.output().contains(word), () -> "; output: " + command.output());
     }
 

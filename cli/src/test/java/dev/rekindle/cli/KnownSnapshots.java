@@ -31,7 +31,7 @@ public record KnownSnapshots(Path backup, Path later, EtcdProcess server) implem
     public static final String WIDGET = "{\"apiVersion\":\"shop.example/v2\",\"kind\":\"Widget\",\"spec\":{}}";
 
     /** Creates both snapshots in a directory. */
-    public static KnownSnapshots make(EtcdVersion version, Path directory) {
+    public static KnownSnapshots create(EtcdVersion version, Path directory) {
         EtcdProcess etcd = EtcdProcess.of(version).start();
         try {
             Await.until("the cluster version", Duration.ofMinutes(2), () -> knowsClusterVersion(etcd));

@@ -22,14 +22,14 @@ class MisplacedArgumentsTest {
     private Path file = Path.of("");
 
     @BeforeEach
-    void make() throws IOException {
+    void createFiles() throws IOException {
         backups = Files.createDirectory(directory.resolve("backups"));
         file = Files.writeString(backups.resolve("a.db"), "a backup");
     }
 
     @Test
     void rejectsDirectoryAsSaveTarget() {
-        assertAnswered(
+        assertFails(
                 CommandLineRun.of("snapshot", "save", backups + "/"),
                 30,
                 backups + " is a directory",
@@ -38,35 +38,35 @@ class MisplacedArgumentsTest {
 
     @Test
     void suggestsUrlForVerifyingDirectory() {
-        assertAnswered(CommandLineRun.of("snapshot", "verify", backups), 20, "rekindle verify " + backups.toUri());
+        assertFails(CommandLineRun.of("snapshot", "verify", backups), 20, "rekindle verify " + backups.toUri());
     }
 
     @Test
     void rejectsStoreUrlAsFile() {
-        assertAnswered(CommandLineRun.of("snapshot", "save", "s3://b/p/"), 40, "rekindle backup --to URL");
-        assertAnswered(CommandLineRun.of("snapshot", "verify", "s3://b/a.db"), 40, "rekindle verify URL");
-        assertAnswered(CommandLineRun.of("snapshot", "restore", "s3://b/a.db"), 40, "rekindle restore --from");
+        assertFails(CommandLineRun.of("snapshot", "save", "s3://b/p/"), 40, "rekindle backup --to URL");
+        assertFails(CommandLineRun.of("snapshot", "verify", "s3://b/a.db"), 40, "rekindle verify URL");
+        assertFails(CommandLineRun.of("snapshot", "restore", "s3://b/a.db"), 40, "rekindle restore --from");
     }
 
     @Test
     void rejectsPathAsStoreUrl() {
-        assertAnswered(CommandLineRun.of("list", backups), 40, "use " + backups.toUri());
-        assertAnswered(CommandLineRun.of("verify", file), 40, "rekindle snapshot verify");
-        assertAnswered(
+        assertFails(CommandLineRun.of("list", backups), 40, "use " + backups.toUri());
+        assertFails(CommandLineRun.of("verify", file), 40, "rekindle snapshot verify");
+        assertFails(
                 CommandLineRun.of("snapshot", "restore", backups), 20, "rekindle restore --latest " + backups.toUri());
     }
 
     @Test
     void suggestsMissingOption() {
-        assertAnswered(CommandLineRun.of("restore", "s3://b/p/"), 40, "use --from URL, or --latest URL");
-        assertAnswered(CommandLineRun.of("restore", backups), 40, "use --latest " + backups.toUri());
-        assertAnswered(CommandLineRun.of("restore", file), 40, "rekindle snapshot restore for a file");
-        assertAnswered(CommandLineRun.of("drill", file), 40, "use --from " + file);
+        assertFails(CommandLineRun.of("restore", "s3://b/p/"), 40, "use --from URL, or --latest URL");
+        assertFails(CommandLineRun.of("restore", backups), 40, "use --latest " + backups.toUri());
+        assertFails(CommandLineRun.of("restore", file), 40, "rekindle snapshot restore for a file");
+        assertFails(CommandLineRun.of("drill", file), 40, "use --from " + file);
     }
 
     @Test
     void rejectsBackupAsCandidatesFile() {
-        assertAnswered(
+        assertFails(
                 CommandLineRun.of("prune", backups.toUri(), "--keep-last", 1, "--candidates", file),
                 10,
                 "not a list of candidates",
@@ -75,7 +75,7 @@ class MisplacedArgumentsTest {
 
     @Test
     void rejectsManifestAsBackup() {
-        assertAnswered(
+        assertFails(
                 CommandLineRun.of("restore", "--from", backups.toUri() + "a.manifest.json"),
                 10,
                 "is a manifest, not a backup");
@@ -86,8 +86,8 @@ class MisplacedArgumentsTest {
         assertThat(CommandLineRun.of("snapshot", "status", file.toUri()).err()).startsWith("error: " + file + ": ");
     }
 
-    private static void assertAnswered(CommandLineRun run, int exit, String... said) {
+    private static void assertFails(CommandLineRun run, int exit, String... fragments) {
         assertThat(run.exit()).as(run.toString()).isEqualTo(exit);
-        assertThat(run.err()).contains(List.of(said)).doesNotContain("remove");
+        assertThat(run.err()).contains(List.of(fragments)).doesNotContain("remove");
     }
 }

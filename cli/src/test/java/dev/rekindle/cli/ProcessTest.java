@@ -10,7 +10,7 @@ import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.RunningCommand;
 import dev.rekindle.testing.SnapshotShape;
-import dev.rekindle.testing.StandIn;
+import dev.rekindle.testing.StubScript;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,7 +84,7 @@ class ProcessTest {
     void cleansUpInterruptedRestore() throws IOException {
         Path snapshot = SnapshotShape.LARGE_VALUES.of(EtcdVersion.V3_6).file();
         Path dataDir = directory.resolve("data");
-        try (LocalFiles server = LocalFiles.serve(snapshot);
+        try (LocalFileServer server = LocalFileServer.serve(snapshot);
                 StallingProxy proxy = StallingProxy.before(server.url(), 2 * MEBIBYTE);
                 RunningCommand restore = RealProcess.command(
                                 "snapshot",
@@ -113,7 +113,7 @@ class ProcessTest {
         Path foreign = Files.writeString(store.resolve("notes.txt"), "somebody else's");
         // etcd hangs on its second start, so the drill cannot finish before the interrupt.
         Path etcd = Files.createDirectory(directory.resolve("etcd"));
-        StandIn.program(etcd.resolve("etcd"), """
+        StubScript.program(etcd.resolve("etcd"), """
                 mkdir '%s' 2>/dev/null || exec sleep 600
                 exec '%s' "$@"
                 """.formatted(

@@ -86,7 +86,7 @@ class PruneScaleTest {
             String earlier = "prod/backup-" + STAMP.format(started) + ".db";
             String version = bucket.server()
                     .requests()
-                    .must(S3Request.of("PUT", "/" + bucket.name() + "/" + earlier)
+                    .sendOrFail(S3Request.of("PUT", "/" + bucket.name() + "/" + earlier)
                             .body(snapshot))
                     .headers()
                     .firstValue("etag")

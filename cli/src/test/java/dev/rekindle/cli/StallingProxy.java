@@ -12,14 +12,14 @@ import java.util.List;
 
 /** A loopback proxy that stops forwarding responses after a byte limit but keeps its connections open. */
 final class StallingProxy implements AutoCloseable {
-    private final ServerSocket door;
+    private final ServerSocket listener;
     private final URI target;
     private final long budget;
     private final List<Socket> sockets = new ArrayList<>();
     private long passed;
 
-    private StallingProxy(ServerSocket door, URI target, long budget) {
-        this.door = door;
+    private StallingProxy(ServerSocket listener, URI target, long budget) {
+        this.listener = listener;
         this.target = target;
         this.budget = budget;
     }
@@ -33,12 +33,12 @@ final class StallingProxy implements AutoCloseable {
     }
 
     String url() {
-        return "http://127.0.0.1:" + door.getLocalPort();
+        return "http://127.0.0.1:" + listener.getLocalPort();
     }
 
     @Override
     public void close() throws IOException {
-        door.close();
+        listener.close();
         synchronized (this) {
             for (Socket socket : sockets) {
                 socket.close();
@@ -49,7 +49,7 @@ final class StallingProxy implements AutoCloseable {
     private void accept() {
         try {
             while (true) {
-                Socket client = keep(door.accept());
+                Socket client = keep(listener.accept());
                 Socket server = keep(new Socket(target.getHost(), target.getPort()));
                 Thread.ofPlatform().daemon().start(() -> pump(client, server, Long.MAX_VALUE));
                 Thread.ofPlatform().daemon().start(() -> pump(server, client, budget));

@@ -7,24 +7,24 @@ import dev.rekindle.controller.destination.DestinationReconciler;
 import dev.rekindle.controller.destination.Destinations;
 import dev.rekindle.controller.discovery.DiscoveryReconciler;
 import dev.rekindle.controller.discovery.VerificationReconciler;
-import dev.rekindle.controller.etcd.PodMember;
-import dev.rekindle.controller.events.Events;
-import dev.rekindle.controller.farewell.FinalBackups;
+import dev.rekindle.controller.etcd.PodMemberResolver;
+import dev.rekindle.controller.events.EventRecorder;
+import dev.rekindle.controller.finalbackup.FinalBackups;
+import dev.rekindle.controller.kube.InformerCaches;
 import dev.rekindle.controller.kube.PrivateFiles;
-import dev.rekindle.controller.kube.Watches;
-import dev.rekindle.controller.metrics.Measurements;
-import dev.rekindle.controller.protection.PolicyReconciler;
-import dev.rekindle.controller.restore.Restores;
-import dev.rekindle.controller.restore.Restores.Tickets;
+import dev.rekindle.controller.metrics.ControllerMetrics;
+import dev.rekindle.controller.policy.PolicyReconciler;
+import dev.rekindle.controller.restore.RestoreModule;
+import dev.rekindle.controller.restore.RestoreModule.DownloadTickets;
 import dev.rekindle.controller.restore.guard.GuardReconciler;
-import dev.rekindle.controller.restore.preflight.LivingEtcd;
 import dev.rekindle.controller.restore.preflight.Preflight;
-import dev.rekindle.controller.restore.run.MemberEtcd.PodConnections;
+import dev.rekindle.controller.restore.preflight.RunningEtcdProbe;
 import dev.rekindle.controller.restore.source.SnapshotSources;
+import dev.rekindle.controller.restore.steps.MemberConnector.PodIpConnector;
 import dev.rekindle.controller.restore.target.Targets;
-import dev.rekindle.controller.schedule.Beginning;
+import dev.rekindle.controller.schedule.PolicyAnnotations;
 import dev.rekindle.controller.schedule.ScheduleReconciler;
-import dev.rekindle.controller.volume.Keepers;
+import dev.rekindle.controller.volume.VolumeServers;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.Operator;
 import io.javaoperatorsdk.operator.api.config.ControllerConfigurationOverrider;
@@ -46,13 +46,13 @@ import org.slf4j.LoggerFactory;
  */
 public final class Controller implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Controller.class);
-    private static final Duration CACHES = Duration.ofMinutes(2);
-    private static final Duration RECONCILERS_GRACE = Duration.ofSeconds(4);
-    private static final Duration LOOK_AGAIN = Duration.ofHours(1);
+    private static final Duration CACHE_SYNC_TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(4);
+    private static final Duration RESYNC_INTERVAL = Duration.ofHours(1);
 
     private final Operator operator;
     private final Work work;
-    private final Told told;
+    private final Reporters reporters;
 
     /**
      * Settings that only tests change.
@@ -61,50 +61,50 @@ public final class Controller implements AutoCloseable {
      * @param finalBackups the polling interval for EtcdClusters that wait for a final backup
      */
     record Tuning(int reconcilers, Duration finalBackups, InstantSource clock) {
-        static final Tuning USUAL = new Tuning(64, Duration.ofSeconds(3), InstantSource.system());
+        static final Tuning DEFAULT = new Tuning(64, Duration.ofSeconds(3), InstantSource.system());
     }
 
     /** Components that run background work and must be closed. */
-    private record Work(BackupReconciler backups, Restores restores, FinalBackups finalBackups) {}
+    private record Work(BackupReconciler backups, RestoreModule restores, FinalBackups finalBackups) {}
 
     /** Components that report on the controller, in addition to statuses and the log. */
-    private record Told(
-            Probes probes,
-            Measurements measurements,
-            Events events,
+    private record Reporters(
+            HealthServer probes,
+            ControllerMetrics measurements,
+            EventRecorder events,
             DestinationLists lists,
             AdmissionMonitor admission) {}
 
-    private Controller(Operator operator, Work work, Told told) {
+    private Controller(Operator operator, Work work, Reporters reporters) {
         this.operator = operator;
         this.work = work;
-        this.told = told;
+        this.reporters = reporters;
     }
 
     /** Starts the controller and returns once its informers have synced. Takes ownership of the client. */
     static Controller start(KubernetesClient client, Settings settings) throws IOException {
-        return start(client, settings, Tuning.USUAL);
+        return start(client, settings, Tuning.DEFAULT);
     }
 
     static Controller start(KubernetesClient client, Settings settings, Tuning tuning) throws IOException {
-        PrivateFiles.sweep(settings.install().directories().work());
-        var watches = Watches.create();
-        var measurements =
-                new Measurements(settings.backups().version(), tuning.clock().instant(), watches);
-        var events = new Events(client, tuning.clock());
-        events.tellOf(watches);
+        PrivateFiles.deleteLeftovers(settings.install().directories().work());
+        var watches = InformerCaches.create();
+        var measurements = new ControllerMetrics(
+                settings.backups().version(), tuning.clock().instant(), watches);
+        var events = new EventRecorder(client, tuning.clock());
+        events.observe(watches);
         var operator = new Operator(configuration -> configuration
                 .withKubernetesClient(client)
                 .withCloseClientOnStop(true)
                 .checkingCRDAndValidateLocalModel(false)
-                .withMetrics(measurements.ofFramework())
-                .withCacheSyncTimeout(CACHES)
-                .withReconciliationTerminationTimeout(RECONCILERS_GRACE)
+                .withMetrics(measurements.frameworkMetrics())
+                .withCacheSyncTimeout(CACHE_SYNC_TIMEOUT)
+                .withReconciliationTerminationTimeout(SHUTDOWN_TIMEOUT)
                 .withExecutorService(Executors.newFixedThreadPool(
                         tuning.reconcilers(),
                         Thread.ofVirtual().name("reconcile-", 0).factory())));
         Work work = register(operator, client, settings, watches, events, tuning);
-        Probes probes = Probes.listen(
+        HealthServer probes = HealthServer.listen(
                 settings.probePort(), () -> isReady(operator), () -> measurements.scrape(isReady(operator)));
         operator.start();
         LOG.atInfo()
@@ -114,7 +114,7 @@ public final class Controller implements AutoCloseable {
         var lists =
                 DestinationLists.start(client, new Destinations(client, settings.install()), watches.destinations());
         var admission = new AdmissionMonitor(client, watches.destinations(), measurements::setPolicies, tuning.clock());
-        return new Controller(operator, work, new Told(probes, measurements, events, lists, admission));
+        return new Controller(operator, work, new Reporters(probes, measurements, events, lists, admission));
     }
 
     /** Creates and registers all reconcilers. */
@@ -122,20 +122,20 @@ public final class Controller implements AutoCloseable {
             Operator operator,
             KubernetesClient client,
             Settings settings,
-            Watches watches,
-            Events events,
+            InformerCaches watches,
+            EventRecorder events,
             Tuning tuning) {
         InstantSource clock = tuning.clock();
         var destinations = new Destinations(client, settings.install());
         var schedules = new ScheduleReconciler(client, destinations, clock);
         var backups = new BackupReconciler(
-                client, destinations, settings.install(), settings.backups(), clock, schedules::heard);
+                client, destinations, settings.install(), settings.backups(), clock, schedules::onBackupEvent);
         operator.register(schedules, controller -> {
             configure(controller);
             controller.withGenerationAware(false);
-            watches.schedules().configure(controller, Beginning::isNews);
+            watches.schedules().configure(controller, PolicyAnnotations::needsReconcile);
         });
-        var keepers = new Keepers(client, settings.install(), clock);
+        var keepers = new VolumeServers(client, settings.install(), clock);
         operator.register(new DestinationReconciler(client, destinations, keepers, clock), controller -> {
             configure(controller);
             watches.destinations().configure(controller);
@@ -157,15 +157,15 @@ public final class Controller implements AutoCloseable {
             controller.withTriggerReconcilerOnAllEvents(true);
             watches.backups().configure(controller);
         });
-        Restores restores = restores(client, settings, destinations, clock);
+        RestoreModule restores = restores(client, settings, destinations, clock);
         operator.register(restores.reconciler(), controller -> {
-            Restores.configure(controller);
+            RestoreModule.configure(controller);
             watches.restores().configure(controller);
         });
         operator.register(
                 new GuardReconciler(
                         client,
-                        new PodMember(client),
+                        new PodMemberResolver(client),
                         settings.install().directories().work()),
                 controller -> {
                     configure(controller);
@@ -174,25 +174,28 @@ public final class Controller implements AutoCloseable {
         return new Work(backups, restores, FinalBackups.start(client, events, tuning.finalBackups()));
     }
 
-    private static Restores restores(
+    private static RestoreModule restores(
             KubernetesClient client, Settings settings, Destinations destinations, InstantSource clock) {
         var sources = new SnapshotSources(client, destinations, settings.install());
         var targets = new Targets(client);
-        var members = new PodConnections(
-                new PodMember(client), settings.install().directories().work());
-        var living = new LivingEtcd(members);
+        var members = new PodIpConnector(
+                new PodMemberResolver(client), settings.install().directories().work());
+        var living = new RunningEtcdProbe(members);
         var preflight = new Preflight(client, settings.localize(), sources, targets, living, clock);
-        return new Restores(
+        return new RestoreModule(
                 client,
                 settings.localize(),
-                preflight::look,
-                new Tickets(sources, targets::observe, living),
+                preflight::run,
+                new DownloadTickets(sources, targets::observe, living),
                 members,
                 clock.withZone(ZoneOffset.UTC));
     }
 
     private static void configure(ControllerConfigurationOverrider<?> controller) {
-        controller.withRetry(retry()).withReconciliationMaxInterval(LOOK_AGAIN).watchingAllNamespaces();
+        controller
+                .withRetry(retry())
+                .withReconciliationMaxInterval(RESYNC_INTERVAL)
+                .watchingAllNamespaces();
     }
 
     /** Retries without limit. The framework's default abandons a resource after five attempts. */
@@ -210,21 +213,21 @@ public final class Controller implements AutoCloseable {
     }
 
     int probePort() {
-        return told.probes().port();
+        return reporters.probes().port();
     }
 
     /** Interrupts running work, waits for its cleanup, and releases all resources. */
     @Override
     public void close() {
         LOG.info("controller stopping");
-        told.lists().close();
-        told.admission().close();
+        reporters.lists().close();
+        reporters.admission().close();
         work.finalBackups().close();
         work.backups().close();
-        told.events().close();
+        reporters.events().close();
         operator.stop();
         work.restores().close();
-        told.probes().close();
-        told.measurements().close();
+        reporters.probes().close();
+        reporters.measurements().close();
     }
 }

@@ -2,7 +2,7 @@ package dev.rekindle.controller;
 
 import dev.rekindle.controller.backup.BackupProcess;
 import dev.rekindle.controller.kube.ApiClients;
-import dev.rekindle.controller.volume.KeeperProcess;
+import dev.rekindle.controller.volume.VolumeServerProcess;
 import dev.rekindle.objectstore.remote.StoreServer;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -21,18 +21,18 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The entry point of the controller image. It runs the operator (no argument), a volume server ({@code keep-volume},
- * {@link KeeperProcess}) or a backup Job ({@code take-backup}, {@link BackupProcess}).
+ * {@link VolumeServerProcess}) or a backup Job ({@code take-backup}, {@link BackupProcess}).
  *
  * <p>It exits with 40 for invalid settings, and with 10 if it cannot start or if the operator must restart because the
  * clock was set back. A signal stops it within 20 s.
  */
 public final class Main {
     private static final Logger LOG = LoggerFactory.getLogger(Main.class);
-    private static final int WRONG_SETTINGS = 40;
-    private static final int CANNOT_BEGIN = 10;
-    private static final int BEGIN_ANEW = 10;
-    private static final Duration CLOCK_LOOK = Duration.ofSeconds(10);
-    private static final Duration ENDS_WITHIN = Duration.ofSeconds(20);
+    private static final int EXIT_INVALID_SETTINGS = 40;
+    private static final int EXIT_START_FAILED = 10;
+    private static final int EXIT_RESTART = 10;
+    private static final Duration CLOCK_CHECK_INTERVAL = Duration.ofSeconds(10);
+    private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(20);
 
     private Main() {}
 
@@ -40,45 +40,45 @@ public final class Main {
     public static void main(String[] arguments) throws InterruptedException {
         // The JDK reads these limits when its first server starts.
         StoreServer.PROPERTIES.forEach(System::setProperty);
-        String what = String.join(" ", arguments);
+        String command = String.join(" ", arguments);
         try {
-            switch (what) {
-                case "" -> operate();
-                case KeeperProcess.ARGUMENT -> keepVolume();
+            switch (command) {
+                case "" -> runOperator();
+                case VolumeServerProcess.ARGUMENT -> serveVolume();
                 case BackupProcess.ARGUMENT -> takeBackup(System.getenv());
                 default ->
-                    throw new IllegalArgumentException("expected no argument, " + KeeperProcess.ARGUMENT + " or "
-                            + BackupProcess.ARGUMENT + ", not '" + what + "'");
+                    throw new IllegalArgumentException("expected no argument, " + VolumeServerProcess.ARGUMENT + " or "
+                            + BackupProcess.ARGUMENT + ", not '" + command + "'");
             }
         } catch (IllegalArgumentException e) {
             LOG.error("invalid settings: {}", e.getMessage());
-            System.exit(WRONG_SETTINGS);
+            System.exit(EXIT_INVALID_SETTINGS);
         } catch (IOException | OperatorException | KubernetesClientException e) {
             LOG.error("failed to start", e);
-            System.exit(CANNOT_BEGIN);
+            System.exit(EXIT_START_FAILED);
         }
     }
 
-    private static void operate() throws IOException, InterruptedException {
-        var watch = new ClockWatch(InstantSource.system(), System::nanoTime);
+    private static void runOperator() throws IOException, InterruptedException {
+        var watch = new ClockJumpDetector(InstantSource.system(), System::nanoTime);
         Controller controller =
                 Controller.start(ApiClients.of(new ConfigBuilder().build()), Settings.from(System.getenv()));
-        CountDownLatch ended = closedByASignal(controller::close);
-        while (!ended.await(CLOCK_LOOK.toSeconds(), TimeUnit.SECONDS)) {
-            if (watch.isPutBack()) {
+        CountDownLatch ended = closeOnShutdown(controller::close);
+        while (!ended.await(CLOCK_CHECK_INTERVAL.toSeconds(), TimeUnit.SECONDS)) {
+            if (watch.wasSetBack()) {
                 LOG.warn("the clock was set back, which stalls timers; exiting to be restarted");
-                System.exit(BEGIN_ANEW);
+                System.exit(EXIT_RESTART);
             }
         }
     }
 
-    private static void keepVolume() throws IOException, InterruptedException {
-        KeeperProcess keeper = KeeperProcess.start(System.getenv());
-        closedByASignal(keeper::close).await();
+    private static void serveVolume() throws IOException, InterruptedException {
+        VolumeServerProcess server = VolumeServerProcess.start(System.getenv());
+        closeOnShutdown(server::close).await();
     }
 
     /** Installs a shutdown hook and returns a latch that opens when the hook has finished. */
-    private static CountDownLatch closedByASignal(Runnable closing) {
+    private static CountDownLatch closeOnShutdown(Runnable closing) {
         var ended = new CountDownLatch(1);
         Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().name("end").unstarted(() -> {
             closing.run();
@@ -89,20 +89,20 @@ public final class Main {
 
     private static void takeBackup(Map<String, String> environment) throws InterruptedException {
         Settings settings = Settings.from(environment);
-        var over = new CountDownLatch(1);
+        var finished = new CountDownLatch(1);
         try (KubernetesClient client = ApiClients.of(new ConfigBuilder().build())) {
             BackupProcess process = BackupProcess.of(client, settings.install(), settings.backups(), environment);
             Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().name("end").unstarted(() -> {
-                process.end();
+                process.cancel();
                 try {
-                    over.await(ENDS_WITHIN.toSeconds(), TimeUnit.SECONDS);
+                    finished.await(SHUTDOWN_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
                 } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
                 }
             }));
             process.run();
         } finally {
-            over.countDown();
+            finished.countDown();
         }
     }
 
@@ -110,7 +110,7 @@ public final class Main {
      * Detects that the system clock was set back. The framework requeues with {@link java.util.Timer}, which waits for a
      * wall-clock time, so it would stall for as long as the clock was ahead. Only a restart fixes that. Not thread-safe.
      */
-    static final class ClockWatch {
+    static final class ClockJumpDetector {
         /** A shorter stall is acceptable. */
         private static final Duration TOLERANCE = Duration.ofMinutes(1);
 
@@ -120,7 +120,7 @@ public final class Main {
         private long nanos;
 
         /** Compares a wall clock with a monotonic one. */
-        ClockWatch(InstantSource clock, LongSupplier nanoTime) {
+        ClockJumpDetector(InstantSource clock, LongSupplier nanoTime) {
             this.clock = clock;
             this.nanoTime = nanoTime;
             this.time = clock.instant();
@@ -128,7 +128,7 @@ public final class Main {
         }
 
         /** Returns whether the clock was set back by more than a minute since the last call. */
-        boolean isPutBack() {
+        boolean wasSetBack() {
             Instant now = clock.instant();
             long nanosNow = nanoTime.getAsLong();
             Instant expected = time.plusNanos(nanosNow - nanos);

@@ -3,7 +3,7 @@ package dev.rekindle.controller;
 import dev.rekindle.controller.backup.BackupSettings;
 import dev.rekindle.controller.kube.Install;
 import dev.rekindle.controller.kube.Install.Directories;
-import dev.rekindle.controller.restore.run.LocalizeContainer.LocalizeImages;
+import dev.rekindle.controller.restore.steps.LocalizeContainer.LocalizeImages;
 import dev.rekindle.objectstore.net.AddressPolicy;
 import dev.rekindle.objectstore.net.Cidr;
 import java.io.IOException;
@@ -48,35 +48,34 @@ record Settings(Install install, BackupSettings backups, Optional<LocalizeImages
             "REKINDLE_LOOPBACK",
             "REKINDLE_IMAGE",
             "REKINDLE_PULL_SECRET");
-    private static final int MOST_BACKUPS = 64;
-    private static final int LAST_PORT = 65535;
+    private static final int MAX_BACKUPS = 64;
+    private static final int MAX_PORT = 65535;
 
     /** Parses the settings. Throws {@link IllegalArgumentException} with a user-facing message for an invalid value. */
     static Settings from(Map<String, String> environment) {
         var values = new Values(environment);
-        String usualVersion = "development";
+        String defaultVersion = "development";
         String version = Optional.ofNullable(Settings.class.getPackage().getImplementationVersion())
-                .orElse(usualVersion);
+                .orElse(defaultVersion);
         var directories = new Directories(
                 values.directory("REKINDLE_WORK_DIRECTORY", System.getProperty("java.io.tmpdir")),
                 Path.of(values.text("AWS_WEB_IDENTITY_TOKEN_FILE").orElse(POD_TOKEN)));
         var install = new Install(
-                values.text("REKINDLE_NAMESPACE").or(Settings::ofPod).orElse("rekindle-system"),
+                values.text("REKINDLE_NAMESPACE").or(Settings::podNamespace).orElse("rekindle-system"),
                 directories,
                 Install.Pods.ofCluster(values.text("REKINDLE_IMAGE"), values.shared()),
                 values.loopback("REKINDLE_LOOPBACK"),
                 values.ranges("REKINDLE_DENIED_NETWORKS"));
         var backups = new BackupSettings(
-                values.number("REKINDLE_CONCURRENT_BACKUPS", 4, 1, MOST_BACKUPS),
+                values.number("REKINDLE_CONCURRENT_BACKUPS", 4, 1, MAX_BACKUPS),
                 values.text("REKINDLE_SPOOL_DIRECTORY")
                         .map(directory -> values.directory("REKINDLE_SPOOL_DIRECTORY", directory)),
-                BackupSettings.Pace.USUAL,
+                BackupSettings.Intervals.DEFAULT,
                 version);
-        return new Settings(
-                install, backups, values.images(), values.number("REKINDLE_PROBE_PORT", 8080, 0, LAST_PORT));
+        return new Settings(install, backups, values.images(), values.number("REKINDLE_PROBE_PORT", 8080, 0, MAX_PORT));
     }
 
-    private static Optional<String> ofPod() {
+    private static Optional<String> podNamespace() {
         try {
             return Files.isReadable(POD_NAMESPACE)
                     ? Optional.of(Files.readString(POD_NAMESPACE).strip())
@@ -102,31 +101,31 @@ record Settings(Install install, BackupSettings backups, Optional<LocalizeImages
                             Function.identity(), name -> text(name).orElseThrow()));
         }
 
-        Path directory(String name, String usual) {
-            Path directory = Path.of(text(name).orElse(usual));
+        Path directory(String name, String defaultValue) {
+            Path directory = Path.of(text(name).orElse(defaultValue));
             if (!Files.isDirectory(directory) || !Files.isWritable(directory)) {
                 throw new IllegalArgumentException(name + ": " + directory + " is not a writable directory");
             }
             return directory;
         }
 
-        int number(String name, int usual, int least, int most) {
-            String text = text(name).orElse(String.valueOf(usual));
-            if (!text.matches("[0-9]{1,6}") || Integer.parseInt(text) < least || Integer.parseInt(text) > most) {
+        int number(String name, int defaultValue, int min, int max) {
+            String text = text(name).orElse(String.valueOf(defaultValue));
+            if (!text.matches("[0-9]{1,6}") || Integer.parseInt(text) < min || Integer.parseInt(text) > max) {
                 throw new IllegalArgumentException(
-                        name + " must be a number from " + least + " to " + most + ", not '" + text + "'");
+                        name + " must be a number from " + min + " to " + max + ", not '" + text + "'");
             }
             return Integer.parseInt(text);
         }
 
         Optional<LocalizeImages> images() {
-            Optional<String> usual = text("REKINDLE_LOCALIZE_IMAGE");
+            Optional<String> defaultValue = text("REKINDLE_LOCALIZE_IMAGE");
             Optional<String> root = text("REKINDLE_LOCALIZE_ROOT_IMAGE");
-            if (usual.isPresent() != root.isPresent()) {
+            if (defaultValue.isPresent() != root.isPresent()) {
                 throw new IllegalArgumentException(
                         "REKINDLE_LOCALIZE_IMAGE and REKINDLE_LOCALIZE_ROOT_IMAGE must be set together; set both or none");
             }
-            return usual.flatMap(image -> root.map(other -> new LocalizeImages(image, other)));
+            return defaultValue.flatMap(image -> root.map(other -> new LocalizeImages(image, other)));
         }
 
         AddressPolicy.Loopback loopback(String name) {

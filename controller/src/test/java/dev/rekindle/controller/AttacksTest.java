@@ -7,7 +7,7 @@ import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.destination.EtcdBackupDestination;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.EtcdRestoreStatus;
-import dev.rekindle.controller.PlayedSet.Owner;
+import dev.rekindle.controller.SimulatedStatefulSet.Owner;
 import dev.rekindle.objectstore.net.AddressPolicy;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
@@ -196,25 +196,25 @@ class AttacksTest {
     void refusesSwappedAndForeignObjects(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         try (EtcdProcess etcd = etcd();
                 var _ = RunningController.start(installation.controller(), Installation.SYSTEM);
-                PlayedSet set = PlayedSet.of(installation, etcd, Owner.NONE)) {
-            var job = new MainJob(installation);
+                SimulatedStatefulSet set = SimulatedStatefulSet.of(installation, etcd, Owner.NONE)) {
+            var job = new Workflows(installation);
             String store = installation.store(bucket);
-            EtcdBackup older = job.backsUp("older", "{statefulSet: {name: etcd}}", store);
+            EtcdBackup older = job.backUp("older", "{statefulSet: {name: etcd}}", store);
             etcd.api().put("name", "newer");
-            EtcdBackup newer = job.backsUp("newer", "{statefulSet: {name: etcd}}", store);
+            EtcdBackup newer = job.backUp("newer", "{statefulSet: {name: etcd}}", store);
             String pod = installation
-                    .found(Pod.class, set.pod())
+                    .find(Pod.class, set.pod())
                     .orElseThrow()
                     .getMetadata()
                     .getUid();
 
             byte[] valid = bucket.server().requests().get(bucket.name(), "production/" + key(older));
             bucket.server().requests().put(bucket.name(), "production/" + key(newer), valid);
-            EtcdRestoreStatus swapped = over("swapped", MainJob.inPlace("{backup: {name: newer}}", set, ""));
+            EtcdRestoreStatus swapped = over("swapped", Workflows.inPlace("{backup: {name: newer}}", set, ""));
             bucket.server().requests().put(bucket.name(), "production/team-b/etcd/nightly.db", valid);
             EtcdRestoreStatus foreign = over(
                     "foreign",
-                    MainJob.inPlace(
+                    Workflows.inPlace(
                             "{object: {destination: {name: " + store
                                     + "}, key: team-b/etcd/nightly.db, manifest: Optional}}",
                             set,
@@ -227,7 +227,7 @@ class AttacksTest {
                     .contains(
                             "the origin of the snapshot is not recorded; use another backup, or set foreignCluster: Allow");
             assertThat(installation
-                            .found(Pod.class, set.pod())
+                            .find(Pod.class, set.pod())
                             .orElseThrow()
                             .getMetadata()
                             .getUid())
@@ -287,7 +287,7 @@ class AttacksTest {
     }
 
     private String tried(String destination) {
-        Await.patiently(destination + " to be tried", Duration.ofMinutes(3), () -> condition(destination) != null);
+        Await.pollSlowly(destination + " to be tried", Duration.ofMinutes(3), () -> condition(destination) != null);
         return Objects.requireNonNull(condition(destination));
     }
 
@@ -317,7 +317,7 @@ class AttacksTest {
     private EtcdRestoreStatus over(String name, String spec) {
         installation.restore(name, spec);
         return Objects.requireNonNull(installation
-                .await(EtcdRestore.class, name, "over", MainJob::isOver)
+                .await(EtcdRestore.class, name, "over", Workflows::isTerminal)
                 .getStatus());
     }
 

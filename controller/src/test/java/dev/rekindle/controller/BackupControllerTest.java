@@ -50,16 +50,16 @@ class BackupControllerTest {
     private static final Duration SOON = Duration.ofSeconds(90);
 
     private static final LeapingClock CLOCK = new LeapingClock();
-    private static Site installed;
+    private static ApiFixture installed;
     private static RunningController controller;
     private static EtcdProcess etcd;
     private static EtcdProcess large;
 
-    private Site site;
+    private ApiFixture site;
 
     @BeforeAll
     static void install(KubernetesApi api, TestNamespace namespace) {
-        installed = Site.of(api, namespace);
+        installed = ApiFixture.of(api, namespace);
         etcd = EtcdProcess.of(EtcdVersion.V3_6).start();
         etcd.api().put("name", "rekindle");
         large = EtcdProcess.of(EtcdVersion.V3_6).start();
@@ -69,7 +69,7 @@ class BackupControllerTest {
         controller = RunningController.start(
                 api,
                 namespace.name(),
-                RunningController.Options.USUAL.withConcurrency(1).withClock(CLOCK));
+                RunningController.Options.DEFAULT.withConcurrency(1).withClock(CLOCK));
     }
 
     @AfterAll
@@ -103,8 +103,8 @@ class BackupControllerTest {
         assertThat(status.phase()).isEqualTo(BackupPhase.COMPLETED);
         assertThat(status.cluster()).isEqualTo("edge");
         assertThat(status.message()).matches("stored .* at revision 2, its one member agrees");
-        assertThat(Site.holds(status.conditions(), Condition.READY)).isTrue();
-        assertThat(Site.holds(status.conditions(), Condition.STALLED)).isFalse();
+        assertThat(ApiFixture.isTrue(status.conditions(), Condition.READY)).isTrue();
+        assertThat(ApiFixture.isTrue(status.conditions(), Condition.STALLED)).isFalse();
         JsonNode manifest = manifest(bucket, status);
         assertThat(stored(status).key()).isEqualTo(manifest.at("/object/key").asText());
         assertThat(stored(status).version())
@@ -127,7 +127,7 @@ class BackupControllerTest {
         assertThat(status.verification()).extracting(Verification::result).containsOnly(Verification.Result.PASSED);
         assertThat(status.attempts().getLast().reason()).isNull();
         assertThat(requireNonNull(status.timings()).totalMilliseconds()).isPositive();
-        Await.patiently(
+        Await.pollSlowly(
                 "it to be held no longer",
                 SOON,
                 () -> site.get("nightly").getMetadata().getFinalizers().isEmpty());
@@ -217,7 +217,7 @@ class BackupControllerTest {
         assertThat(status.attempts())
                 .singleElement()
                 .satisfies(attempt -> assertThat(attempt.reason()).isEqualTo("StoreDenied"));
-        assertThat(Site.holds(status.conditions(), Condition.STALLED)).isTrue();
+        assertThat(ApiFixture.isTrue(status.conditions(), Condition.STALLED)).isTrue();
         assertThat(reason(status)).isEqualTo("StoreDenied");
         assertThat(Serialization.asYaml(site.get("denied"))).doesNotContain("wrong-secret-key");
     }
@@ -392,7 +392,7 @@ class BackupControllerTest {
         site.backup("kept", destination, etcd.clientUrl());
         EtcdBackupStatus gone = site.awaitEnd("gone");
         EtcdBackupStatus kept = site.awaitEnd("kept");
-        Await.patiently(
+        Await.pollSlowly(
                 "the finalizer",
                 SOON,
                 () -> !site.get("gone").getMetadata().getFinalizers().isEmpty());
@@ -432,12 +432,12 @@ class BackupControllerTest {
     @Test
     void deleteWaitsForAStoreThatIsDown(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         URI endpoint = bucket.server().access().endpoint();
-        try (TcpFaultProxy way = TcpFaultProxy.before(endpoint.getPort())) {
+        try (TcpFaultProxy way = TcpFaultProxy.inFrontOf(endpoint.getPort())) {
             String destination =
                     site.destination(bucket, bucket.server().access().at(URI.create(way.url())), "{from: All}");
             site.backup("held", destination, etcd.clientUrl(), "deletionPolicy: Delete");
             site.awaitEnd("held");
-            way.arm(TcpFault.reset(TcpFault.Direction.TO_SERVER, 0).reaching(TcpFault.Reach.FROM_THEN_ON));
+            way.arm(TcpFault.reset(TcpFault.Direction.TO_SERVER, 0).withScope(TcpFault.Scope.FROM_THEN_ON));
 
             site.delete("held");
 
@@ -455,13 +455,13 @@ class BackupControllerTest {
         String destination = site.destination(bucket);
         site.backup("held", destination, etcd.clientUrl(), "deletionPolicy: Delete");
         site.awaitEnd("held");
-        site.secretChanged(destination, "wrong");
+        site.changeSecret(destination, "wrong");
 
         site.delete("held");
 
         assertThatItWaits("held", "StoreDenied");
         assertThat(keys(bucket)).hasSize(2);
-        site.secretChanged(destination, bucket.server().access().secretKey());
+        site.changeSecret(destination, bucket.server().access().secretKey());
         site.awaitGone("held", Duration.ofMinutes(4));
         assertThat(keys(bucket)).isEmpty();
     }
@@ -491,7 +491,7 @@ class BackupControllerTest {
 
     /** Returns a proxy to the large etcd that is slow enough to observe a running backup. */
     private static TcpFaultProxy slow() {
-        return TcpFaultProxy.before(URI.create(large.clientUrl()).getPort())
+        return TcpFaultProxy.inFrontOf(URI.create(large.clientUrl()).getPort())
                 .throttle(TcpFault.Direction.TO_CLIENT, MEBIBYTE / 16);
     }
 

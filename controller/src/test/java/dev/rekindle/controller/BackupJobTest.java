@@ -43,12 +43,12 @@ class BackupJobTest {
     private static final int MEBIBYTE = 1 << 20;
     private static final Duration SOON = Duration.ofMinutes(3);
 
-    private static Site installed;
+    private static ApiFixture installed;
     private static RunningController controller;
     private static EtcdProcess etcd;
 
     private final KubernetesApi api;
-    private Site site;
+    private ApiFixture site;
 
     BackupJobTest(KubernetesApi api) {
         this.api = api;
@@ -56,11 +56,11 @@ class BackupJobTest {
 
     @BeforeAll
     static void install(KubernetesApi api, TestNamespace namespace) {
-        installed = Site.of(api, namespace);
+        installed = ApiFixture.of(api, namespace);
         etcd = EtcdProcess.of(EtcdVersion.V3_6).start();
         etcd.api().put("name", "rekindle");
         controller = RunningController.start(
-                api, namespace.name(), RunningController.Options.USUAL.withTakeOver(Duration.ofSeconds(5)));
+                api, namespace.name(), RunningController.Options.DEFAULT.withTakeOver(Duration.ofSeconds(5)));
     }
 
     @AfterAll
@@ -157,7 +157,7 @@ class BackupJobTest {
         for (int i = 0; i < 16; i++) {
             etcd.api().put(Bytes.of("filling-" + i), Bytes.of("x".repeat(MEBIBYTE / 2)));
         }
-        TcpFaultProxy way = TcpFaultProxy.before(URI.create(etcd.clientUrl()).getPort())
+        TcpFaultProxy way = TcpFaultProxy.inFrontOf(URI.create(etcd.clientUrl()).getPort())
                 .throttle(TcpFault.Direction.TO_CLIENT, MEBIBYTE / 16);
         site.backup("large", site.destination(bucket), way.url(), "execution: Job");
         try (ControllerProcess worker = ControllerProcess.backup(api, installed.namespace(), awaitJob(1))) {
@@ -172,8 +172,8 @@ class BackupJobTest {
         Job second = awaitJob(2);
         // The controller of this test pauses less after a failure than the pod does, which would find nothing to do
         // yet.
-        Instant due = Instant.now().plus(BackupSettings.Pace.USUAL.firstRetry());
-        Await.patiently("the usual pause", SOON, () -> Instant.now().isAfter(due));
+        Instant due = Instant.now().plus(BackupSettings.Intervals.DEFAULT.firstRetry());
+        Await.pollSlowly("the usual pause", SOON, () -> Instant.now().isAfter(due));
 
         try (way;
                 ControllerProcess worker = ControllerProcess.backup(api, installed.namespace(), second)) {
@@ -225,7 +225,7 @@ class BackupJobTest {
     }
 
     private Job awaitJob(int attempt) {
-        Await.patiently("Job " + attempt, SOON, () -> job(attempt).isPresent());
+        Await.pollSlowly("Job " + attempt, SOON, () -> job(attempt).isPresent());
         return job(attempt).orElseThrow();
     }
 

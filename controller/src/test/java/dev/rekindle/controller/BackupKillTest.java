@@ -70,7 +70,7 @@ class BackupKillTest {
 
     private final KubernetesApi api;
     private final EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start();
-    private Site site;
+    private ApiFixture site;
 
     /** How the first controller ends, and what the second must do. */
     interface Scenario {
@@ -91,7 +91,7 @@ class BackupKillTest {
 
     @BeforeEach
     void install(TestNamespace namespace) {
-        site = Site.of(api, namespace);
+        site = ApiFixture.of(api, namespace);
         for (int i = 0; i < 12; i++) {
             etcd.api().put(Bytes.of("filling-" + i), Bytes.of("x".repeat(1 << 19)));
         }
@@ -126,7 +126,7 @@ class BackupKillTest {
 
     private void killedWhileItStreams(S3Bucket bucket) throws InterruptedException {
         String destination = site.destination(bucket);
-        try (TcpFaultProxy slow = TcpFaultProxy.before(
+        try (TcpFaultProxy slow = TcpFaultProxy.inFrontOf(
                         URI.create(etcd.clientUrl()).getPort())
                 .throttle(TcpFault.Direction.TO_CLIENT, 1 << 16)) {
             try (ControllerProcess first = ControllerProcess.start(api, site.namespace())) {
@@ -149,7 +149,7 @@ class BackupKillTest {
     /** The first controller resumes after the second has stored the backup. */
     private void frozenWhileItStreamsAndThawedWhenAnotherHasDoneItsWork(S3Bucket bucket) {
         String destination = site.destination(bucket);
-        try (TcpFaultProxy slow = TcpFaultProxy.before(
+        try (TcpFaultProxy slow = TcpFaultProxy.inFrontOf(
                                 URI.create(etcd.clientUrl()).getPort())
                         .throttle(TcpFault.Direction.TO_CLIENT, 1 << 16);
                 ControllerProcess first = ControllerProcess.start(api, site.namespace())) {
@@ -170,7 +170,7 @@ class BackupKillTest {
 
             first.thaw();
 
-            Await.patiently(
+            Await.pollSlowly(
                     "the first one to have noticed",
                     SOON,
                     () -> first.output().contains("another controller has taken this attempt over"),
@@ -214,7 +214,7 @@ class BackupKillTest {
 
     private void aSignalEndsItInTimeAndTheNextOneGoesOn(S3Bucket bucket) throws InterruptedException {
         String destination = site.destination(bucket);
-        try (TcpFaultProxy slow = TcpFaultProxy.before(
+        try (TcpFaultProxy slow = TcpFaultProxy.inFrontOf(
                         URI.create(etcd.clientUrl()).getPort())
                 .throttle(TcpFault.Direction.TO_CLIENT, 1 << 15)) {
             try (ControllerProcess first = ControllerProcess.start(api, site.namespace())) {
@@ -251,21 +251,23 @@ class BackupKillTest {
     void killedWhenACopyIsThereAndItsManifestIsNot(
             @ObjectStore(StoreServer.MINIO) S3Bucket bucket, @ObjectStore(StoreServer.MINIO) S3Bucket other)
             throws InterruptedException {
-        try (FaultServer faults = FaultServer.before(other.server().endpoint()).script(MANIFEST, Fault.stall())) {
+        try (FaultServer faults =
+                FaultServer.inFrontOf(other.server().endpoint()).script(MANIFEST, Fault.stall())) {
             String to = site.destination(other, other.server().access().at(faults.url()), "{from: All}");
             String from = site.destination(bucket);
             try (ControllerProcess first = ControllerProcess.start(api, site.namespace())) {
                 site.backup("nightly", from, etcd.clientUrl(), "copies: [" + to + "]");
-                Await.patiently("the copy's manifest to be sent", SOON, () -> faults.struck() > 0, first::output);
+                Await.pollSlowly(
+                        "the copy's manifest to be sent", SOON, () -> faults.injectedFaults() > 0, first::output);
                 first.kill();
             }
         }
         assertThat(keys(other)).as("the copy without its manifest").hasSize(1);
-        site.endpointChanged(other.server().endpoint());
+        site.changeEndpoint(other.server().endpoint());
 
         try (var _ = second()) {
             EtcdBackupStatus status =
-                    site.await("nightly", "copied", SOON, now -> Site.holds(now.conditions(), Condition.COPIED));
+                    site.await("nightly", "copied", SOON, now -> ApiFixture.isTrue(now.conditions(), Condition.COPIED));
 
             assertThat(status.copies()).singleElement().satisfies(copy -> {
                 assertThat(copy.attempts()).isEqualTo(2);
@@ -279,18 +281,18 @@ class BackupKillTest {
 
     private void killedAt(S3Bucket bucket, Fault fault, int objects) throws InterruptedException {
         try (FaultServer faults =
-                FaultServer.before(bucket.server().access().endpoint()).script(MANIFEST, fault)) {
+                FaultServer.inFrontOf(bucket.server().access().endpoint()).script(MANIFEST, fault)) {
             String destination =
                     site.destination(bucket, bucket.server().access().at(faults.url()), "{from: All}");
             try (ControllerProcess first = ControllerProcess.start(api, site.namespace())) {
                 site.backup("nightly", destination, etcd.clientUrl());
-                Await.patiently("the manifest to be sent", SOON, () -> faults.struck() > 0, first::output);
-                Await.patiently(
+                Await.pollSlowly("the manifest to be sent", SOON, () -> faults.injectedFaults() > 0, first::output);
+                Await.pollSlowly(
                         "the objects to be there", SOON, () -> keys(bucket).size() == objects);
                 first.kill();
             }
         }
-        site.endpointChanged(bucket.server().access().endpoint());
+        site.changeEndpoint(bucket.server().access().endpoint());
     }
 
     private void completesOnce(S3Bucket bucket) {
@@ -322,7 +324,8 @@ class BackupKillTest {
 
     /** In this process, as nobody kills it. */
     private RunningController second() {
-        return RunningController.start(api, site.namespace(), RunningController.Options.USUAL.withTakeOver(TAKE_OVER));
+        return RunningController.start(
+                api, site.namespace(), RunningController.Options.DEFAULT.withTakeOver(TAKE_OVER));
     }
 
     private static List<String> keys(S3Bucket bucket) {

@@ -7,8 +7,8 @@ import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.backup.encoding.PrivateKeys;
 import dev.rekindle.backup.manifest.SigningKeys;
 import dev.rekindle.bbolt.BboltFile;
-import dev.rekindle.controller.PlayedSet.Kubelet;
-import dev.rekindle.controller.PlayedSet.Owner;
+import dev.rekindle.controller.SimulatedStatefulSet.Kubelet;
+import dev.rekindle.controller.SimulatedStatefulSet.Owner;
 import dev.rekindle.snapshot.AuthUser;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
@@ -54,13 +54,13 @@ class CanaryTest {
     private Path directory;
 
     private final Canaries canaries = new Canaries();
-    private Recording log;
+    private LogCapture log;
     private Installation installation;
     private EtcdProcess etcd;
 
     @BeforeEach
     void install(KubernetesApi api, TestNamespace namespace) {
-        log = Recording.begin();
+        log = LogCapture.begin();
         installation = Installation.of(api, namespace);
         etcd = EtcdProcess.of(EtcdVersion.V3_6)
                 .plan(MemberPlan.loopback("etcd-0"))
@@ -77,8 +77,7 @@ class CanaryTest {
     }
 
     @Test
-    void leaksNoSecret(@ObjectStore(StoreServer.MINIO) S3Bucket bucket)
-            throws IOException, InterruptedException {
+    void leaksNoSecret(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) throws IOException, InterruptedException {
         canaries.add("the store's secret key", bucket.server().secretKey())
                 .add("the wrong secret key", WRONG_KEY)
                 .add("the password", PASSWORD)
@@ -90,26 +89,27 @@ class CanaryTest {
         login("wrong", WRONG_PASSWORD);
         String source = "{statefulSet: {name: etcd}, auth: {secret: {name: root}}}";
         try (var controller = RunningController.start(installation.controller(), Installation.SYSTEM);
-                PlayedSet set = PlayedSet.of(installation, etcd, Owner.NONE)) {
-            var job = new MainJob(installation);
+                SimulatedStatefulSet set = SimulatedStatefulSet.of(installation, etcd, Owner.NONE)) {
+            var job = new Workflows(installation);
 
-            job.tries(store);
-            job.tries(denied);
-            job.backsUp("nightly", source, store);
+            job.awaitProbe(store);
+            job.awaitProbe(denied);
+            job.backUp("nightly", source, store);
             fails("denied", source, denied);
             fails("wrong", source.replace("root", "wrong"), store);
             set.kubelet(Kubelet.WAITS);
             installation.restore(
-                    "back", MainJob.inPlace("{backup: {name: nightly}}", set, ", auth: {secret: {name: root}}"));
+                    "back", Workflows.inPlace("{backup: {name: nightly}}", set, ", auth: {secret: {name: root}}"));
             addTicket("back");
             set.kubelet(Kubelet.RUNS);
-            job.completes("back");
+            job.awaitRestore("back");
             job.cancels("never-mind", "{backup: {name: nightly}}", set, ", auth: {secret: {name: root}}");
-            job.looks("refused", MainJob.inPlace("{backup: {name: denied}}", set, ""));
-            job.looks("changed", MainJob.inPlace("{backup: {name: nightly}}", set, ", auth: {secret: {name: wrong}}"));
+            job.dryRun("refused", Workflows.inPlace("{backup: {name: denied}}", set, ""));
+            job.dryRun(
+                    "changed", Workflows.inPlace("{backup: {name: nightly}}", set, ", auth: {secret: {name: wrong}}"));
             String reset = ", auth: {secret: {name: wrong}, reset: true}";
             set.kubelet(Kubelet.WAITS);
-            installation.restore("reset", MainJob.inPlace("{backup: {name: nightly}}", set, reset));
+            installation.restore("reset", Workflows.inPlace("{backup: {name: nightly}}", set, reset));
             canaries.add(
                     "the hash of the new password",
                     decoded(installation.await(Secret.class, "reset-ticket", "there", secret -> true), "login-hash"));
@@ -155,7 +155,7 @@ class CanaryTest {
 
     /** The controller writes them beside its work. */
     private void awaitEvents(String... words) {
-        Await.patiently("Events of " + List.of(words), SOON, () -> {
+        Await.pollSlowly("Events of " + List.of(words), SOON, () -> {
             String events = String.valueOf(installation
                     .admin()
                     .events()

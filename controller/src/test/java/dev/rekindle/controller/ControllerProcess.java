@@ -1,6 +1,6 @@
 package dev.rekindle.controller;
 
-import dev.rekindle.controller.restore.run.InstalledApi;
+import dev.rekindle.controller.restore.steps.InstalledApi;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.Command;
 import dev.rekindle.testing.RunningCommand;

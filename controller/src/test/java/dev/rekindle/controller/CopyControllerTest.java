@@ -55,17 +55,17 @@ class CopyControllerTest {
 
     private static final Duration SOON = Duration.ofMinutes(1);
 
-    private static Site installed;
+    private static ApiFixture installed;
     private static RunningController controller;
     private static EtcdProcess etcd;
 
     private S3Bucket first;
     private S3Bucket second;
-    private Site site;
+    private ApiFixture site;
 
     @BeforeAll
     static void install(KubernetesApi api, TestNamespace namespace) {
-        installed = Site.of(api, namespace);
+        installed = ApiFixture.of(api, namespace);
         etcd = EtcdProcess.of(EtcdVersion.V3_6).start();
         etcd.api().put("name", "rekindle");
         controller = start(api);
@@ -75,7 +75,7 @@ class CopyControllerTest {
         return RunningController.start(
                 api,
                 installed.namespace(),
-                RunningController.Options.USUAL.withConcurrency(1).withReconcilers(RECONCILERS));
+                RunningController.Options.DEFAULT.withConcurrency(1).withReconcilers(RECONCILERS));
     }
 
     @AfterAll
@@ -136,12 +136,12 @@ class CopyControllerTest {
         EtcdBackupStatus before = awaitCopy("nightly", "refused", copy -> copy.phase() == BackupPhase.RETRYING);
 
         assertThat(before.phase()).isEqualTo(BackupPhase.COMPLETED);
-        assertThat(Site.holds(before.conditions(), Condition.READY)).isTrue();
+        assertThat(ApiFixture.isTrue(before.conditions(), Condition.READY)).isTrue();
         assertThat(copied(before).reason()).isEqualTo("StoreDenied");
         assertThat(copied(before).message()).startsWith("no copy in " + to + " yet: ");
         assertThat(Serialization.asYaml(before)).doesNotContain("wrong-secret-key");
         assertThat(site.get("nightly").getMetadata().getFinalizers()).isNotEmpty();
-        site.secretChanged(to, second.server().secretKey());
+        site.changeSecret(to, second.server().secretKey());
         assertThat(awaitCopied("nightly").copies().getFirst().attempts()).isGreaterThan(1);
     }
 
@@ -150,7 +150,7 @@ class CopyControllerTest {
         String to = site.destination(second);
         backup("held", site.destination(first), to, "deletionPolicy: Delete");
         awaitCopied("held");
-        site.secretChanged(to, "wrong-secret-key");
+        site.changeSecret(to, "wrong-secret-key");
 
         site.delete("held");
 
@@ -158,7 +158,7 @@ class CopyControllerTest {
         assertThat(status.message()).contains("StoreDenied").contains("set deletionPolicy: Retain");
         assertThat(keys(first)).isEmpty();
         assertThat(keys(second)).hasSize(2);
-        site.secretChanged(to, second.server().secretKey());
+        site.changeSecret(to, second.server().secretKey());
         site.awaitGone("held", SOON);
         assertThat(keys(second)).isEmpty();
     }
@@ -186,13 +186,13 @@ class CopyControllerTest {
     @Test
     void unresponsiveCopyStoreBlocksOnlyItsOwnBackups(KubernetesApi api) {
         try (TcpFaultProxy silent =
-                TcpFaultProxy.before(second.server().endpoint().getPort())) {
+                TcpFaultProxy.inFrontOf(second.server().endpoint().getPort())) {
             String to = site.destination(second, second.server().access().at(URI.create(silent.url())), "{from: All}");
             String from = site.destination(first);
             backup("copied", from, to, "deletionPolicy: Delete");
             awaitCopied("copied");
             EtcdBackup copied = site.get("copied");
-            silent.arm(TcpFault.freeze(TcpFault.Direction.TO_SERVER, 0).reaching(TcpFault.Reach.FROM_THEN_ON));
+            silent.arm(TcpFault.freeze(TcpFault.Direction.TO_SERVER, 0).withScope(TcpFault.Scope.FROM_THEN_ON));
             controller.close();
             try {
                 for (int i = 0; i < DELETED_AT_ONCE; i++) {
@@ -201,7 +201,7 @@ class CopyControllerTest {
             } finally {
                 controller = start(api);
             }
-            Await.patiently("some to be waited for", SOON, () -> !waited().isEmpty());
+            Await.pollSlowly("some to be waited for", SOON, () -> !waited().isEmpty());
             site.backup("next", from, etcd.clientUrl());
 
             site.await("next", "complete", SOON, now -> now.phase() == BackupPhase.COMPLETED);
@@ -246,7 +246,7 @@ class CopyControllerTest {
     @Test
     void deletionEndsACopyThatIsBeingMadeAndLeavesNothingOfIt() {
         try (EtcdProcess large = EtcdProcess.of(EtcdVersion.V3_6).start();
-                TcpFaultProxy slow = TcpFaultProxy.before(
+                TcpFaultProxy slow = TcpFaultProxy.inFrontOf(
                                 second.server().endpoint().getPort())
                         .throttle(TcpFault.Direction.TO_SERVER, MEBIBYTE / 16)) {
             for (int i = 0; i < 16; i++) {
@@ -288,7 +288,7 @@ class CopyControllerTest {
         bytes[bytes.length / 2] ^= 1;
         first.server().requests().put(first.name(), "production/" + key, bytes);
 
-        site.secretChanged(to, second.server().secretKey());
+        site.changeSecret(to, second.server().secretKey());
 
         EtcdBackupStatus status = awaitCopy("damaged", "given up", copy -> copy.phase() == BackupPhase.FAILED);
         assertThat(copied(status).reason()).isIn("SnapshotCorrupt", "ObjectChanged");
@@ -316,7 +316,7 @@ class CopyControllerTest {
                 .requests()
                 .put(second.name(), "production/" + signature, "left over".getBytes(StandardCharsets.UTF_8));
 
-        site.secretChanged(to, second.server().secretKey());
+        site.changeSecret(to, second.server().secretKey());
 
         awaitCopied("signed");
         assertThat(new String(get(second, signature), StandardCharsets.UTF_8)).contains(signing.id());
@@ -366,7 +366,7 @@ class CopyControllerTest {
     }
 
     private EtcdBackupStatus awaitCopied(String name) {
-        return site.await(name, "copied", status -> Site.holds(status.conditions(), Condition.COPIED));
+        return site.await(name, "copied", status -> ApiFixture.isTrue(status.conditions(), Condition.COPIED));
     }
 
     private EtcdBackupStatus awaitCopy(String name, String what, Predicate<CopyReport> wanted) {

@@ -11,9 +11,9 @@ import java.time.Instant;
  * The resources that the controller used in a period.
  *
  * @param calls to the API server, from its audit log
- * @param most peak resident memory in bytes
+ * @param peakBytes peak resident memory in bytes
  */
-record Cost(Duration time, long calls, long most) {
+record Cost(Duration time, long calls, long peakBytes) {
     /** The part of the memory limit in config/manager that one namespace may use. The rest is for the spare slots. */
     static final long MEMORY_LIMIT = 768L << 20;
 
@@ -25,17 +25,17 @@ record Cost(Duration time, long calls, long most) {
         return new Cost(
                 Duration.between(begun, Instant.now()),
                 api.calls(Installation.ACCOUNT).size() - before,
-                mostMemory(controller.pid()));
+                peakMemory(controller.pid()));
     }
 
     void print(String what, int resources) {
         System.out.printf(
                 "%s: %d s, %.1f calls each, at most %d MiB of memory%n",
-                what, time.toSeconds(), (double) calls / resources, most >> 20);
+                what, time.toSeconds(), (double) calls / resources, peakBytes >> 20);
     }
 
     /** The kernel's high-water mark of resident memory. */
-    private static long mostMemory(long pid) throws IOException {
+    private static long peakMemory(long pid) throws IOException {
         return Files.readAllLines(Path.of("/proc", String.valueOf(pid), "status")).stream()
                         .filter(line -> line.startsWith("VmHWM:"))
                         .mapToLong(line -> Long.parseLong(line.replaceAll("[^0-9]", "")))

@@ -39,7 +39,7 @@ class DestinationControllerTest {
     private static final Duration SOON = Duration.ofMinutes(2);
 
     private final KubernetesApi api;
-    private Site site;
+    private ApiFixture site;
     private RunningController controller;
 
     DestinationControllerTest(KubernetesApi api) {
@@ -48,7 +48,7 @@ class DestinationControllerTest {
 
     @BeforeEach
     void install(TestNamespace namespace) {
-        site = Site.of(api, namespace);
+        site = ApiFixture.of(api, namespace);
         controller = RunningController.start(api, namespace.name(), 1);
     }
 
@@ -137,7 +137,7 @@ class DestinationControllerTest {
     @Test
     void onlyReadinessDependsOnWatches() throws IOException, InterruptedException {
         var ready = new AtomicBoolean();
-        try (Probes probes = Probes.listen(0, ready::get, () -> "")) {
+        try (HealthServer probes = HealthServer.listen(0, ready::get, () -> "")) {
             assertThat(answer(probes, "/livez")).isEqualTo(200);
             assertThat(answer(probes, "/readyz")).isEqualTo(503);
             ready.set(true);
@@ -151,7 +151,7 @@ class DestinationControllerTest {
     @Test
     void failedMetricsReturnError() throws IOException, InterruptedException {
         var broken = new AtomicBoolean(true);
-        try (Probes probes = Probes.listen(0, () -> true, () -> {
+        try (HealthServer probes = HealthServer.listen(0, () -> true, () -> {
             if (broken.get()) {
                 throw new IllegalStateException("on purpose");
             }
@@ -163,7 +163,7 @@ class DestinationControllerTest {
         }
     }
 
-    private static int answer(Probes probes, String path) throws IOException, InterruptedException {
+    private static int answer(HealthServer probes, String path) throws IOException, InterruptedException {
         try (HttpClient http = HttpClient.newHttpClient()) {
             return http.send(
                             HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + probes.port() + path))
@@ -174,7 +174,7 @@ class DestinationControllerTest {
     }
 
     private EtcdBackupDestinationStatus tried(String name) {
-        Await.patiently(
+        Await.pollSlowly(
                 name + " to be tried",
                 SOON,
                 () -> status(name)

@@ -56,7 +56,7 @@ class DiscoveryScaleTest {
                     source: {endpoints: {name: edge, urls: ["%s"], discovery: NamedOnly}}
                     destination: {name: %s}
                     """.formatted(etcd.clientUrl(), destination));
-            fill(bucket, installation, new MainJob(installation).ends("real"));
+            fill(bucket, installation, new Workflows(installation).awaitBackup("real"));
 
             long before = mostMemory(controller.pid());
             Duration first = run("first", installation, destination, 100);
@@ -87,7 +87,7 @@ class DiscoveryScaleTest {
                 .patch(
                         PatchContext.of(PatchType.JSON_MERGE),
                         "{\"spec\":{\"discovery\":{\"interval\":\"168h\",\"limit\":" + limit + "}}}");
-        Await.patiently(
+        Await.pollSlowly(
                 "the destination to be looked through",
                 PATIENCE,
                 () -> report(installation, destination)

@@ -49,21 +49,21 @@ class DiscoveryTest {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     private static final LeapingClock CLOCK = new LeapingClock();
-    private static Site installed;
+    private static ApiFixture installed;
     private static RunningController controller;
     private static EtcdProcess etcd;
 
-    private Site site;
+    private ApiFixture site;
 
     @BeforeAll
     static void install(KubernetesApi api, TestNamespace namespace) {
-        installed = Site.of(api, namespace);
+        installed = ApiFixture.of(api, namespace);
         etcd = EtcdProcess.of(EtcdVersion.V3_6).start();
         etcd.api().put("name", "rekindle");
         controller = RunningController.start(
                 api,
                 namespace.name(),
-                RunningController.Options.USUAL.withConcurrency(1).withClock(CLOCK));
+                RunningController.Options.DEFAULT.withConcurrency(1).withClock(CLOCK));
     }
 
     @AfterAll
@@ -117,7 +117,7 @@ class DiscoveryTest {
         assertThat(status.source()).isEqualTo(lost.getStatus().source());
         assertThat(requireNonNull(status.discovered()).backupUid())
                 .isEqualTo(lost.getMetadata().getUid());
-        assertThat(Site.holds(status.conditions(), Condition.READY)).isTrue();
+        assertThat(ApiFixture.isTrue(status.conditions(), Condition.READY)).isTrue();
         assertThat(results(status))
                 .containsEntry(Layer.TRAILER, Result.SKIPPED)
                 .containsEntry(Layer.STRUCTURE, Result.SKIPPED)
@@ -141,7 +141,7 @@ class DiscoveryTest {
                 .containsEntry(Layer.MEMBERS, Result.SKIPPED);
 
         patch("nightly", "{\"spec\":{\"deletionPolicy\":\"Delete\"}}");
-        Await.patiently(
+        Await.pollSlowly(
                 "the finalizer",
                 PATIENCE,
                 () -> !site.get("nightly").getMetadata().getFinalizers().isEmpty());
@@ -183,7 +183,7 @@ class DiscoveryTest {
     void neverTouchesAnotherBackupOfTheName(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         String destination = site.destination(bucket);
         EtcdBackup lost = lost("nightly", destination);
-        Await.patiently(
+        Await.pollSlowly(
                 "another second, since keys tell seconds",
                 PATIENCE,
                 () -> Instant.now().getEpochSecond() > started(lost) + 1);
@@ -251,7 +251,7 @@ class DiscoveryTest {
 
         try (var _ = RunningController.start(api, installed.namespace(), 1)) {
             discovered(destination, 100);
-            Await.patiently(
+            Await.pollSlowly(
                     "all to be said",
                     PATIENCE,
                     () ->
@@ -429,7 +429,7 @@ class DiscoveryTest {
     void discoversNewestOfEachEtcd(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         String destination = site.destination(bucket);
         EtcdBackup first = lost("z-first", destination);
-        Await.patiently(
+        Await.pollSlowly(
                 "another second, since keys tell seconds",
                 PATIENCE,
                 () -> Instant.now().getEpochSecond() > started(first) + 1);
@@ -458,7 +458,7 @@ class DiscoveryTest {
         EtcdBackupStatus refuted = verified("nightly", "once");
         assertThat(refuted.phase()).isEqualTo(BackupPhase.FAILED);
         assertThat(refuted.message()).startsWith("do not restore it: ");
-        assertThat(Site.holds(refuted.conditions(), Condition.READY)).isFalse();
+        assertThat(ApiFixture.isTrue(refuted.conditions(), Condition.READY)).isFalse();
         assertThat(results(refuted)).containsEntry(Layer.STORE, Result.FAILED);
         assertThat(refuted.conditions())
                 .filteredOn(condition -> condition.type().equals(Condition.STALLED))
@@ -488,7 +488,7 @@ class DiscoveryTest {
                 .patch(
                         PatchContext.of(PatchType.JSON_MERGE),
                         "{\"spec\":{\"discovery\":{\"interval\":\"168h\",\"limit\":" + limit + "}}}");
-        Await.patiently(
+        Await.pollSlowly(
                 destination + " to be looked through",
                 PATIENCE,
                 () -> report(destination)

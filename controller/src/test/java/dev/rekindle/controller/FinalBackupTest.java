@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rekindle.api.backup.BackupPhase;
 import dev.rekindle.api.backup.EtcdBackup;
-import dev.rekindle.controller.PlayedSet.Owner;
+import dev.rekindle.controller.SimulatedStatefulSet.Owner;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
@@ -64,7 +64,7 @@ class FinalBackupTest {
         try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6)
                         .plan(MemberPlan.loopback("ec-0"))
                         .start();
-                var _ = PlayedSet.of(installation, etcd, Owner.OPERATOR)) {
+                var _ = SimulatedStatefulSet.of(installation, etcd, Owner.OPERATOR)) {
             etcd.api().put("name", "rekindle");
             asking("ec", installation.namespace(), destination);
             installation.await(Pod.class, "ec-0", "there", _ -> true);
@@ -73,7 +73,7 @@ class FinalBackupTest {
 
             delete("ec", installation.namespace());
 
-            Await.patiently(
+            Await.pollSlowly(
                     "the cluster to be gone",
                     SOON,
                     () -> found("ec", installation.namespace()).isEmpty());
@@ -98,7 +98,7 @@ class FinalBackupTest {
 
         delete("held", installation.namespace());
 
-        Await.patiently(
+        Await.pollSlowly(
                 "an Event",
                 SOON,
                 () -> events("held", installation.namespace())
@@ -115,7 +115,7 @@ class FinalBackupTest {
 
         delete("bare", installation.namespace());
 
-        Await.patiently(
+        Await.pollSlowly(
                 "an Event",
                 SOON,
                 () -> events("bare", installation.namespace())
@@ -139,7 +139,7 @@ class FinalBackupTest {
 
         installation.kubectl("apply", "--server-side", "-k", CONFIG);
 
-        Await.patiently(
+        Await.pollSlowly(
                 "the cluster to be held",
                 SOON,
                 () -> found("early", installation.namespace())
@@ -171,9 +171,9 @@ class FinalBackupTest {
         installation.kubectl("delete", "namespace", doomed, "--wait=false");
         delete("swept", doomed);
 
-        Await.patiently(
+        Await.pollSlowly(
                 "the cluster to be gone", SOON, () -> found("swept", doomed).isEmpty());
-        Await.patiently(
+        Await.pollSlowly(
                 "an Event",
                 SOON,
                 () -> events("swept", "default").contains("EtcdCluster swept was deleted with its namespace"));

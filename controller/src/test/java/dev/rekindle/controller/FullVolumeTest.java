@@ -37,13 +37,13 @@ class FullVolumeTest {
 
     private Installation installation;
     private RunningController controller;
-    private RestoringSet set;
+    private RestoringStatefulSet set;
 
     @BeforeEach
     void install(KubernetesApi api, TestNamespace namespace) throws IOException {
         installation = Installation.of(api, namespace);
         controller = RunningController.start(installation.controller(), Installation.SYSTEM);
-        set = RestoringSet.of(installation, work, VOLUME);
+        set = RestoringStatefulSet.of(installation, work, VOLUME);
     }
 
     @AfterEach
@@ -60,8 +60,11 @@ class FullVolumeTest {
             set.etcd().api().put("large-" + i, "x".repeat(1_000_000));
         }
         set.etcd().api().put("key", "as backed up");
-        new MainJob(installation)
-                .backsUp("backup", "{statefulSet: {name: " + RestoringSet.NAME + "}}", installation.store(bucket));
+        new Workflows(installation)
+                .backUp(
+                        "backup",
+                        "{statefulSet: {name: " + RestoringStatefulSet.NAME + "}}",
+                        installation.store(bucket));
         assertThat(restore("first").phase()).isEqualTo(RestorePhase.COMPLETED);
         List<String> archives = archives();
         set.etcd().api().put("key", "written since");
@@ -92,9 +95,9 @@ class FullVolumeTest {
                 target: {statefulSet: {name: %s}}
                 existingData: Archive
                 timeout: 3m
-                """.formatted(RestoringSet.NAME));
+                """.formatted(RestoringStatefulSet.NAME));
         return requireNonNull(installation
-                .await(EtcdRestore.class, name, "over", MainJob::isOver)
+                .await(EtcdRestore.class, name, "over", Workflows::isTerminal)
                 .getStatus());
     }
 
@@ -104,7 +107,7 @@ class FullVolumeTest {
 
     private String uid() {
         return installation
-                .found(Pod.class, RestoringSet.NAME + "-0")
+                .find(Pod.class, RestoringStatefulSet.NAME + "-0")
                 .orElseThrow()
                 .getMetadata()
                 .getUid();

@@ -7,12 +7,12 @@ import dev.rekindle.api.backup.StoredObjectReport;
 import dev.rekindle.api.destination.EtcdBackupDestination;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.RestorePhase;
-import dev.rekindle.controller.restore.run.InstalledApi;
+import dev.rekindle.controller.restore.steps.InstalledApi;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.ExpectedKeyspace;
-import dev.rekindle.testing.TestAuthority;
-import dev.rekindle.testing.TestAuthority.Validity;
+import dev.rekindle.testing.TestCa;
+import dev.rekindle.testing.TestCa.Validity;
 import dev.rekindle.testing.gcs.FakeGcs;
 import dev.rekindle.testing.gcs.FakeGcs.Access;
 import dev.rekindle.testing.kubernetes.ApiServer;
@@ -45,22 +45,22 @@ class GcsRestoreTest {
 
     private static FakeGcs gcs;
     private static String key;
-    private static Site installed;
+    private static ApiFixture installed;
     private static RunningController controller;
     private static EtcdProcess etcd;
 
     @TempDir
     private Path work;
 
-    private Recording log;
-    private Site site;
+    private LogCapture log;
+    private ApiFixture site;
     private RestoreTickets tickets;
 
     @BeforeAll
     static void install(KubernetesApi api, TestNamespace namespace, @TempDir Path certificates) throws IOException {
         InstalledApi.complete(api, namespace);
-        installed = Site.of(api, namespace);
-        TestAuthority authority = TestAuthority.create("ca");
+        installed = ApiFixture.of(api, namespace);
+        TestCa authority = TestCa.create("ca");
         Path trusted = authority.write(certificates);
         gcs = FakeGcs.startTls(authority.issue(certificates, "server", Validity.now()), Access.SIGNED_IN);
         gcs.writeKey(certificates.resolve("key.json"), "backup@acme.iam.gserviceaccount.com");
@@ -80,7 +80,7 @@ class GcsRestoreTest {
         for (int i = 0; i < 200; i++) {
             etcd.api().put("key-" + i, "value");
         }
-        controller = RunningController.start(api, namespace.name(), RunningController.Options.USUAL);
+        controller = RunningController.start(api, namespace.name(), RunningController.Options.DEFAULT);
     }
 
     @AfterAll
@@ -93,7 +93,7 @@ class GcsRestoreTest {
 
     @BeforeEach
     void prepare(KubernetesApi api, TestNamespace namespace) {
-        log = Recording.begin();
+        log = LogCapture.begin();
         InstalledApi.complete(api, namespace);
         site = installed.beside(namespace);
         tickets = RestoreTickets.of(site, () -> "");

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("soak")
 @ApiServer
 class GitOpsTest {
-    private static final String SET = "{statefulSet: {name: " + RestoringSet.NAME + "}}";
+    private static final String SET = "{statefulSet: {name: " + RestoringStatefulSet.NAME + "}}";
 
     @Test
     void doesNotDisturbARestore(
@@ -34,15 +34,16 @@ class GitOpsTest {
             @TempDir Path volume) {
         try (var installation = Installation.of(api, namespace);
                 RunningController controller = RunningController.start(installation.controller(), Installation.SYSTEM);
-                RestoringSet set = RestoringSet.of(installation, volume)) {
+                RestoringStatefulSet set = RestoringStatefulSet.of(installation, volume)) {
             Workload.on(set.etcd().api(), 5).run(100, Compactions.SOME);
             ExpectedKeyspace expected = ExpectedKeyspace.observe(set.etcd());
-            var job = new MainJob(installation);
-            job.backsUp("before", SET, installation.store(bucket));
+            var job = new Workflows(installation);
+            job.backUp("before", SET, installation.store(bucket));
             set.etcd().api().put("written after the backup", "lost");
 
-            StatefulSet declared =
-                    installation.found(StatefulSet.class, RestoringSet.NAME).orElseThrow();
+            StatefulSet declared = installation
+                    .find(StatefulSet.class, RestoringStatefulSet.NAME)
+                    .orElseThrow();
             var writer = new SecondWriter(installation.admin(), declared);
             try (ScheduledExecutorService gitOps = Executors.newSingleThreadScheduledExecutor()) {
                 var writing = gitOps.scheduleAtFixedRate(writer::write, 0, 1, TimeUnit.SECONDS);
@@ -51,7 +52,7 @@ class GitOpsTest {
                         target: %s
                         existingData: Archive
                         """.formatted(SET));
-                job.completes("back");
+                job.awaitRestore("back");
                 assertThat(writing.isDone()).as("the other writer has ended").isFalse();
             }
 

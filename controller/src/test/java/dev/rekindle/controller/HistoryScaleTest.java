@@ -70,7 +70,7 @@ class HistoryScaleTest {
                 });
                 next.print("taking another", 1);
 
-                assertThat(next.most()).isLessThan(Cost.MEMORY_LIMIT);
+                assertThat(next.peakBytes()).isLessThan(Cost.MEMORY_LIMIT);
             }
         }
     }
@@ -112,7 +112,7 @@ class HistoryScaleTest {
 
     /** As the schedule counts them. */
     private static void awaitCompleted(Installation installation, int count) {
-        Await.patiently(
+        Await.pollSlowly(
                 count + " backups to be complete",
                 PATIENCE,
                 () -> status(installation)

@@ -44,7 +44,7 @@ final class Installation implements AutoCloseable {
             CONFIG.resolve("protection").resolve("role.yaml").toString();
     private static final Path ETCD_CLUSTERS =
             Path.of("..", "test", "e2e", "src", "test", "resources", "etcdclusters.yaml");
-    private static final Duration PATIENCE = Duration.ofMinutes(4);
+    private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
     private final KubernetesApi api;
     private final RunningApiServer server;
@@ -72,7 +72,7 @@ final class Installation implements AutoCloseable {
         if (admin().namespaces().withName(SYSTEM).get() == null) {
             kubectl("apply", "--server-side", "-k", CONFIG.resolve("crd").toString());
             kubectl("apply", "--server-side", "-f", ETCD_CLUSTERS.toString());
-            Definitions.awaitServed(admin());
+            InstalledCrds.awaitServed(admin());
             kubectl("apply", "--server-side", "-k", CONFIG.resolve("default").toString());
         }
         enable(namespace);
@@ -80,7 +80,7 @@ final class Installation implements AutoCloseable {
         awaitRight("list", "rekindle.dev", "etcdbackups", "");
         awaitRight("get", "", "secrets", SYSTEM);
         awaitRight("list", "discovery.k8s.io", "endpointslices", "default");
-        Await.until("the policies to be in force", PATIENCE, this::isInForce);
+        Await.until("the policies to be in force", TIMEOUT, this::isInForce);
     }
 
     /** Deletes Rekindle's resources and CRDs. Namespaces, their labels, RoleBindings and Secrets stay. */
@@ -97,9 +97,9 @@ final class Installation implements AutoCloseable {
     /** Installs what {@link #loseEverything} has taken. */
     void installAgain() {
         kubectl("apply", "--server-side", "-k", CONFIG.resolve("crd").toString());
-        Definitions.awaitServed(admin());
+        InstalledCrds.awaitServed(admin());
         kubectl("apply", "--server-side", "-k", CONFIG.resolve("default").toString());
-        Await.until("the policies to be in force", PATIENCE, this::isInForce);
+        Await.until("the policies to be in force", TIMEOUT, this::isInForce);
     }
 
     /** Lets Rekindle look for etcds, as {@code config/protection} does. */
@@ -145,14 +145,14 @@ final class Installation implements AutoCloseable {
     /** Deletes the namespace's RoleBinding, and keeps its label. */
     void disable() {
         kubectl("delete", "-n", namespace, "-k", CONFIG.resolve("namespace").toString());
-        Await.until("the right to be gone", PATIENCE, () -> !isAllowed("get", "", "secrets", namespace));
+        Await.until("the right to be gone", TIMEOUT, () -> !isAllowed("get", "", "secrets", namespace));
     }
 
     /** RBAC changes take effect after a moment. An empty namespace means cluster-wide. */
     private void awaitRight(String verb, String group, String resource, String where) {
         Await.until(
                 "the right to " + verb + " " + resource + " in '" + where + "'",
-                PATIENCE,
+                TIMEOUT,
                 () -> isAllowed(verb, group, resource, where));
     }
 
@@ -194,18 +194,18 @@ final class Installation implements AutoCloseable {
     }
 
     private boolean isMarked(String yaml) {
-        return tried(yaml)
+        return dryRun(yaml)
                 .map(one -> one.getMetadata().getAnnotations())
                 .filter(annotations -> annotations.containsKey("rekindle.dev/restore-trial"))
                 .isPresent();
     }
 
     private boolean isRefused(String yaml) {
-        return tried(yaml).isEmpty();
+        return dryRun(yaml).isEmpty();
     }
 
     /** Creates the object in a dry run; empty if it is rejected. */
-    private Optional<HasMetadata> tried(String yaml) {
+    private Optional<HasMetadata> dryRun(String yaml) {
         try {
             return Optional.of(admin().resource(yaml).dryRun().create());
         } catch (KubernetesClientException refused) {
@@ -310,30 +310,30 @@ final class Installation implements AutoCloseable {
     /** The same, with details for the timeout message. */
     <T extends HasMetadata> T await(
             Class<T> type, String name, String what, Predicate<T> wanted, Supplier<String> details) {
-        var found = new AtomicReference<Optional<T>>(Optional.empty());
-        Await.patiently(
+        var find = new AtomicReference<Optional<T>>(Optional.empty());
+        Await.pollSlowly(
                 type.getSimpleName() + "/" + name + " to be " + what,
-                PATIENCE,
+                TIMEOUT,
                 () -> {
-                    found.set(found(type, name).filter(wanted));
-                    return found.get().isPresent();
+                    find.set(find(type, name).filter(wanted));
+                    return find.get().isPresent();
                 },
-                () -> "; it is " + found(type, name) + details.get());
-        return found.get().orElseThrow(); // as it was then; by now it may be something else
+                () -> "; it is " + find(type, name) + details.get());
+        return find.get().orElseThrow(); // as it was then; by now it may be something else
     }
 
     /** Asks for an object's deletion, and waits until it is gone. */
     <T extends HasMetadata> void delete(Class<T> type, String name) {
         admin().resources(type).inNamespace(namespace).withName(name).delete();
-        Await.patiently(
+        Await.pollSlowly(
                 type.getSimpleName() + "/" + name + " to be gone",
-                PATIENCE,
-                () -> found(type, name).isEmpty(),
-                () -> "; it is " + found(type, name));
+                TIMEOUT,
+                () -> find(type, name).isEmpty(),
+                () -> "; it is " + find(type, name));
     }
 
     /** An object of the namespace as it is now. */
-    <T extends HasMetadata> Optional<T> found(Class<T> type, String name) {
+    <T extends HasMetadata> Optional<T> find(Class<T> type, String name) {
         return Optional.ofNullable(
                 admin().resources(type).inNamespace(namespace).withName(name).get());
     }

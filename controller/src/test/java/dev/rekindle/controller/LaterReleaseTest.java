@@ -6,8 +6,8 @@ import dev.rekindle.api.backup.BackupPhase;
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.backup.EtcdBackupStatus;
 import dev.rekindle.controller.kube.ApiClients;
-import dev.rekindle.controller.kube.LaterResource;
-import dev.rekindle.controller.restore.run.InstalledApi;
+import dev.rekindle.controller.kube.FutureResource;
+import dev.rekindle.controller.restore.steps.InstalledApi;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
@@ -38,7 +38,7 @@ class LaterReleaseTest {
 
     private final KubernetesApi api;
     private final EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start();
-    private Site site;
+    private ApiFixture site;
 
     LaterReleaseTest(KubernetesApi api) {
         this.api = api;
@@ -46,17 +46,17 @@ class LaterReleaseTest {
 
     @BeforeEach
     void install(TestNamespace namespace) {
-        site = Site.of(api, namespace);
-        Definitions.apply(
+        site = ApiFixture.of(api, namespace);
+        InstalledCrds.apply(
                 api.client(),
-                yaml -> yaml.replaceAll("enum:\n( +)- ", "enum:\n$1- " + LaterResource.MADE_UP + "\n$1- "));
+                yaml -> yaml.replaceAll("enum:\n( +)- ", "enum:\n$1- " + FutureResource.UNKNOWN_VALUE + "\n$1- "));
     }
 
     /** Other tests share the definitions, and read with clients that do not know these values. */
     @AfterEach
     void putBack() {
         Leftovers.remove(api.client());
-        Definitions.apply(api.client(), UnaryOperator.identity());
+        InstalledCrds.apply(api.client(), UnaryOperator.identity());
         site.close();
         etcd.close();
     }
@@ -65,7 +65,10 @@ class LaterReleaseTest {
     void startsAndWorksBesideStatusesOfALaterRelease(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         String destination = site.destination(bucket);
         site.backup("before", destination, etcd.clientUrl());
-        report("EtcdBackup", "before", LaterResource.of(EtcdBackup.class).json().get("status"));
+        report(
+                "EtcdBackup",
+                "before",
+                FutureResource.of(EtcdBackup.class).json().get("status"));
 
         try (RunningController controller = RunningController.start(api, site.namespace(), 1)) {
             site.backup("next", destination, etcd.clientUrl());
@@ -73,7 +76,7 @@ class LaterReleaseTest {
             report(
                     "EtcdBackup",
                     "next",
-                    LaterResource.of(EtcdBackup.class).json().get("status"));
+                    FutureResource.of(EtcdBackup.class).json().get("status"));
             site.backup("last", destination, etcd.clientUrl());
             EtcdBackupStatus last = site.awaitEnd("last");
 
@@ -81,14 +84,14 @@ class LaterReleaseTest {
             assertThat(last.phase()).as(last.message()).isEqualTo(BackupPhase.COMPLETED);
             controller.awaitReady();
         }
-        assertThat(status("EtcdBackup", "before", "phase")).isEqualTo(LaterResource.MADE_UP);
+        assertThat(status("EtcdBackup", "before", "phase")).isEqualTo(FutureResource.UNKNOWN_VALUE);
     }
 
     /** Dropping an unknown value must not drop a required field. */
     @Test
     void canWriteAStatusThatItHasRead() {
         site.backup("read", "nowhere", etcd.clientUrl());
-        report("EtcdBackup", "read", LaterResource.of(EtcdBackup.class).json().get("status"));
+        report("EtcdBackup", "read", FutureResource.of(EtcdBackup.class).json().get("status"));
 
         try (KubernetesClient client =
                 ApiClients.of(api.server().config(new InstalledApi(api, site.namespace()).user()))) {
@@ -132,8 +135,8 @@ class LaterReleaseTest {
 
     @Test
     void leavesARestoreAloneThatALaterReleaseHasBegun() {
-        begun("phase", Map.of("phase", LaterResource.MADE_UP));
-        var role = Map.of("pod", "etcd-0", "role", LaterResource.MADE_UP);
+        begun("phase", Map.of("phase", FutureResource.UNKNOWN_VALUE));
+        var role = Map.of("pod", "etcd-0", "role", FutureResource.UNKNOWN_VALUE);
         begun("role", Map.of("phase", "Restoring", "preflight", Map.of("clear", true, "roles", List.of(role))));
 
         try (RunningController _ = RunningController.start(api, site.namespace(), 1)) {
@@ -141,8 +144,8 @@ class LaterReleaseTest {
             awaitMessage("EtcdRestore", "role", "it is left as it is");
         }
 
-        assertThat(status("EtcdRestore", "phase", "phase")).isEqualTo(LaterResource.MADE_UP);
-        assertThat(status("EtcdRestore", "role", "preflight").toString()).contains(LaterResource.MADE_UP);
+        assertThat(status("EtcdRestore", "phase", "phase")).isEqualTo(FutureResource.UNKNOWN_VALUE);
+        assertThat(status("EtcdRestore", "role", "preflight").toString()).contains(FutureResource.UNKNOWN_VALUE);
     }
 
     /** A restore whose target is taken, with this in its status. */
@@ -164,7 +167,7 @@ class LaterReleaseTest {
     private void report(String kind, String name, Object status) {
         var refusal = new AtomicReference<String>("");
         // The API server takes new values a moment after it has taken the definition.
-        Await.patiently(
+        Await.pollSlowly(
                 "the status of a later release to be taken",
                 PATIENCE,
                 () -> {
@@ -182,7 +185,7 @@ class LaterReleaseTest {
     }
 
     private void awaitMessage(String kind, String name, String part) {
-        Await.patiently(
+        Await.pollSlowly(
                 kind + "/" + name + " to say " + part,
                 PATIENCE,
                 () -> String.valueOf(status(kind, name, "message")).contains(part),

@@ -20,8 +20,8 @@ final class Leftovers {
 
     /** Deletes all Rekindle resources and EtcdClusters despite finalizers. No controller may be running. */
     static void remove(KubernetesClient admin) {
-        try (KubernetesClient client = PlayingClient.of(admin.getConfiguration())) {
-            Definitions.installed(client).forEach(kind -> removeAll(client, kind));
+        try (KubernetesClient client = ImpersonatingClient.of(admin.getConfiguration())) {
+            InstalledCrds.installed(client).forEach(kind -> removeAll(client, kind));
             // A test may wait until no Job is left of an installation.
             client.batch().v1().jobs().inNamespace(SYSTEM).delete();
         }

@@ -28,7 +28,7 @@ class LossOfEverythingTest {
     @AfterEach
     void putBack(KubernetesApi api) {
         Leftovers.remove(api.client());
-        Definitions.install(api.client());
+        InstalledCrds.install(api.client());
     }
 
     @Test
@@ -40,7 +40,7 @@ class LossOfEverythingTest {
             @TempDir Path volume)
             throws IOException {
         try (var installation = Installation.of(api, namespace);
-                RestoringSet set = RestoringSet.of(installation, volume)) {
+                RestoringStatefulSet set = RestoringStatefulSet.of(installation, volume)) {
             set.etcd().api().put("name", "rekindle");
             ExpectedKeyspace held = ExpectedKeyspace.observe(set.etcd());
             String newest = backedUpTwice(installation, bucket);
@@ -60,8 +60,9 @@ class LossOfEverythingTest {
                           source: {latest: {cluster: %2$s, destination: {name: offsite}}}
                           target: {statefulSet: {name: %2$s}}
                           existingData: Archive
-                        """.formatted(namespace.name(), RestoringSet.NAME));
-                EtcdRestore restored = new MainJob(installation).completes("back");
+                        """.formatted(
+                                namespace.name(), RestoringStatefulSet.NAME));
+                EtcdRestore restored = new Workflows(installation).awaitRestore("back");
                 System.out.printf(
                         "after the loss of all resources and definitions: the newest backup restored %d ms after the first of two commands%n",
                         Duration.between(begun, Instant.now()).toMillis());
@@ -80,13 +81,14 @@ class LossOfEverythingTest {
     private static String backedUpTwice(Installation installation, S3Bucket bucket) {
         try (var _ = RunningController.start(installation.controller(), Installation.SYSTEM)) {
             String store = installation.store(bucket);
-            var job = new MainJob(installation);
-            String spec =
-                    "source: {statefulSet: {name: " + RestoringSet.NAME + "}}\ndestination: {name: " + store + "}\n";
+            var job = new Workflows(installation);
+            String spec = "source: {statefulSet: {name: " + RestoringStatefulSet.NAME + "}}\ndestination: {name: "
+                    + store + "}\n";
             installation.backup("first", spec);
-            job.ends("first");
+            job.awaitBackup("first");
             installation.backup("second", spec);
-            return requireNonNull(job.ends("second").getStatus().object()).key();
+            return requireNonNull(job.awaitBackup("second").getStatus().object())
+                    .key();
         }
     }
 

@@ -2,7 +2,7 @@ package dev.rekindle.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rekindle.controller.PlayedSet.Owner;
+import dev.rekindle.controller.SimulatedStatefulSet.Owner;
 import dev.rekindle.controller.kube.ApiClients;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
@@ -24,20 +24,20 @@ import org.junit.jupiter.api.Test;
 /** The controller keeps working after it loses its connections to the API server, including watches. */
 @ApiServer
 class LostConnectionsTest {
-    private static final ApiClients.Patience IMPATIENCE =
-            new ApiClients.Patience(Duration.ofSeconds(2), Duration.ofSeconds(20));
+    private static final ApiClients.ClientTimeouts IMPATIENCE =
+            new ApiClients.ClientTimeouts(Duration.ofSeconds(2), Duration.ofSeconds(20));
 
     private static Installation installation;
     private static TcpFaultProxy way;
     private static RunningController controller;
     private static EtcdProcess etcd;
-    private static PlayedSet set;
+    private static SimulatedStatefulSet set;
     private static String store;
 
     @BeforeAll
     static void install(KubernetesApi api, TestNamespace namespace, @ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         installation = Installation.of(api, namespace);
-        way = TcpFaultProxy.before(api.server().url().getPort());
+        way = TcpFaultProxy.inFrontOf(api.server().url().getPort());
         controller = RunningController.start(
                 ApiClients.of(
                         new ConfigBuilder(installation.controller())
@@ -49,7 +49,7 @@ class LostConnectionsTest {
                 .plan(MemberPlan.loopback("etcd-0"))
                 .start();
         etcd.api().put("name", "rekindle");
-        set = PlayedSet.of(installation, etcd, Owner.NONE);
+        set = SimulatedStatefulSet.of(installation, etcd, Owner.NONE);
         store = installation.store(bucket);
     }
 
@@ -73,20 +73,20 @@ class LostConnectionsTest {
     }
 
     private static void worksAfter(Runnable harm, String name) {
-        var job = new MainJob(installation);
-        job.backsUp(name + "-before", "{statefulSet: {name: etcd}}", store);
+        var job = new Workflows(installation);
+        job.backUp(name + "-before", "{statefulSet: {name: etcd}}", store);
 
         long before = way.connections();
         harm.run();
         Instant begun = Instant.now();
-        job.backsUp(name + "-after", "{statefulSet: {name: etcd}}", store);
+        job.backUp(name + "-after", "{statefulSet: {name: etcd}}", store);
         System.out.println(
                 "a backup after " + Duration.between(begun, Instant.now()).toMillis() + " ms");
 
         harm.run();
         begun = Instant.now();
-        installation.restore(name, MainJob.inPlace("{backup: {name: " + name + "-before}}", set, ""));
-        job.completes(name);
+        installation.restore(name, Workflows.inPlace("{backup: {name: " + name + "-before}}", set, ""));
+        job.awaitRestore(name);
         System.out.println(
                 "a restore after " + Duration.between(begun, Instant.now()).toMillis() + " ms");
         assertThat(way.connections()).as("new ones were made").isGreaterThan(before);

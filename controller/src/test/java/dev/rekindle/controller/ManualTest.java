@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rekindle.api.backup.BackupAttempt;
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
-import dev.rekindle.controller.PlayedSet.Owner;
+import dev.rekindle.controller.SimulatedStatefulSet.Owner;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.MemberPlan;
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 class ManualTest {
     private static final Path PAGES = Path.of("..", "docs", "how-to");
     private static final Pattern WAIT = Pattern.compile("(?s)kubectl [^\\n]* wait .*?--timeout=0");
-    private static final Pattern LET_IN = Pattern.compile("kubectl apply -n \\S+ -k config/namespace");
+    private static final Pattern ENABLE_COMMAND = Pattern.compile("kubectl apply -n \\S+ -k config/namespace");
     private static final String SOURCE = "{statefulSet: {name: etcd}}";
 
     @Test
@@ -46,8 +46,8 @@ class ManualTest {
                     "early", "source: " + SOURCE + "\ndestination: {name: " + store + "}\nmaxAttempts: 10\n");
             schedule(installation, store);
 
-            String refused = requireNonNull(new MainJob(installation)
-                    .looks("back", "source: {backup: {name: early}}\ntarget: " + SOURCE + "\n")
+            String refused = requireNonNull(new Workflows(installation)
+                    .dryRun("back", "source: {backup: {name: early}}\ntarget: " + SOURCE + "\n")
                     .getStatus()
                     .message());
             String waits = installation
@@ -64,12 +64,14 @@ class ManualTest {
                             refused,
                             requireNonNull(waits),
                             requireNonNull(retried.getStatus().message())))
-                    .allSatisfy(message ->
-                            assertThat(LET_IN.matcher(message).results()).hasSize(1))
+                    .allSatisfy(message -> assertThat(
+                                    ENABLE_COMMAND.matcher(message).results())
+                            .hasSize(1))
                     .noneSatisfy(message -> assertThat(message).contains("config/rbac"));
 
             installation
-                    .shell(LET_IN.matcher(refused)
+                    .shell(ENABLE_COMMAND
+                            .matcher(refused)
                             .results()
                             .findFirst()
                             .orElseThrow()
@@ -94,19 +96,19 @@ class ManualTest {
                 EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6)
                         .plan(MemberPlan.loopback("etcd-0"))
                         .start();
-                PlayedSet set = PlayedSet.of(installation, etcd, Owner.NONE);
+                SimulatedStatefulSet set = SimulatedStatefulSet.of(installation, etcd, Owner.NONE);
                 var _ = RunningController.start(installation.controller(), Installation.SYSTEM)) {
             etcd.api().put("name", "rekindle");
             String store = installation.store(bucket);
             installation.backup("good", "source: " + SOURCE + "\ndestination: {name: " + store + "}\n");
             installation.backup("bad", "source: " + SOURCE + "\ndestination: {name: nowhere}\n");
-            String waitForBackup = wait("back-up.md", "## Take a backup", "before-the-accident");
+            String waitForBackup = waitCommand("back-up.md", "## Take a backup", "before-the-accident");
             assertThat(exit(installation, waitForBackup, "good")).isZero();
             assertThat(exit(installation, waitForBackup, "bad")).isNotZero();
 
-            installation.restore("good", MainJob.inPlace("{backup: {name: good}}", set, "") + "dryRun: true\n");
-            installation.restore("bad", MainJob.inPlace("{backup: {name: bad}}", set, "") + "dryRun: true\n");
-            String waitForRestore = wait("restore.md", "## Restore a backup", "after-the-accident");
+            installation.restore("good", Workflows.inPlace("{backup: {name: good}}", set, "") + "dryRun: true\n");
+            installation.restore("bad", Workflows.inPlace("{backup: {name: bad}}", set, "") + "dryRun: true\n");
+            String waitForRestore = waitCommand("restore.md", "## Restore a backup", "after-the-accident");
             assertThat(exit(installation, waitForRestore, "good")).isZero();
             assertThat(exit(installation, waitForRestore, "bad")).isNotZero();
 
@@ -157,7 +159,7 @@ class ManualTest {
     private static void removesAScheduleWithItsBackups(Installation installation, S3Bucket bucket, String store)
             throws IOException {
         List<String> others = bucket.server().requests().keys(bucket.name());
-        new MainJob(installation).takesBySchedule("hourly", SOURCE, store);
+        new Workflows(installation).takesBySchedule("hourly", SOURCE, store);
         assertThat(bucket.server().requests().keys(bucket.name())).hasSizeGreaterThan(others.size());
 
         installation
@@ -165,7 +167,7 @@ class ManualTest {
                         .replace("team-a", installation.namespace()))
                 .orFail();
 
-        assertThat(installation.found(EtcdBackupSchedule.class, "hourly")).isEmpty();
+        assertThat(installation.find(EtcdBackupSchedule.class, "hourly")).isEmpty();
         assertThat(installation
                         .admin()
                         .resources(EtcdBackup.class)
@@ -200,14 +202,14 @@ class ManualTest {
                 .orElse("");
     }
 
-    private static int exit(Installation installation, String wait, String name) {
+    private static int exit(Installation installation, String waitCommand, String name) {
         return installation
-                .shell(wait.replace("team-a", installation.namespace()).replace("NAME", name))
+                .shell(waitCommand.replace("team-a", installation.namespace()).replace("NAME", name))
                 .exit();
     }
 
     /** Returns the wait command under a heading, with the resource's name replaced by NAME. */
-    private static String wait(String page, String heading, String name) throws IOException {
+    private static String waitCommand(String page, String heading, String name) throws IOException {
         return WAIT.matcher(commands(page, heading))
                 .results()
                 .map(MatchResult::group)

@@ -2,7 +2,7 @@ package dev.rekindle.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rekindle.controller.PlayedSet.Owner;
+import dev.rekindle.controller.SimulatedStatefulSet.Owner;
 import dev.rekindle.controller.metrics.Metric;
 import dev.rekindle.controller.metrics.Queries;
 import dev.rekindle.controller.metrics.Scrape;
@@ -46,7 +46,7 @@ class MetricsTest {
                 EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6)
                         .plan(MemberPlan.loopback("etcd-0"))
                         .start();
-                PlayedSet set = PlayedSet.of(installation, etcd, Owner.NONE)) {
+                SimulatedStatefulSet set = SimulatedStatefulSet.of(installation, etcd, Owner.NONE)) {
             etcd.api().put("name", "rekindle");
             try (var controller = RunningController.start(installation.controller(), Installation.SYSTEM)) {
                 work(installation, set, bucket);
@@ -70,7 +70,7 @@ class MetricsTest {
                         .hasValueSatisfying(type -> assertThat(type).startsWith("text/plain; version=0.0.4"));
                 assertThat(ours(scrape)).isEqualTo(listed());
                 theFrameworkCountsNoRetries(scrape);
-                Queries.assertAnsweredBy(scrape, Set.of(Metric.RESTORE_RUNNING.toString()));
+                Queries.assertCoveredBy(scrape, Set.of(Metric.RESTORE_RUNNING.toString()));
                 eventsTellTheStory(installation);
                 try (var another = RunningController.start(installation.controller(), Installation.SYSTEM)) {
                     // What it knows it has read; the first is asked again, as its destination may have been tried
@@ -84,13 +84,13 @@ class MetricsTest {
         }
     }
 
-    private static void work(Installation installation, PlayedSet set, S3Bucket bucket) {
-        var job = new MainJob(installation);
+    private static void work(Installation installation, SimulatedStatefulSet set, S3Bucket bucket) {
+        var job = new Workflows(installation);
         String destination = installation.store(bucket, "discovery: {interval: 1h}");
-        job.tries(destination);
+        job.awaitProbe(destination);
         installation.policy(destination, "");
         job.takesBySchedule("hourly", "{statefulSet: {name: etcd}}", destination);
-        job.backsUp("by-hand", "{statefulSet: {name: etcd}}", destination);
+        job.backUp("by-hand", "{statefulSet: {name: etcd}}", destination);
         job.failsBySchedule("failing", "{statefulSet: {name: etcd}}");
         installation.apply("""
                 apiVersion: rekindle.dev/v1alpha1
@@ -100,8 +100,8 @@ class MetricsTest {
                   schedule: "@yearly"
                   template: {source: {statefulSet: {name: etcd}}, destination: {name: %s}, copies: [elsewhere]}
                 """.formatted(installation.namespace(), destination));
-        installation.restore("back", MainJob.inPlace("{backup: {name: by-hand}}", set, ""));
-        job.completes("back");
+        installation.restore("back", Workflows.inPlace("{backup: {name: by-hand}}", set, ""));
+        job.awaitRestore("back");
     }
 
     /** Each of our metrics that is there, with its labels. */

@@ -96,7 +96,7 @@ class RaceTest {
     /** Ends when so many pods were made after the first injected one, and all that slipped through are gone. */
     private void race(S3Bucket bucket, int pods, Consumer<Race> proof) {
         try (var _ = RunningController.start(installation.controller(), Installation.SYSTEM)) {
-            new MainJob(installation).backsUp("nightly", """
+            new Workflows(installation).backUp("nightly", """
                             {endpoints: {name: edge, urls: ["%s"], discovery: NamedOnly}}""".formatted(etcd.clientUrl()), installation.store(bucket));
             StatefulSet set = (StatefulSet) installation.apply(set()).getFirst();
 
@@ -167,7 +167,7 @@ class RaceTest {
         }
 
         void await(String pods, BooleanSupplier made) {
-            Await.patiently(pods + " to be made", Duration.ofMinutes(5), made);
+            Await.pollSlowly(pods + " to be made", Duration.ofMinutes(5), made);
         }
 
         /** Deletes each injected pod again, to free its name. */
@@ -214,8 +214,8 @@ class RaceTest {
         /** Waits until every pod is gone that should have been injected and was not. */
         void end() {
             over.set(true);
-            Await.patiently("the owners to end", SOON, () -> owners.stream().noneMatch(Thread::isAlive));
-            Await.patiently(
+            Await.pollSlowly("the owners to end", SOON, () -> owners.stream().noneMatch(Thread::isAlive));
+            Await.pollSlowly(
                     "every pod that slipped through to be gone",
                     SOON,
                     () -> fates.values().stream()

@@ -17,10 +17,10 @@ final class RefusedStatus implements AutoCloseable {
     private static final String GROUP = "admissionregistration.k8s.io/v1";
     private static final String PROBE = "probe";
 
-    private final Site site;
+    private final ApiFixture site;
     private final LoopbackPort silent = LoopbackPort.reserve();
 
-    private RefusedStatus(Site site) {
+    private RefusedStatus(ApiFixture site) {
         this.site = site;
     }
 
@@ -29,7 +29,7 @@ final class RefusedStatus implements AutoCloseable {
      *
      * @param accepted CEL, by which a status {@code Completed} of a backup called {@value #PROBE} has to be refused
      */
-    static RefusedStatus of(Site site, String accepted) {
+    static RefusedStatus of(ApiFixture site, String accepted) {
         site.apply("""
                 apiVersion: %1$s
                 kind: ValidatingAdmissionPolicy

@@ -33,13 +33,13 @@ class RestoreChainTest {
 
     private Installation installation;
     private RunningController controller;
-    private RestoringSet set;
+    private RestoringStatefulSet set;
 
     @BeforeEach
     void install(KubernetesApi api, TestNamespace namespace) {
         installation = Installation.of(api, namespace);
         controller = RunningController.start(installation.controller(), Installation.SYSTEM);
-        set = RestoringSet.of(installation, volume);
+        set = RestoringStatefulSet.of(installation, volume);
     }
 
     @AfterEach
@@ -83,9 +83,9 @@ class RestoreChainTest {
                 target: {statefulSet: {name: %s}}
                 existingData: Archive
                 revisionBump: {mode: None}
-                """.formatted(RestoringSet.NAME));
+                """.formatted(RestoringStatefulSet.NAME));
 
-        new MainJob(installation).completes("back");
+        new Workflows(installation).awaitRestore("back");
         assertThat(set.etcd().api().revision()).isEqualTo(backedUp.revision());
         backedUp.assertSameKeys(set.etcd().api());
         backedUp.assertSameHashes(set.etcd());
@@ -100,8 +100,8 @@ class RestoreChainTest {
     }
 
     private EtcdBackupStatus backUp(String name, String store) {
-        EtcdBackup backup =
-                new MainJob(installation).backsUp(name, "{statefulSet: {name: " + RestoringSet.NAME + "}}", store);
+        EtcdBackup backup = new Workflows(installation)
+                .backUp(name, "{statefulSet: {name: " + RestoringStatefulSet.NAME + "}}", store);
         return requireNonNull(backup.getStatus());
     }
 
@@ -117,9 +117,9 @@ class RestoreChainTest {
                 source: %s
                 target: {statefulSet: {name: %s}}
                 existingData: Archive
-                """.formatted(source, RestoringSet.NAME));
+                """.formatted(source, RestoringStatefulSet.NAME));
 
-        EtcdRestore restored = new MainJob(installation).completes(name);
+        EtcdRestore restored = new Workflows(installation).awaitRestore(name);
         expected.assertSameKeys(set.etcd().api());
         assertThat(set.etcd().api().revision()).isGreaterThan(last);
         assertThat(requireNonNull(

@@ -29,11 +29,11 @@ import java.util.function.Supplier;
  * Runs restores up to their ticket, for a StatefulSet without pods. The real init container program then uses the
  * ticket.
  */
-record RestoreTickets(Site site, Supplier<String> output) {
+record RestoreTickets(ApiFixture site, Supplier<String> output) {
     private static final Duration SOON = Duration.ofMinutes(3);
 
     /** The same, with the set in place; {@code output} of the controller is shown when something does not come. */
-    static RestoreTickets of(Site site, Supplier<String> output) {
+    static RestoreTickets of(ApiFixture site, Supplier<String> output) {
         site.apply("""
                 apiVersion: apps/v1
                 kind: StatefulSet
@@ -84,7 +84,7 @@ record RestoreTickets(Site site, Supplier<String> output) {
 
     /** Waits until a restore reaches the phase. */
     EtcdRestoreStatus await(String name, RestorePhase phase) {
-        Await.patiently(
+        Await.pollSlowly(
                 name + " to be " + phase,
                 SOON,
                 () -> status(name).filter(one -> one.phase() == phase).isPresent(),
@@ -103,7 +103,7 @@ record RestoreTickets(Site site, Supplier<String> output) {
 
     /** Waits for the ticket of a restore. */
     Map<String, String> ticket(String name) {
-        Await.patiently(
+        Await.pollSlowly(
                 "the ticket of " + name,
                 SOON,
                 () -> secret(name).isPresent(),
@@ -132,7 +132,7 @@ record RestoreTickets(Site site, Supplier<String> output) {
                 .inNamespace(site.namespace())
                 .withName(name)
                 .delete();
-        Await.patiently(
+        Await.pollSlowly(
                 "the ticket of " + name + " to be gone",
                 SOON,
                 () -> secret(name).isEmpty(),
@@ -142,7 +142,7 @@ record RestoreTickets(Site site, Supplier<String> output) {
     /** Deletes all restores, and waits until they are gone. */
     void cancelAll() {
         site.client().resources(EtcdRestore.class).inNamespace(site.namespace()).delete();
-        Await.patiently(
+        Await.pollSlowly(
                 "the restores to be gone",
                 SOON,
                 () -> site.client()

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.restore.EtcdRestore;
-import dev.rekindle.controller.PlayedSet.Owner;
+import dev.rekindle.controller.SimulatedStatefulSet.Owner;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.MemberPlan;
 import dev.rekindle.testing.TemporaryDirectory;
-import dev.rekindle.testing.TestAuthority;
+import dev.rekindle.testing.TestCa;
 import dev.rekindle.testing.kubernetes.ApiCall;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
@@ -53,29 +53,29 @@ class RightsTest {
                 EtcdProcess plain = etcd("etcd-0");
                 EtcdProcess operators = etcd("ec-0");
                 RunningController controller = RunningController.start(installation.controller(), Installation.SYSTEM);
-                PlayedSet set = PlayedSet.of(installation, plain, Owner.NONE);
-                PlayedSet cluster = PlayedSet.of(installation, operators, Owner.OPERATOR)) {
-            var job = new MainJob(installation);
+                SimulatedStatefulSet set = SimulatedStatefulSet.of(installation, plain, Owner.NONE);
+                SimulatedStatefulSet cluster = SimulatedStatefulSet.of(installation, operators, Owner.OPERATOR)) {
+            var job = new Workflows(installation);
             String destination = destination(installation, bucket, "production/");
 
-            job.tries(destination);
+            job.awaitProbe(destination);
             job.protects(set, destination);
-            job.backsUp("nightly", "{statefulSet: {name: etcd}}", destination);
+            job.backUp("nightly", "{statefulSet: {name: etcd}}", destination);
             job.restoresInPlace("back", "{latest: {cluster: etcd}}", set, "");
             job.cancels("never-mind", "{backup: {name: nightly}}", set, "");
-            var rare = new RareJob(installation);
+            var rare = new RareWorkflows(installation);
             rare.rollsBack("back-and-forth", "{backup: {name: nightly}}", set);
             String other = destination(installation, bucket, "copies/");
             rare.copies("twice", "{statefulSet: {name: etcd}}", destination, other);
-            rare.findsAgain("twice", other);
+            rare.rediscover("twice", other);
             job.takesBySchedule("hourly", "{statefulSet: {name: etcd}}", destination);
             job.failsBySchedule("failing", "{statefulSet: {name: etcd}}");
             job.waitsForAVolume();
-            rare.mendsTheSecretOfAVolume();
-            job.givesUpAJob("by-job", "{statefulSet: {name: etcd}}", destination);
-            job.looks("by-schedule", MainJob.inPlace("{latest: {schedule: hourly}}", set, ""));
+            rare.repairVolumeSecret();
+            job.deleteUnstartedJob("by-job", "{statefulSet: {name: etcd}}", destination);
+            job.dryRun("by-schedule", Workflows.inPlace("{latest: {schedule: hourly}}", set, ""));
             installation.apply(cluster("ec", namespace));
-            job.backsUp("nightly-ec", "{etcdCluster: {name: ec}}", destination);
+            job.backUp("nightly-ec", "{etcdCluster: {name: ec}}", destination);
             job.restoresOperatorsCluster("back-ec", "nightly-ec", cluster);
             installation.apply(cluster("another-that-has-no-set", namespace));
             job.restoresNewOperatorsCluster("new-ec", "nightly-ec", cluster);
@@ -85,7 +85,7 @@ class RightsTest {
             controller.awaitReady();
             Rights rights = Rights.of(installation);
             // A line may be written after its answer.
-            Await.patiently(
+            Await.pollSlowly(
                     "every right to have been used",
                     Duration.ofMinutes(2),
                     () -> rights.unusedBy(calls(api, namespace, others)).equals(NOT_SHOWN_HERE),
@@ -123,7 +123,7 @@ class RightsTest {
 
     private static String destination(Installation installation, S3Bucket bucket, String prefix) throws IOException {
         try (TemporaryDirectory directory = TemporaryDirectory.create("authority")) {
-            String pem = Files.readString(TestAuthority.create("store-ca").write(directory.path()));
+            String pem = Files.readString(TestCa.create("store-ca").write(directory.path()));
             installation.apply("""
                     apiVersion: v1
                     kind: ConfigMap

@@ -3,7 +3,7 @@ package dev.rekindle.controller;
 import dev.rekindle.controller.backup.BackupSettings;
 import dev.rekindle.controller.kube.ApiClients;
 import dev.rekindle.controller.kube.Install;
-import dev.rekindle.controller.restore.run.InstalledApi;
+import dev.rekindle.controller.restore.steps.InstalledApi;
 import dev.rekindle.objectstore.net.AddressPolicy;
 import dev.rekindle.objectstore.net.Cidr;
 import dev.rekindle.testing.Await;
@@ -34,11 +34,11 @@ final class RunningController implements AutoCloseable {
     private static final Duration FIRST_RETRY = Duration.ofMillis(300);
 
     /** Ten attempts take more than a minute, so that what a test starts again is there before the last. */
-    private static final Duration LONGEST_RETRY = Duration.ofSeconds(20);
+    private static final Duration MAX_RETRY = Duration.ofSeconds(20);
 
     private static final Duration PROGRESS = Duration.ofSeconds(1);
     private static final Duration FINAL_BACKUPS = Duration.ofMillis(500);
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final int HTTP_OK = 200;
 
     private final TemporaryDirectory directory = TemporaryDirectory.create("controller");
@@ -57,13 +57,13 @@ final class RunningController implements AutoCloseable {
             AddressPolicy.Loopback loopback,
             Controller.Tuning tuning) {
         /** Two backups at a time, and pods that nobody runs. */
-        static final Options USUAL = new Options(
+        static final Options DEFAULT = new Options(
                 2,
-                BackupSettings.Pace.USUAL.takeOver(),
+                BackupSettings.Intervals.DEFAULT.takeOver(),
                 Install.Pods.ofCluster(Optional.of("example.com/rekindle/controller:1.2.3"), Map.of()),
                 AddressPolicy.Loopback.ALLOWED,
                 new Controller.Tuning(
-                        Controller.Tuning.USUAL.reconcilers(), FINAL_BACKUPS, Controller.Tuning.USUAL.clock()));
+                        Controller.Tuning.DEFAULT.reconcilers(), FINAL_BACKUPS, Controller.Tuning.DEFAULT.clock()));
 
         Options withConcurrency(int other) {
             return new Options(other, takeOver, pods, loopback, tuning);
@@ -101,7 +101,7 @@ final class RunningController implements AutoCloseable {
                     pods,
                     loopback,
                     List.of(Cidr.parse(DENIED)));
-            var pace = new BackupSettings.Pace(FIRST_RETRY, LONGEST_RETRY, PROGRESS, takeOver);
+            var pace = new BackupSettings.Intervals(FIRST_RETRY, MAX_RETRY, PROGRESS, takeOver);
             return new Settings(
                     install, new BackupSettings(concurrency, Optional.empty(), pace, "1.2.3"), InstalledApi.IMAGES, 0);
         }
@@ -123,7 +123,7 @@ final class RunningController implements AutoCloseable {
 
     /** The same with so many backups at a time. */
     static RunningController start(KubernetesApi api, String namespace, int concurrency) {
-        return start(api, namespace, Options.USUAL.withConcurrency(concurrency));
+        return start(api, namespace, Options.DEFAULT.withConcurrency(concurrency));
     }
 
     /** Starts with this client configuration, installed in this namespace. */
@@ -138,17 +138,17 @@ final class RunningController implements AutoCloseable {
 
     /** The same where stores may be on this machine, or not. */
     static RunningController start(Config config, String namespace, AddressPolicy.Loopback loopback) {
-        return new RunningController(ApiClients.of(config), namespace, Options.USUAL.withLoopback(loopback));
+        return new RunningController(ApiClients.of(config), namespace, Options.DEFAULT.withLoopback(loopback));
     }
 
     /** Starts with this client, and closes it at the end. */
     static RunningController start(KubernetesClient client, String namespace) {
-        return new RunningController(client, namespace, Options.USUAL);
+        return new RunningController(client, namespace, Options.DEFAULT);
     }
 
     /** Waits until the work directory has no keys or certificates. Probes put some there for a moment. */
     void awaitNoKeys() {
-        Await.until("no key to be left", PATIENCE, () -> {
+        Await.until("no key to be left", TIMEOUT, () -> {
             try (Stream<Path> files = Files.list(directory.path().resolve("work"))) {
                 return files.findAny().isEmpty();
             } catch (IOException e) {
@@ -159,7 +159,7 @@ final class RunningController implements AutoCloseable {
 
     /** Waits until the controller is ready, which it is not while a watch restarts. */
     void awaitReady() {
-        Await.until("the controller to be ready", PATIENCE, () -> {
+        Await.until("the controller to be ready", TIMEOUT, () -> {
             try {
                 return probe("/readyz") == HTTP_OK;
             } catch (IOException e) {

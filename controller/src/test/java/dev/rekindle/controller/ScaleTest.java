@@ -6,7 +6,7 @@ import dev.rekindle.api.backup.BackupPhase;
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.RestorePhase;
-import dev.rekindle.controller.PlayedSet.Owner;
+import dev.rekindle.controller.SimulatedStatefulSet.Owner;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
@@ -46,7 +46,7 @@ class ScaleTest {
                         api, api.serviceAccount(Installation.SYSTEM, "rekindle-controller"), Installation.SYSTEM)) {
             String destination = installation.store(bucket);
             List<EtcdProcess> etcds = etcds();
-            List<PlayedSet> sets = sets(installation);
+            List<SimulatedStatefulSet> sets = sets(installation);
 
             Cost backups = Cost.of(api, controller, () -> {
                 IntStream.range(0, BACKUPS)
@@ -55,7 +55,7 @@ class ScaleTest {
                                 destination: {name: %s}
                                 """.formatted(
                                         i % ETCDS, etcds.get(i % ETCDS).clientUrl(), destination)));
-                Await.patiently(
+                Await.pollSlowly(
                         BACKUPS + " backups to be over", PATIENCE, () -> backups(installation, null) == BACKUPS);
             });
             assertThat(backups(installation, BackupPhase.COMPLETED)).isEqualTo(BACKUPS);
@@ -64,8 +64,8 @@ class ScaleTest {
             Cost restores = Cost.of(api, controller, () -> {
                 sets.forEach(set -> installation.restore(
                         "r-" + set.name(),
-                        MainJob.inPlace("{backup: {name: b-0}}", set, "") + "foreignCluster: Allow\n"));
-                Await.patiently(
+                        Workflows.inPlace("{backup: {name: b-0}}", set, "") + "foreignCluster: Allow\n"));
+                Await.pollSlowly(
                         RESTORES + " restores to be over", PATIENCE, () -> restores(installation, null) == RESTORES);
             });
             assertThat(restores(installation, RestorePhase.COMPLETED)).isEqualTo(RESTORES);
@@ -75,13 +75,13 @@ class ScaleTest {
             Cost idle = Cost.of(
                     api,
                     controller,
-                    () -> Await.patiently(
+                    () -> Await.pollSlowly(
                             "some idle time",
                             IDLE.multipliedBy(2),
                             () -> Instant.now().isAfter(end)));
             idle.print("idle for 2 min", 1);
 
-            assertThat(idle.most()).isLessThan(Cost.MEMORY_LIMIT);
+            assertThat(idle.peakBytes()).isLessThan(Cost.MEMORY_LIMIT);
         } finally {
             for (AutoCloseable one : open.reversed()) {
                 one.close();
@@ -102,9 +102,9 @@ class ScaleTest {
         return etcd;
     }
 
-    private List<PlayedSet> sets(Installation installation) {
+    private List<SimulatedStatefulSet> sets(Installation installation) {
         return IntStream.range(0, RESTORES)
-                .mapToObj(i -> opened(PlayedSet.of(installation, etcd("etcd" + i + "-0"), Owner.NONE)))
+                .mapToObj(i -> opened(SimulatedStatefulSet.of(installation, etcd("etcd" + i + "-0"), Owner.NONE)))
                 .toList();
     }
 
@@ -135,8 +135,8 @@ class ScaleTest {
                 .list()
                 .getItems()
                 .stream()
-                .filter(one ->
-                        MainJob.isOver(one) && (phase == null || one.getStatus().phase() == phase))
+                .filter(one -> Workflows.isTerminal(one)
+                        && (phase == null || one.getStatus().phase() == phase))
                 .count();
     }
 }

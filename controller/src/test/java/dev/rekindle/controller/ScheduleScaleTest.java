@@ -35,8 +35,7 @@ class ScheduleScaleTest {
     private static final Duration LATEST = Duration.ofMinutes(2);
 
     @Test
-    void startsAllInTime(
-            KubernetesApi api, TestNamespace namespace, @ObjectStore(StoreServer.MINIO) S3Bucket bucket)
+    void startsAllInTime(KubernetesApi api, TestNamespace namespace, @ObjectStore(StoreServer.MINIO) S3Bucket bucket)
             throws Exception {
         try (Installation installation = Installation.of(api, namespace);
                 EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start();
@@ -69,13 +68,13 @@ class ScheduleScaleTest {
             Cost idle = Cost.of(
                     api,
                     controller,
-                    () -> Await.patiently(
+                    () -> Await.pollSlowly(
                             "some idle time", PATIENCE, () -> Instant.now().isAfter(end)));
             idle.print("idle for a minute", 1);
 
             assertThat(late).hasSizeGreaterThanOrEqualTo(SCHEDULES);
             assertThat(late.getLast()).as("seconds after the moment").isLessThan(LATEST.toSeconds());
-            assertThat(idle.most()).isLessThan(Cost.MEMORY_LIMIT);
+            assertThat(idle.peakBytes()).isLessThan(Cost.MEMORY_LIMIT);
         }
     }
 
@@ -95,7 +94,7 @@ class ScheduleScaleTest {
     }
 
     private static void awaitCompleted(Installation installation, int count) {
-        Await.patiently(
+        Await.pollSlowly(
                 count + " backups to be complete",
                 PATIENCE,
                 () -> backups(installation).stream()

@@ -3,7 +3,7 @@ package dev.rekindle.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.backup.StoredObjectReport;
-import dev.rekindle.controller.restore.run.InstalledApi;
+import dev.rekindle.controller.restore.steps.InstalledApi;
 import dev.rekindle.localize.Ticket;
 import dev.rekindle.localize.failure.RestoreException;
 import dev.rekindle.localize.source.HttpLimits;
@@ -39,7 +39,7 @@ class ShortLivedKeysTest {
     private static final int RANGE = 1024;
 
     private S3Bucket bucket;
-    private Site site;
+    private ApiFixture site;
     private RunningController controller;
     private RestoreTickets tickets;
     private String destination;
@@ -49,10 +49,10 @@ class ShortLivedKeysTest {
     void beginARestore(KubernetesApi api, TestNamespace namespace, @ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         this.bucket = bucket;
         InstalledApi.complete(api, namespace);
-        site = Site.of(api, namespace);
+        site = ApiFixture.of(api, namespace);
         destination = site.destination(bucket);
         rotateKeys();
-        controller = RunningController.start(api, namespace.name(), RunningController.Options.USUAL);
+        controller = RunningController.start(api, namespace.name(), RunningController.Options.DEFAULT);
         tickets = RestoreTickets.of(site, () -> "");
         try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start()) {
             etcd.api().put("name", "rekindle");
@@ -87,7 +87,7 @@ class ShortLivedKeysTest {
     void downloadOutlivesCredentials(@TempDir Path mounted) throws Exception {
         mount(mounted);
         HttpSource first = ((HttpSource) Ticket.read(mounted).source().orElseThrow())
-                .within(new HttpLimits(RANGE, 1, Duration.ofMinutes(1), Duration.ofMinutes(5)));
+                .withLimits(new HttpLimits(RANGE, 1, Duration.ofMinutes(1), Duration.ofMinutes(5)));
         ByteBuffer read = ByteBuffer.allocate(Math.toIntExact(stored.size()));
 
         try (SnapshotStream stream = first.open()) {

@@ -49,7 +49,7 @@ class TenantsTest {
     private Installation installation;
     private RunningController controller;
     private EtcdProcess etcd;
-    private PlayedSet set;
+    private SimulatedStatefulSet set;
     private String destination;
 
     @BeforeEach
@@ -59,10 +59,10 @@ class TenantsTest {
                 .plan(MemberPlan.loopback("etcd-0"))
                 .start();
         etcd.api().put("name", "rekindle");
-        set = PlayedSet.of(installation, etcd, PlayedSet.Owner.NONE);
+        set = SimulatedStatefulSet.of(installation, etcd, SimulatedStatefulSet.Owner.NONE);
         destination = installation.store(bucket);
-        controller =
-                RunningController.start(installation.controller(), RunningController.Options.USUAL.withConcurrency(4));
+        controller = RunningController.start(
+                installation.controller(), RunningController.Options.DEFAULT.withConcurrency(4));
     }
 
     @AfterEach
@@ -155,7 +155,7 @@ class TenantsTest {
     void teamWithFiftyTimesItsShareOfBackupsHoldsUpNoOther() throws IOException {
         try (var silent = new ServerSocket(0, 1000, InetAddress.getLoopbackAddress())) {
             String crowded = crowd(100, "source: " + url("http://127.0.0.1:" + silent.getLocalPort()));
-            Await.patiently(
+            Await.pollSlowly(
                     "all turns to be taken",
                     SOON,
                     () -> count(crowded, BackupPhase.QUEUED) > 80 && count(crowded, BackupPhase.RUNNING) == 4);
@@ -207,7 +207,7 @@ class TenantsTest {
                 .withNamespace(namespace)
                 .endMetadata()
                 .withSpec(installation
-                        .found(StatefulSet.class, "etcd")
+                        .find(StatefulSet.class, "etcd")
                         .orElseThrow()
                         .getSpec())
                 .build();
@@ -218,20 +218,21 @@ class TenantsTest {
                 .getFirst()
                 .getArgs()
                 .set(2, "--advertise-client-urls=http://127.0.0.1:" + port);
-        Pod pod =
-                admin.resource(PlayedSet.podOf(admin.resource(wanted).create())).create();
-        admin.resource(PlayedSet.running(pod)).updateStatus();
+        Pod pod = admin.resource(
+                        SimulatedStatefulSet.podOf(admin.resource(wanted).create()))
+                .create();
+        admin.resource(SimulatedStatefulSet.running(pod)).updateStatus();
     }
 
     @Test
     void teamHasEightJobsAtATime() {
         String crowded = crowd(12, "source: " + SET + ", execution: Job");
-        Await.patiently(
+        Await.pollSlowly(
                 "all to be seen",
                 SOON,
                 () -> count(crowded, BackupPhase.QUEUED) == 12 && jobs(crowded).size() >= 8);
         installation.backup("own", "{source: " + SET + ", destination: {name: " + destination + "}, execution: Job}");
-        Await.patiently(
+        Await.pollSlowly(
                 "the other team's Job",
                 SOON,
                 () -> jobs(installation.namespace()).size() == 1);
@@ -245,7 +246,7 @@ class TenantsTest {
                 "etcdbackups.rekindle.dev",
                 first.getFirst().substring(crowded.length() + 1));
 
-        Await.patiently("the next Job", SOON, () -> !first.containsAll(jobs(crowded)));
+        Await.pollSlowly("the next Job", SOON, () -> !first.containsAll(jobs(crowded)));
         assertThat(jobs(crowded)).hasSize(8);
     }
 
@@ -271,13 +272,13 @@ class TenantsTest {
                 .inNamespace(installation.namespace())
                 .create();
 
-        installation.restore("back", MainJob.inPlace("{backup: {name: first}}", set, ""));
+        installation.restore("back", Workflows.inPlace("{backup: {name: first}}", set, ""));
 
-        Await.patiently(
+        Await.pollSlowly(
                 "the restore to name the other",
                 SOON,
                 () -> String.valueOf(installation
-                                .found(EtcdRestore.class, "back")
+                                .find(EtcdRestore.class, "back")
                                 .orElseThrow()
                                 .getStatus())
                         .contains("RestoreInjection back belongs to EtcdRestore x"));
@@ -328,7 +329,7 @@ class TenantsTest {
         installation.restore(
                 name, "{source: " + source + ", target: " + SET + ", existingData: Archive, dryRun: true}");
         return installation
-                .await(EtcdRestore.class, name, "over", MainJob::isOver)
+                .await(EtcdRestore.class, name, "over", Workflows::isTerminal)
                 .getStatus();
     }
 
@@ -345,7 +346,7 @@ class TenantsTest {
     private void awaitDestination(String path, String text) {
         Supplier<String> value = () -> installation.kubectl(
                 "get", "etcdbackupdestinations.rekindle.dev", destination, "-o", "jsonpath=" + path);
-        Await.patiently(
+        Await.pollSlowly(
                 "the destination to say " + text, SOON, () -> value.get().contains(text), value);
     }
 

@@ -8,7 +8,7 @@ import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.internal.RestoreInjection;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.EtcdRestoreStatus;
-import dev.rekindle.controller.PlayedSet.Owner;
+import dev.rekindle.controller.SimulatedStatefulSet.Owner;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
@@ -41,12 +41,12 @@ class TwoControllersTest {
 
     private Installation installation;
     private EtcdProcess etcd;
-    private MainJob job;
+    private Workflows job;
 
     @BeforeEach
     void install(KubernetesApi api, TestNamespace namespace) {
         installation = Installation.of(api, namespace);
-        job = new MainJob(installation);
+        job = new Workflows(installation);
         etcd = EtcdProcess.of(EtcdVersion.V3_6)
                 .plan(MemberPlan.loopback("etcd-0"))
                 .start();
@@ -63,12 +63,12 @@ class TwoControllersTest {
     void bothAtOnceMakeOneBackupAndOneRestore(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         try (var _ = RunningController.start(installation.controller(), Installation.SYSTEM);
                 var _ = RunningController.start(installation.controller(), Installation.SYSTEM);
-                PlayedSet set = PlayedSet.of(installation, etcd, Owner.NONE);
+                SimulatedStatefulSet set = SimulatedStatefulSet.of(installation, etcd, Owner.NONE);
                 var history = History.begin(installation)) {
             String store = installation.store(bucket);
-            EtcdBackup backup = job.backsUp("nightly", "{statefulSet: {name: etcd}}", store);
-            installation.restore("back", MainJob.inPlace("{backup: {name: nightly}}", set, ""));
-            job.completes("back");
+            EtcdBackup backup = job.backUp("nightly", "{statefulSet: {name: etcd}}", store);
+            installation.restore("back", Workflows.inPlace("{backup: {name: nightly}}", set, ""));
+            job.awaitRestore("back");
 
             List<BackupAttempt> attempts = requireNonNull(backup.getStatus()).attempts();
             assertThat(attempts.getLast().reason()).isNull();
@@ -91,19 +91,19 @@ class TwoControllersTest {
     /** Everything that was ever there of the restore. */
     private record History(
             Installation installation,
-            Watched<RestoreInjection> orders,
-            Watched<EtcdRestore> restores,
-            Watched<StatefulSet> sets,
-            Watched<Pod> pods)
+            ObjectHistory<RestoreInjection> orders,
+            ObjectHistory<EtcdRestore> restores,
+            ObjectHistory<StatefulSet> sets,
+            ObjectHistory<Pod> pods)
             implements AutoCloseable {
 
         static History begin(Installation installation) {
             return new History(
                     installation,
-                    Watched.of(installation, RestoreInjection.class),
-                    Watched.of(installation, EtcdRestore.class),
-                    Watched.of(installation, StatefulSet.class),
-                    Watched.of(installation, Pod.class));
+                    ObjectHistory.of(installation, RestoreInjection.class),
+                    ObjectHistory.of(installation, EtcdRestore.class),
+                    ObjectHistory.of(installation, StatefulSet.class),
+                    ObjectHistory.of(installation, Pod.class));
         }
 
         private Set<String> tokens() {
@@ -148,10 +148,10 @@ class TwoControllersTest {
                     .hasSize(1)
                     .allMatch(lock -> lock.contains(tokens.iterator().next()));
             assertThat(members()).hasSize(2);
-            assertThat(installation.found(RestoreInjection.class, "back")).isEmpty();
-            assertThat(installation.found(Secret.class, "back-ticket")).isEmpty();
+            assertThat(installation.find(RestoreInjection.class, "back")).isEmpty();
+            assertThat(installation.find(Secret.class, "back-ticket")).isEmpty();
             assertThat(installation
-                            .found(StatefulSet.class, "etcd")
+                            .find(StatefulSet.class, "etcd")
                             .orElseThrow()
                             .getMetadata()
                             .getAnnotations())

@@ -3,8 +3,8 @@ package dev.rekindle.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.backup.EtcdBackup;
-import dev.rekindle.controller.PlayedSet.Kubelet;
-import dev.rekindle.controller.PlayedSet.Owner;
+import dev.rekindle.controller.SimulatedStatefulSet.Kubelet;
+import dev.rekindle.controller.SimulatedStatefulSet.Owner;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.MemberPlan;
@@ -44,16 +44,16 @@ class UninstallTest {
                 EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6)
                         .plan(MemberPlan.loopback("etcd-0"))
                         .start();
-                PlayedSet set = PlayedSet.of(installation, etcd, Owner.NONE);
+                SimulatedStatefulSet set = SimulatedStatefulSet.of(installation, etcd, Owner.NONE);
                 var _ = RunningController.start(installation.controller(), Installation.SYSTEM)) {
             etcd.api().put("name", "rekindle");
             String store = installation.store(bucket);
-            leaveSomethingOfEverything(installation, set, store);
+            createResourcesOfEveryKind(installation, set, store);
             List<String> retained = bucket.server().requests().keys(bucket.name()).stream()
                     .filter(key -> !key.contains("/nightly-"))
                     .toList();
 
-            installation.kubectl(removal());
+            installation.kubectl(deleteArguments());
             installation.kubectl("delete", "etcdbackupdestination", store, "--timeout=1m");
 
             assertThat(resources(installation)).isEmpty();
@@ -67,7 +67,7 @@ class UninstallTest {
                     .as("tickets")
                     .isEmpty();
             assertThat(installation
-                            .found(StatefulSet.class, set.name())
+                            .find(StatefulSet.class, set.name())
                             .orElseThrow()
                             .getMetadata()
                             .getAnnotations())
@@ -86,18 +86,18 @@ class UninstallTest {
     }
 
     /** Creates backups with both deletion policies, a schedule, a policy, a finished restore and a running one. */
-    private static void leaveSomethingOfEverything(Installation installation, PlayedSet set, String store) {
-        var job = new MainJob(installation);
-        job.backsUp("nightly", SOURCE, store);
+    private static void createResourcesOfEveryKind(Installation installation, SimulatedStatefulSet set, String store) {
+        var job = new Workflows(installation);
+        job.backUp("nightly", SOURCE, store);
         job.takesBySchedule("hourly", SOURCE, store);
         installation.policy(store, "statefulSets: [{matchLabels: {protect: me}}]");
-        installation.restore("over", MainJob.inPlace("{backup: {name: nightly}}", set, ""));
-        job.completes("over");
+        installation.restore("over", Workflows.inPlace("{backup: {name: nightly}}", set, ""));
+        job.awaitRestore("over");
         set.kubelet(Kubelet.WAITS);
-        installation.restore("under-way", MainJob.inPlace("{backup: {name: nightly}}", set, ""));
-        installation.await(Pod.class, set.pod(), "injected", pod -> MainJob.isInjected(pod, "under-way"));
+        installation.restore("under-way", Workflows.inPlace("{backup: {name: nightly}}", set, ""));
+        installation.await(Pod.class, set.pod(), "injected", pod -> Workflows.isInjected(pod, "under-way"));
         assertThat(installation
-                        .found(EtcdBackup.class, "nightly")
+                        .find(EtcdBackup.class, "nightly")
                         .orElseThrow()
                         .getMetadata()
                         .getFinalizers())
@@ -106,7 +106,7 @@ class UninstallTest {
     }
 
     /** Returns the arguments of the first uninstall command. */
-    private static String[] removal() throws IOException {
+    private static String[] deleteArguments() throws IOException {
         String command = Files.readString(PAGE)
                 .split("## Uninstall", 2)[1]
                 .lines()
@@ -119,7 +119,7 @@ class UninstallTest {
 
     /** Lists the resources of all Rekindle kinds in all namespaces. */
     private static List<String> resources(Installation installation) {
-        return Definitions.installed(installation.admin()).stream()
+        return InstalledCrds.installed(installation.admin()).stream()
                 .filter(kind -> kind.getSpec().getGroup().endsWith("rekindle.dev"))
                 .flatMap(kind -> installation
                         .admin()

@@ -6,8 +6,8 @@ import dev.rekindle.api.backup.BackupPhase;
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.backup.EtcdBackupStatus;
 import dev.rekindle.api.backup.StoredObjectReport;
-import dev.rekindle.controller.restore.run.InstalledApi;
-import dev.rekindle.controller.volume.PlayedKeeper;
+import dev.rekindle.controller.restore.steps.InstalledApi;
+import dev.rekindle.controller.volume.SimulatedVolumeServer;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
@@ -38,29 +38,29 @@ import org.junit.jupiter.api.io.TempDir;
 class VolumeRestoreTest {
     private static final Duration SOON = Duration.ofMinutes(3);
 
-    private static PlayedKeeper keeper;
-    private static Site installed;
+    private static SimulatedVolumeServer keeper;
+    private static ApiFixture installed;
     private static RunningController controller;
     private static EtcdProcess etcd;
 
     @TempDir
     private Path work;
 
-    private Site site;
+    private ApiFixture site;
     private RestoreTickets tickets;
     private String destination;
 
     @BeforeAll
     static void install(KubernetesApi api, TestNamespace namespace, @TempDir Path node) {
         InstalledApi.complete(api, namespace);
-        installed = Site.of(api, namespace);
-        keeper = PlayedKeeper.below(node);
+        installed = ApiFixture.of(api, namespace);
+        keeper = SimulatedVolumeServer.below(node);
         etcd = EtcdProcess.of(EtcdVersion.V3_6).start();
         for (int i = 0; i < 200; i++) {
             etcd.api().put("key-" + i, "value");
         }
-        controller =
-                RunningController.start(api, namespace.name(), RunningController.Options.USUAL.withPods(keeper.pods()));
+        controller = RunningController.start(
+                api, namespace.name(), RunningController.Options.DEFAULT.withPods(keeper.pods()));
     }
 
     @AfterAll

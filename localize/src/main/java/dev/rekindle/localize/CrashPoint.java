@@ -7,7 +7,7 @@ public enum CrashPoint {
     /** Create {@code .rekindle}. */
     CREATE_WORK_DIRECTORY,
     /** Create and lock the lock file. */
-    TAKE_LOCK,
+    ACQUIRE_LOCK,
     /** Delete what an earlier run left in its staging directory. */
     DELETE_LEFTOVER,
     /** Create the staging directory and the member's directories in it. */
@@ -47,11 +47,11 @@ public enum CrashPoint {
     /** Rename the new member into place. */
     PUBLISH_MEMBER,
     /** Remove the boot blocker. */
-    REMOVE_BARRIER,
+    REMOVE_BLOCKER,
     /** Sync the directories changed by publishing. */
     SYNC_PUBLISHED,
     /** Record that the restored WAL files are all moved aside, so that the old ones can be moved back. */
-    TURN_WAL,
+    START_WAL_RETURN,
     /** Move an old WAL file back to where it was. */
     RETURN_WAL,
     /** Move the marker of a restore aside. */

@@ -4,7 +4,7 @@ import dev.rekindle.localize.disk.DiskFile;
 import dev.rekindle.localize.failure.RestoreException;
 import dev.rekindle.localize.source.SnapshotStream;
 import dev.rekindle.localize.stream.Pipeline;
-import dev.rekindle.localize.stream.PipelineShape;
+import dev.rekindle.localize.stream.PipelineSizes;
 import dev.rekindle.localize.stream.Stage;
 import dev.rekindle.snapshot.SnapshotScanner;
 import java.io.IOException;
@@ -15,11 +15,11 @@ import java.util.OptionalLong;
 
 /** Copies a snapshot from its source to the database file in one pass, hashing and checking it on the way. */
 final class DatabaseTransfer {
-    private final Steps steps;
+    private final DiskSteps steps;
     private final SnapshotScanner scanner;
     private final Progress progress;
 
-    DatabaseTransfer(Steps steps, SnapshotScanner scanner, Progress progress) {
+    DatabaseTransfer(DiskSteps steps, SnapshotScanner scanner, Progress progress) {
         this.steps = steps;
         this.scanner = scanner;
         this.progress = progress;
@@ -29,24 +29,24 @@ final class DatabaseTransfer {
      * Copies the stream and returns the byte count. Stops at most one chunk past {@code limit}. On return the scanner
      * has seen every copied byte and the file contains them, but nothing is durable yet.
      */
-    long run(SnapshotStream stream, DiskFile database, OptionalLong limit, PipelineShape shape)
+    long run(SnapshotStream stream, DiskFile database, OptionalLong limit, PipelineSizes shape)
             throws RestoreException, IOException, InterruptedException {
-        var writeBack = new WriteBack(database, shape.flushBytes());
+        var writeBack = new BackgroundFlusher(database, shape.flushBytes());
         Map<String, Stage> stages = new LinkedHashMap<>();
         stages.put("digest", (bytes, _) -> scanner.updateDigest(bytes));
         stages.put("pages", (bytes, _) -> scanner.updatePages(bytes));
         stages.put("write", (bytes, position) -> write(database, bytes, position, writeBack));
         try {
-            long moved = move(stream, stages, limit, shape);
+            long moved = copy(stream, stages, limit, shape);
             writeBack.await();
             return moved;
         } catch (RestoreException | IOException | InterruptedException | RuntimeException | Error e) {
-            settle(writeBack, e);
+            awaitFlush(writeBack, e);
             throw e;
         }
     }
 
-    private long move(SnapshotStream stream, Map<String, Stage> stages, OptionalLong limit, PipelineShape shape)
+    private long copy(SnapshotStream stream, Map<String, Stage> stages, OptionalLong limit, PipelineSizes shape)
             throws RestoreException, IOException, InterruptedException {
         OptionalLong size = stream.size();
         try (Pipeline pipeline = new Pipeline(stages, shape)) {
@@ -64,7 +64,7 @@ final class DatabaseTransfer {
     }
 
     /** Waits for a running flush, because the file is closed or deleted next. */
-    private static void settle(WriteBack writeBack, Throwable failure) {
+    private static void awaitFlush(BackgroundFlusher writeBack, Throwable failure) {
         try {
             writeBack.await();
         } catch (IOException | RuntimeException | Error e) {
@@ -82,7 +82,8 @@ final class DatabaseTransfer {
         return true;
     }
 
-    private void write(DiskFile database, ByteBuffer bytes, long position, WriteBack writeBack) throws IOException {
+    private void write(DiskFile database, ByteBuffer bytes, long position, BackgroundFlusher writeBack)
+            throws IOException {
         long end = position + bytes.remaining();
         steps.hook().hit(CrashPoint.WRITE_DATABASE);
         database.write(bytes, position);

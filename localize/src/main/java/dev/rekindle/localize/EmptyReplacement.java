@@ -3,7 +3,7 @@ package dev.rekindle.localize;
 import dev.rekindle.localize.failure.EnvironmentException;
 import dev.rekindle.localize.json.JsonObject;
 import dev.rekindle.localize.json.JsonWriter;
-import dev.rekindle.localize.stream.PipelineShape;
+import dev.rekindle.localize.stream.PipelineSizes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,16 +12,16 @@ import java.util.Optional;
 
 /** Replaces the member with nothing, and writes a marker to record that this is intended. */
 final class EmptyReplacement implements Replacement {
-    private final Steps steps;
-    private final Layout layout;
+    private final DiskSteps steps;
+    private final RestorePaths layout;
 
-    EmptyReplacement(Steps steps, Layout layout) {
+    EmptyReplacement(DiskSteps steps, RestorePaths layout) {
         this.steps = steps;
         this.layout = layout;
     }
 
     @Override
-    public void stage(Progress progress, PipelineShape shape) throws IOException {
+    public void stage(Progress progress, PipelineSizes shape) throws IOException {
         new StagingArea(steps, layout).create();
         StagingFiles files = new StagingFiles(steps, progress);
         byte[] marker = JsonWriter.writeUtf8(JsonObject.builder()
@@ -29,11 +29,11 @@ final class EmptyReplacement implements Replacement {
                 .put("note", "this member starts empty and is filled by the others of its cluster")
                 .build());
         files.writeDurably(stagedMarker(), marker);
-        Optional<Layout.Wal> wal = layout.wal();
+        Optional<RestorePaths.Wal> wal = layout.wal();
         if (wal.isPresent()) {
             files.writeDurably(
-                    layout.stagedBarrier(),
-                    new Barrier(layout.token(), layout.walDir(), Barrier.Then.NOTHING).toBytes());
+                    layout.stagedBlocker(),
+                    new BootBlocker(layout.token(), layout.walDir(), BootBlocker.Successor.NOTHING).toBytes());
         }
         steps.at(CrashPoint.SYNC_STAGING).syncDirectory(layout.staging());
     }
@@ -44,7 +44,7 @@ final class EmptyReplacement implements Replacement {
 
     @Override
     public void publish() throws IOException, EnvironmentException {
-        new Publication(steps, layout).publishNothing(stagedMarker());
+        new AtomicSwap(steps, layout).publishEmpty(stagedMarker());
     }
 
     @Override

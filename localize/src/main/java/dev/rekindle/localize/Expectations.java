@@ -35,23 +35,22 @@ public record Expectations(
 
     /** Rejects values that no snapshot can have. */
     public Expectations {
-        refuseUnless(size.isEmpty() || size.getAsLong() >= 0, "size: must not be negative");
-        refuseUnless(
-                sha256.isEmpty() || SHA256.matcher(sha256.get()).matches(), "sha256: expected 64 hexadecimal digits");
-        refuseUnless(revision.isEmpty() || revision.getAsLong() >= 0, "revision: must not be negative");
-        refuseUnless(
+        require(size.isEmpty() || size.getAsLong() >= 0, "size: must not be negative");
+        require(sha256.isEmpty() || SHA256.matcher(sha256.get()).matches(), "sha256: expected 64 hexadecimal digits");
+        require(revision.isEmpty() || revision.getAsLong() >= 0, "revision: must not be negative");
+        require(
                 hashKv.isEmpty() || hashKv.getAsLong() >>> 32 == 0,
                 "hash-kv: expected a whole number from 0 to 4294967295");
-        refuseUnless(
+        require(
                 compactRevision.isEmpty() || compactRevision.getAsLong() >= -1,
                 "compact-revision: must be at least -1");
-        refuseUnless(
+        require(
                 hashKv.isEmpty() || (revision.isPresent() && compactRevision.isPresent()),
                 "hash-kv: requires revision and compact-revision");
         sha256 = sha256.map(digits -> digits.toLowerCase(Locale.ROOT));
     }
 
-    private static void refuseUnless(boolean condition, String message) {
+    private static void require(boolean condition, String message) {
         if (!condition) {
             throw new IllegalArgumentException(message);
         }

@@ -17,7 +17,7 @@ import java.util.TreeMap;
  * @param restore the display name of the restore; may be empty
  * @param token identifies the restore; empty for a trial
  * @param etcd the member's settings from etcd's own command; not needed for a trial
- * @param triedVolume the data directory whose volume a trial checks instead of the snapshot
+ * @param trialDataDir the data directory whose volume a trial checks instead of the snapshot
  */
 record LocalizeOptions(
         String restore,
@@ -25,8 +25,8 @@ record LocalizeOptions(
         Role role,
         Path ticketDir,
         Ownership ownership,
-        EtcdCommandLine etcd,
-        Optional<Path> triedVolume) {
+        EtcdMemberConfig etcd,
+        Optional<Path> trialDataDir) {
     private static final List<String> KNOWN =
             List.of("restore", "token", "role", "ticket-dir", "termination-log", "owner");
 
@@ -39,8 +39,8 @@ record LocalizeOptions(
                     + " --role=Trial [--ticket-dir=DIR | --data-dir=DIR]";
 
     static LocalizeOptions parse(List<String> arguments, Map<String, String> environment) throws UsageException {
-        Own own = Own.read(arguments, environment);
-        own.refuseUnknown();
+        RawArguments own = RawArguments.read(arguments, environment);
+        own.rejectUnknown();
         try {
             return new LocalizeOptions(
                     own.get("restore").orElse(""),
@@ -48,21 +48,23 @@ record LocalizeOptions(
                     Role.parse(own.require("role")),
                     Path.of(own.get("ticket-dir").orElse("/rekindle/ticket")),
                     ownership(own.get("owner")),
-                    EtcdCommandLine.of(own.etcd(), environment, MachineAddress::find),
+                    EtcdMemberConfig.of(own.etcd(), environment, MachineAddress::find),
                     isTrial(own) ? own.get(DATA_DIR).map(Path::of) : Optional.empty());
         } catch (InvalidPathException e) {
             throw new UsageException("not a path: " + e.getReason());
         }
     }
 
-    private static boolean isTrial(Own own) {
+    private static boolean isTrial(RawArguments own) {
         return own.get("role").filter(Role.TRIAL.toString()::equals).isPresent();
     }
 
     /** Returns the path of the termination log, even if the other arguments are invalid. */
     static Optional<Path> terminationLog(List<String> arguments, Map<String, String> environment) {
         try {
-            return Own.read(arguments, environment).get("termination-log").map(Path::of);
+            return RawArguments.read(arguments, environment)
+                    .get("termination-log")
+                    .map(Path::of);
         } catch (InvalidPathException _) {
             return Optional.empty();
         }
@@ -84,8 +86,8 @@ record LocalizeOptions(
     }
 
     /** The options before {@code --}, which override the environment, and the arguments after it. */
-    private record Own(Map<String, String> values, List<String> etcd, Map<String, String> environment) {
-        static Own read(List<String> arguments, Map<String, String> environment) {
+    private record RawArguments(Map<String, String> values, List<String> etcd, Map<String, String> environment) {
+        static RawArguments read(List<String> arguments, Map<String, String> environment) {
             int end = arguments.indexOf("--");
             Map<String, String> values = new TreeMap<>();
             for (String word : end < 0 ? arguments : arguments.subList(0, end)) {
@@ -94,10 +96,10 @@ record LocalizeOptions(
                 values.put(option ? word.substring(2, equals) : word, word.substring(equals + 1));
             }
             List<String> etcd = end < 0 ? List.of() : arguments.subList(end + 1, arguments.size());
-            return new Own(values, etcd, environment);
+            return new RawArguments(values, etcd, environment);
         }
 
-        void refuseUnknown() throws UsageException {
+        void rejectUnknown() throws UsageException {
             for (String name : values.keySet()) {
                 if (!KNOWN.contains(name) && !(name.equals(DATA_DIR) && isTrial(this))) {
                     throw new UsageException("unknown option: \"" + name + "\"; usage: " + USAGE);

@@ -11,7 +11,7 @@ import java.util.Optional;
 /** Finds this machine's address as etcd does: the first address of the default route's interface. */
 final class MachineAddress {
     private static final Path ROUTES = Path.of("/proc/net/route");
-    private static final String ANYWHERE = "00000000";
+    private static final String DEFAULT_ROUTE = "00000000";
 
     private MachineAddress() {}
 
@@ -20,7 +20,7 @@ final class MachineAddress {
         try {
             for (String line : Files.readAllLines(ROUTES)) {
                 String[] fields = line.split("\\s+", -1);
-                if (fields.length > 2 && fields[1].equals(ANYWHERE)) {
+                if (fields.length > 2 && fields[1].equals(DEFAULT_ROUTE)) {
                     return of(fields[0]);
                 }
             }

@@ -5,7 +5,7 @@ import dev.rekindle.localize.disk.DiskEntry;
 import dev.rekindle.localize.failure.EnvironmentException;
 import dev.rekindle.localize.failure.RestoreException;
 import dev.rekindle.localize.identity.ClusterIdentity;
-import dev.rekindle.localize.stream.PipelineShape;
+import dev.rekindle.localize.stream.PipelineSizes;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Replaces the member with one created from a snapshot. */
 final class MemberReplacement implements Replacement {
-    private final Steps steps;
-    private final Layout layout;
+    private final DiskSteps steps;
+    private final RestorePaths layout;
     private final Ownership ownership;
     private final Content.FromSnapshot content;
     private final ClusterIdentity cluster;
@@ -25,8 +25,8 @@ final class MemberReplacement implements Replacement {
     private @Nullable RestoredData restored;
 
     MemberReplacement(
-            Steps steps,
-            Layout layout,
+            DiskSteps steps,
+            RestorePaths layout,
             Ownership ownership,
             Content.FromSnapshot content,
             ClusterIdentity cluster,
@@ -40,14 +40,14 @@ final class MemberReplacement implements Replacement {
     }
 
     @Override
-    public void stage(Progress progress, PipelineShape shape)
+    public void stage(Progress progress, PipelineSizes shape)
             throws RestoreException, IOException, InterruptedException {
         StagingArea area = new StagingArea(steps, layout);
         area.create();
         Disk disk = steps.disk();
         OwnerRules owner =
                 OwnerRules.of(ownership, entry(layout.dataDir()), disk.stat(layout.member()), entry(layout.staging()));
-        area.giveAwayWhatIsOurs(owner);
+        area.chownUnusedDirectories(owner);
         restored = new MemberStaging(steps, layout, content, owner, progress).stage(cluster, shape, use);
     }
 
@@ -57,7 +57,7 @@ final class MemberReplacement implements Replacement {
 
     @Override
     public void publish() throws IOException, EnvironmentException {
-        new Publication(steps, layout).publishMember();
+        new AtomicSwap(steps, layout).publishMember();
     }
 
     @Override

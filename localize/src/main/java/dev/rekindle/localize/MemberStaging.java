@@ -15,7 +15,7 @@ import dev.rekindle.localize.receipt.Receipt;
 import dev.rekindle.localize.receipt.SnapshotOrigin;
 import dev.rekindle.localize.snap.RestoredSnap;
 import dev.rekindle.localize.source.SnapshotStream;
-import dev.rekindle.localize.stream.PipelineShape;
+import dev.rekindle.localize.stream.PipelineSizes;
 import dev.rekindle.localize.wal.RestoredWal;
 import dev.rekindle.snapshot.HashKv;
 import dev.rekindle.snapshot.RevisionUnavailableException;
@@ -39,20 +39,21 @@ final class MemberStaging {
     /**
      * etcd grows its database by 16 MiB at a time (bbolt's {@code AllocSize}) and fails at once with less free space.
      */
-    static final long ROOM = 16L << 20;
+    static final long HEADROOM_BYTES = 16L << 20;
 
     /**
      * Memory for collecting rows for HashKV while streaming. If they do not fit, a second pass hashes the staged file.
      */
     private static final long ROW_BUDGET = 16L << 20;
 
-    private final Steps steps;
-    private final Layout layout;
+    private final DiskSteps steps;
+    private final RestorePaths layout;
     private final Content.FromSnapshot content;
     private final OwnerRules owner;
     private final Progress progress;
 
-    MemberStaging(Steps steps, Layout layout, Content.FromSnapshot content, OwnerRules owner, Progress progress) {
+    MemberStaging(
+            DiskSteps steps, RestorePaths layout, Content.FromSnapshot content, OwnerRules owner, Progress progress) {
         this.steps = steps;
         this.layout = layout;
         this.content = content;
@@ -61,13 +62,13 @@ final class MemberStaging {
     }
 
     /** Stages the complete member and describes its data. */
-    RestoredData stage(ClusterIdentity cluster, PipelineShape shape, RestoredData.Use use)
+    RestoredData stage(ClusterIdentity cluster, PipelineSizes shape, RestoredData.Use use)
             throws RestoreException, IOException, InterruptedException {
         StagingFiles files = new StagingFiles(steps, progress);
         Path snap = layout.stagedMember().resolve("snap");
         Path database = snap.resolve("db");
-        files.makeDirectory(layout.stagedMember());
-        files.makeDirectory(snap);
+        files.createDirectory(layout.stagedMember());
+        files.createDirectory(snap);
         RestoredData restored;
         try (DiskFile file = steps.at(CrashPoint.CREATE_DATABASE).create(database, 0600)) {
             SnapshotReport report = transfer(file, database, shape);
@@ -79,10 +80,10 @@ final class MemberStaging {
         files.write(snap.resolve(RestoredSnap.fileName(cluster)), RestoredSnap.content(cluster));
         stageWal(files, cluster);
         progress.entered(Progress.Step.SYNC);
-        files.settle(layout.stagedMember(), owner);
+        files.chownAndSync(layout.stagedMember(), owner);
         Path receipt = layout.stagedMember().resolve(Receipt.FILE_NAME);
         files.write(receipt, receipt(cluster, restored).toBytes());
-        files.settle(receipt, owner);
+        files.chownAndSync(receipt, owner);
         steps.at(CrashPoint.SYNC_STAGING).syncDirectory(layout.stagedMember());
         steps.at(CrashPoint.SYNC_STAGING).syncDirectory(layout.staging());
         return restored;
@@ -101,28 +102,29 @@ final class MemberStaging {
         };
     }
 
-    private SnapshotReport transfer(DiskFile file, Path database, PipelineShape shape)
+    private SnapshotReport transfer(DiskFile file, Path database, PipelineSizes shape)
             throws RestoreException, IOException, InterruptedException {
-        Proof proof = new Proof(content.acceptance(), content.source().describe());
+        ExpectationCheck check =
+                new ExpectationCheck(content.acceptance(), content.source().describe());
         SnapshotScanner scanner = new SnapshotScanner(new ScanOptions(
                 content.acceptance().trailer(),
                 // Collect even if no hash is expected, so that the restored member can be compared with this one.
                 new RowPolicy.Collect(ROW_BUDGET)));
         progress.entered(Progress.Step.STREAM);
         try (SnapshotStream stream = content.source().open()) {
-            proof.announced(stream.size());
-            requireRoom(stream.size());
+            check.checkSize(stream.size());
+            requireFreeSpace(stream.size());
             OptionalLong limit = content.acceptance().expectations().size();
             long read = new DatabaseTransfer(steps, scanner, progress).run(stream, file, limit, shape);
-            proof.announced(OptionalLong.of(read));
+            check.checkSize(OptionalLong.of(read));
         }
         SnapshotReport report = scanner.finish();
         progress.entered(Progress.Step.PROVE);
-        proof.report(report);
-        proof.warning(report).ifPresent(progress::notice);
-        Optional<HashKv> expected = proof.expectedHash();
+        check.report(report);
+        check.warning(report).ifPresent(progress::notice);
+        Optional<HashKv> expected = check.expectedHash();
         if (expected.isPresent()) {
-            proof.hash(expected.get(), hash(report, expected.get(), database));
+            check.hash(expected.get(), hash(report, expected.get(), database));
         }
         return report;
     }
@@ -145,14 +147,15 @@ final class MemberStaging {
         }
     }
 
-    private void requireRoom(OptionalLong size) throws IOException, EnvironmentException {
+    private void requireFreeSpace(OptionalLong size) throws IOException, EnvironmentException {
         if (size.isPresent()) {
-            long needed = Math.addExact(size.getAsLong(), ROOM);
+            long needed = Math.addExact(size.getAsLong(), HEADROOM_BYTES);
             long usable = steps.disk().usableSpace(layout.staging());
             if (usable < needed) {
                 throw new EnvironmentException(
                         Reason.NO_SPACE,
-                        layout.dataDir() + ": the snapshot needs " + needed + " bytes on this volume, of which " + ROOM
+                        layout.dataDir() + ": the snapshot needs " + needed + " bytes on this volume, of which "
+                                + HEADROOM_BYTES
                                 + " are for etcd to start, and " + usable
                                 + " are free; free space or enlarge the volume"
                                 + KeptData.advice(KeptData.in(layout.work(), steps.disk())),
@@ -187,16 +190,17 @@ final class MemberStaging {
         byte[] segment = RestoredWal.segment(cluster);
         if (layout.wal().isEmpty()) {
             Path wal = layout.stagedMember().resolve("wal");
-            files.makeDirectory(wal);
+            files.createDirectory(wal);
             files.write(wal.resolve(RestoredWal.FILE_NAME), segment);
             return;
         }
-        Layout.Wal wal = layout.wal().get();
+        RestorePaths.Wal wal = layout.wal().get();
         files.write(wal.staged(), segment);
-        files.settle(wal.work().staging(layout.token()), owner);
+        files.chownAndSync(wal.work().staging(layout.token()), owner);
         files.write(
-                layout.stagedBarrier(), new Barrier(layout.token(), layout.walDir(), Barrier.Then.MEMBER).toBytes());
-        files.settle(layout.stagedBarrier(), owner);
+                layout.stagedBlocker(),
+                new BootBlocker(layout.token(), layout.walDir(), BootBlocker.Successor.MEMBER).toBytes());
+        files.chownAndSync(layout.stagedBlocker(), owner);
     }
 
     private Receipt receipt(ClusterIdentity cluster, RestoredData restored) {

@@ -13,10 +13,10 @@ import java.util.Optional;
 /** Lists and deletes the data that restores and rollbacks moved aside on a volume. */
 public final class OldData {
     /** No restore by the operator takes longer, so older data is no longer needed for a rollback. */
-    public static final Duration LONGEST_RESTORE = Duration.ofHours(24);
+    public static final Duration MAX_RESTORE_DURATION = Duration.ofHours(24);
 
     /** In a mounted claim, etcd's data directory is the volume root or a directory below it. */
-    private static final int DEEPEST = 4;
+    private static final int MAX_DEPTH = 4;
 
     private final Disk disk;
 
@@ -26,9 +26,9 @@ public final class OldData {
     }
 
     /** Lists the kept data below a volume or data directory, oldest first. Does not follow symbolic links. */
-    public List<KeptData> below(Path directory) throws IOException {
+    public List<KeptData> listBelow(Path directory) throws IOException {
         var found = new ArrayList<KeptData>();
-        collect(directory, DEEPEST, found);
+        collect(directory, MAX_DEPTH, found);
         return found.stream().sorted(Comparator.comparing(KeptData::since)).toList();
     }
 
@@ -39,16 +39,16 @@ public final class OldData {
             return;
         }
         for (String name : disk.list(directory)) {
-            Path below = directory.resolve(name);
-            boolean isOther = !below.equals(work.path()) && !name.equals("lost+found");
-            if (isOther && disk.stat(below).filter(DiskEntry::isDirectory).isPresent()) {
-                collect(below, levels - 1, found);
+            Path listBelow = directory.resolve(name);
+            boolean isOther = !listBelow.equals(work.path()) && !name.equals("lost+found");
+            if (isOther && disk.stat(listBelow).filter(DiskEntry::isDirectory).isPresent()) {
+                collect(listBelow, levels - 1, found);
             }
         }
     }
 
     /** Returns the kept data at a path, or empty if the path is missing or is something else. */
-    public Optional<KeptData> at(Path path) {
+    public Optional<KeptData> findAt(Path path) {
         Path directory = path.toAbsolutePath().normalize();
         Path work = directory.getParent();
         Path dataDir = work == null ? null : work.getParent();

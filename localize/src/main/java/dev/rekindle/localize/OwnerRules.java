@@ -19,9 +19,9 @@ record OwnerRules(int uid, int gid, int directoryMode, int fileMode, Strictness 
     /** Whether owner and group were specified or only inferred. */
     enum Strictness {
         /** Setting them must succeed. */
-        MUST,
+        REQUIRED,
         /** If the process is not permitted to set them, the files keep the process's owner. */
-        MAY
+        BEST_EFFORT
     }
 
     /**
@@ -36,20 +36,20 @@ record OwnerRules(int uid, int gid, int directoryMode, int fileMode, Strictness 
      */
     static OwnerRules of(Ownership ownership, DiskEntry dataDir, Optional<DiskEntry> oldMember, DiskEntry staged) {
         return switch (ownership) {
-            case Ownership.Given given -> new OwnerRules(given.uid(), given.gid(), 0700, 0600, Strictness.MUST);
+            case Ownership.Given given -> new OwnerRules(given.uid(), given.gid(), 0700, 0600, Strictness.REQUIRED);
             case Ownership.Inherited _ -> {
                 DiskEntry model = oldMember.filter(DiskEntry::isDirectory).orElse(dataDir);
                 boolean shared = (model.mode() & GROUP_WRITE) != 0 && (model.mode() & SET_GROUP_ID) != 0;
                 int uid = staged.uid() == ROOT ? model.uid() : staged.uid();
                 yield shared
-                        ? new OwnerRules(uid, model.gid(), SET_GROUP_ID | 0770, 0660, Strictness.MAY)
-                        : new OwnerRules(uid, model.gid(), 0700, 0600, Strictness.MAY);
+                        ? new OwnerRules(uid, model.gid(), SET_GROUP_ID | 0770, 0660, Strictness.BEST_EFFORT)
+                        : new OwnerRules(uid, model.gid(), 0700, 0600, Strictness.BEST_EFFORT);
             }
         };
     }
 
     /** Sets the owner and mode of one path. Reports a notice if the owner cannot be changed. */
-    void apply(Steps steps, Path path, Progress progress) throws IOException {
+    void apply(DiskSteps steps, Path path, Progress progress) throws IOException {
         Disk disk = steps.at(CrashPoint.SET_OWNER);
         DiskEntry entry =
                 disk.stat(path).orElseThrow(() -> new IOException(path + ": disappeared while it was being written"));
@@ -57,7 +57,7 @@ record OwnerRules(int uid, int gid, int directoryMode, int fileMode, Strictness 
             try {
                 disk.setOwner(path, uid, gid);
             } catch (IOException e) {
-                if (strict == Strictness.MUST) {
+                if (strict == Strictness.REQUIRED) {
                     throw e;
                 }
                 progress.notice(

@@ -2,7 +2,7 @@ package dev.rekindle.localize;
 
 import dev.rekindle.localize.failure.EnvironmentException;
 import dev.rekindle.localize.failure.RestoreException;
-import dev.rekindle.localize.stream.PipelineShape;
+import dev.rekindle.localize.stream.PipelineSizes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,7 +12,7 @@ import java.util.Optional;
 /** The replacement for a target's data. It is staged first, then published. */
 sealed interface Replacement permits MemberReplacement, EmptyReplacement {
     /** Builds, verifies and syncs it in the staging area. Changes nothing else. */
-    void stage(Progress progress, PipelineShape shape) throws RestoreException, IOException, InterruptedException;
+    void stage(Progress progress, PipelineSizes shape) throws RestoreException, IOException, InterruptedException;
 
     /** Moves it into place. */
     void publish() throws IOException, EnvironmentException;

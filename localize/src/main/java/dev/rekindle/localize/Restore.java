@@ -7,7 +7,7 @@ import dev.rekindle.localize.failure.UsageException;
 import dev.rekindle.localize.identity.ClusterIdentity;
 import dev.rekindle.localize.identity.InitialCluster;
 import dev.rekindle.localize.identity.PeerUrl;
-import dev.rekindle.localize.stream.PipelineShape;
+import dev.rekindle.localize.stream.PipelineSizes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,11 +20,11 @@ import java.util.Optional;
  * completes or starts over.
  */
 public final class Restore {
-    private final Layout layout;
+    private final RestorePaths layout;
     private final Target target;
     private final Content content;
-    private final Steps steps;
-    private final StepClock progress;
+    private final DiskSteps steps;
+    private final StepTimingProgress progress;
     private final Options options;
 
     /**
@@ -32,24 +32,24 @@ public final class Restore {
      *
      * @param hook called before each disk change
      * @param shape buffer sizes of the pipeline
-     * @param lockPatience how long to wait for another restore on the same data directory
+     * @param lockTimeout how long to wait for another restore on the same data directory
      */
-    record Options(CrashHook hook, PipelineShape shape, Duration lockPatience, RestoredData.Use use) {
-        static final Options USUAL =
-                new Options(CrashHook.NONE, PipelineShape.USUAL, Duration.ofMinutes(2), RestoredData.Use.SERVED);
+    record Options(CrashHook hook, PipelineSizes shape, Duration lockTimeout, RestoredData.Use use) {
+        static final Options DEFAULT =
+                new Options(CrashHook.NONE, PipelineSizes.DEFAULT, Duration.ofMinutes(2), RestoredData.Use.SERVED);
 
         /** Returns a copy that also computes the HashKV of the restored data. */
-        Options compared() {
-            return new Options(hook, shape, lockPatience, RestoredData.Use.COMPARED);
+        Options withComparison() {
+            return new Options(hook, shape, lockTimeout, RestoredData.Use.COMPARED);
         }
     }
 
     Restore(RestoreRequest request, Disk disk, Progress progress, Options options) {
-        this.layout = Layout.of(request);
+        this.layout = RestorePaths.of(request);
         this.target = request.target();
         this.content = request.content();
-        this.steps = new Steps(disk, options.hook());
-        this.progress = new StepClock(progress);
+        this.steps = new DiskSteps(disk, options.hook());
+        this.progress = new StepTimingProgress(progress);
         this.options = options;
     }
 
@@ -62,13 +62,13 @@ public final class Restore {
      */
     public static RestoreResult run(RestoreRequest request, Disk disk, Progress progress)
             throws RestoreException, IOException, InterruptedException {
-        return new Restore(request, disk, progress, Options.USUAL).run();
+        return new Restore(request, disk, progress, Options.DEFAULT).run();
     }
 
     /** Runs a restore whose result includes the HashKV that etcd will return. */
     static RestoreResult runForComparison(RestoreRequest request, Disk disk, Progress progress)
             throws RestoreException, IOException, InterruptedException {
-        return new Restore(request, disk, progress, Options.USUAL.compared()).run();
+        return new Restore(request, disk, progress, Options.DEFAULT.withComparison()).run();
     }
 
     /**
@@ -76,28 +76,28 @@ public final class Restore {
      * otherwise empty.
      */
     public static Optional<RestoreResult> done(String token, Target target, Disk disk) throws IOException {
-        return done(new TargetState(disk, new Layout(target.dataDir(), target.walDir(), token)));
+        return done(new DataDirectoryState(disk, new RestorePaths(target.dataDir(), target.walDir(), token)));
     }
 
-    private static Optional<RestoreResult> done(TargetState state) throws IOException {
-        return state.bearsToken() && !state.isUnsettled()
+    private static Optional<RestoreResult> done(DataDirectoryState state) throws IOException {
+        return state.hasToken() && !state.needsRecovery()
                 ? Optional.of(new RestoreResult.AlreadyDone(state.archive(), state.restoredHashKv()))
                 : Optional.empty();
     }
 
     RestoreResult run() throws RestoreException, IOException, InterruptedException {
         progress.entered(Progress.Step.INSPECT);
-        TargetState state = new TargetState(steps.disk(), layout);
+        DataDirectoryState state = new DataDirectoryState(steps.disk(), layout);
         Optional<RestoreResult> done = done(state);
         if (done.isPresent()) {
             return done.get();
         }
         Replacement replacement = replacement();
         TargetLock lock = new TargetLock(steps, layout, progress);
-        try (DiskLock _ = lock.take(options.lockPatience())) {
-            new Settlement(steps, layout).settle();
-            RestoreResult result = state.bearsToken() ? alreadyDone(state) : replace(replacement, state, lock);
-            tidyUp(lock);
+        try (DiskLock _ = lock.acquire(options.lockTimeout())) {
+            new InterruptedRestoreRecovery(steps, layout).recover();
+            RestoreResult result = state.hasToken() ? alreadyDone(state) : replace(replacement, state, lock);
+            cleanUp(lock);
             return result;
         }
     }
@@ -117,17 +117,17 @@ public final class Restore {
         return InitialCluster.parse(member.initialCluster()).identify(member.name(), advertised, member.clusterToken());
     }
 
-    private RestoreResult alreadyDone(TargetState state) throws IOException {
+    private RestoreResult alreadyDone(DataDirectoryState state) throws IOException {
         // An interrupted run published the member, but may not have synced the directory.
         steps.at(CrashPoint.SYNC_PUBLISHED).syncDirectory(layout.dataDir());
         return new RestoreResult.AlreadyDone(state.archive(), state.restoredHashKv());
     }
 
-    private RestoreResult replace(Replacement replacement, TargetState state, TargetLock lock)
+    private RestoreResult replace(Replacement replacement, DataDirectoryState state, TargetLock lock)
             throws RestoreException, IOException, InterruptedException {
         Optional<Path> archive;
         try {
-            archive = state.admit(target.existingData());
+            archive = state.checkExistingData(target.existingData());
             replacement.stage(progress, options.shape());
         } catch (RestoreException | IOException | InterruptedException | RuntimeException e) {
             undo(lock, e);
@@ -143,14 +143,14 @@ public final class Restore {
         try {
             new StagingArea(steps, layout).delete();
             lock.remove();
-            lock.removeMade();
+            lock.deleteCreatedDirectories();
         } catch (IOException e) {
             cause.addSuppressed(e);
         }
     }
 
     /** Cleans up after a completed restore. The next run retries whatever fails here. */
-    private void tidyUp(TargetLock lock) {
+    private void cleanUp(TargetLock lock) {
         try {
             new StagingArea(steps, layout).delete();
             new StagingArea(steps, layout).deleteOldMarkers(content);

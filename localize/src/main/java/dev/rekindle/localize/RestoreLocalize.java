@@ -30,12 +30,12 @@ public final class RestoreLocalize {
 
     private final List<String> arguments;
     private final Map<String, String> environment;
-    private final JsonLines lines;
+    private final JsonProgressPrinter lines;
 
     RestoreLocalize(List<String> arguments, Map<String, String> environment, PrintStream out) {
         this.arguments = List.copyOf(arguments);
         this.environment = environment;
-        this.lines = new JsonLines(out);
+        this.lines = new JsonProgressPrinter(out);
     }
 
     /** Runs one restore and exits. */
@@ -64,7 +64,7 @@ public final class RestoreLocalize {
                 case SEED, MEMBER, JOINER ->
                     TerminationLine.of(restore(options, new PosixDisk()), options, lines.elapsedMillis());
                 case ROLLBACK -> TerminationLine.of(rollBack(options, new PosixDisk()), options, lines.elapsedMillis());
-                case TRIAL -> tryOut(options);
+                case TRIAL -> runTrial(options);
             };
         } catch (RestoreException | IOException | InterruptedException | RuntimeException | Error e) {
             return TerminationLine.of(Failure.of(e), restore, token, lines.elapsedMillis());
@@ -74,24 +74,25 @@ public final class RestoreLocalize {
     /** Rolls back without a ticket, because all the data is on the volume. */
     private RollbackResult rollBack(LocalizeOptions options, Disk disk)
             throws RestoreException, IOException, InterruptedException {
-        EtcdCommandLine etcd = options.etcd();
+        EtcdMemberConfig etcd = options.etcd();
         Target target = Target.of(etcd.dataDir(), etcd.walDir(), ExistingData.REFUSE, options.ownership());
         return Rollback.run(options.token(), target, disk, lines);
     }
 
-    private TerminationLine tryOut(LocalizeOptions options) throws RestoreException, IOException, InterruptedException {
-        if (options.triedVolume().isPresent()) {
-            VolumeTrial volume = VolumeTrial.of(options.triedVolume().get(), new PosixDisk());
+    private TerminationLine runTrial(LocalizeOptions options)
+            throws RestoreException, IOException, InterruptedException {
+        if (options.trialDataDir().isPresent()) {
+            VolumeTrial volume = VolumeTrial.of(options.trialDataDir().get(), new PosixDisk());
             return TerminationLine.of(volume, options, lines.elapsedMillis());
         }
         Ticket ticket = Ticket.read(options.ticketDir());
-        SnapshotTrial snapshot = SnapshotTrial.run(source(options, ticket), acceptance(ticket), lines);
+        SnapshotTrial snapshot = SnapshotTrial.run(source(options, ticket), requirements(ticket), lines);
         return TerminationLine.of(snapshot, options, lines.elapsedMillis());
     }
 
     private RestoreResult restore(LocalizeOptions options, Disk disk)
             throws RestoreException, IOException, InterruptedException {
-        EtcdCommandLine etcd = options.etcd();
+        EtcdMemberConfig etcd = options.etcd();
         Target target = Target.of(etcd.dataDir(), etcd.walDir(), ExistingData.REFUSE, options.ownership());
         // Check before reading the ticket: it is deleted when the restore ends, and a pod may restart much later.
         Optional<RestoreResult> done = Restore.done(options.token(), target, disk);
@@ -100,7 +101,7 @@ public final class RestoreLocalize {
         }
         Ticket ticket = Ticket.read(options.ticketDir());
         if (ticket.source().isPresent()) {
-            loadTrustAhead();
+            preloadTrustStore();
         }
         Target admitted = Target.of(etcd.dataDir(), etcd.walDir(), ticket.existingData(), options.ownership());
         return Restore.runForComparison(
@@ -111,18 +112,18 @@ public final class RestoreLocalize {
      * Loads Java's trust store in the background. Every HTTP client needs it, and loading takes as long as inspecting
      * the target. The client waits for the load to finish and reports any error.
      */
-    private static void loadTrustAhead() {
+    private static void preloadTrustStore() {
         Thread.ofPlatform().name("trust").daemon().start(() -> {
             try {
                 SSLContext.getDefault();
-            } catch (NoSuchAlgorithmException saidByTheClient) {
+            } catch (NoSuchAlgorithmException reportedByClient) {
                 // The HTTP client makes the same call and reports the error.
             }
         });
     }
 
     private static Content content(LocalizeOptions options, Ticket ticket) throws UsageException {
-        EtcdCommandLine etcd = options.etcd();
+        EtcdMemberConfig etcd = options.etcd();
         return switch (options.role()) {
             case JOINER -> new Content.Nothing();
             case ROLLBACK, TRIAL -> throw new IllegalStateException("a " + options.role() + " restores no content");
@@ -133,7 +134,7 @@ public final class RestoreLocalize {
 
     private static Content snapshot(LocalizeOptions options, Ticket ticket, String initialCluster)
             throws UsageException {
-        EtcdCommandLine etcd = options.etcd();
+        EtcdMemberConfig etcd = options.etcd();
         return new Content.FromSnapshot(
                 source(options, ticket),
                 new MemberPlan(
@@ -141,7 +142,7 @@ public final class RestoreLocalize {
                         initialCluster,
                         etcd.advertisePeerUrls(),
                         ticket.clusterToken().orElse(options.token())),
-                acceptance(ticket),
+                requirements(ticket),
                 ticket.bumpRevision(),
                 ticket.password());
     }
@@ -152,7 +153,7 @@ public final class RestoreLocalize {
                         () -> new UsageException("ticket " + options.ticketDir().resolve("url") + ": is missing"));
     }
 
-    private static Acceptance acceptance(Ticket ticket) {
+    private static Acceptance requirements(Ticket ticket) {
         return new Acceptance(ticket.expectations(), ticket.trailer(), ticket.emptyKeyspace(), ticket.targetVersion());
     }
 

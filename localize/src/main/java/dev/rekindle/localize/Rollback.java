@@ -17,18 +17,18 @@ import java.util.Optional;
  * next run completes.
  */
 public final class Rollback {
-    private final Layout layout;
-    private final Steps steps;
+    private final RestorePaths layout;
+    private final DiskSteps steps;
     private final Progress progress;
     private final Restore.Options options;
-    private final TargetState state;
+    private final DataDirectoryState state;
 
-    Rollback(Layout layout, Disk disk, Progress progress, Restore.Options options) {
+    Rollback(RestorePaths layout, Disk disk, Progress progress, Restore.Options options) {
         this.layout = layout;
-        this.steps = new Steps(disk, options.hook());
+        this.steps = new DiskSteps(disk, options.hook());
         this.progress = progress;
         this.options = options;
-        this.state = new TargetState(disk, layout);
+        this.state = new DataDirectoryState(disk, layout);
     }
 
     /**
@@ -46,35 +46,39 @@ public final class Rollback {
         if (!RestoreRequest.isToken(token)) {
             throw new UsageException("token: not a valid restore token: \"" + token + "\"");
         }
-        return new Rollback(new Layout(target.dataDir(), target.walDir(), token), disk, progress, Restore.Options.USUAL)
+        return new Rollback(
+                        new RestorePaths(target.dataDir(), target.walDir(), token),
+                        disk,
+                        progress,
+                        Restore.Options.DEFAULT)
                 .run();
     }
 
     RollbackResult run() throws RestoreException, IOException, InterruptedException {
-        if (!state.isUnsettled()
-                && !isBarred()
-                && !state.bearsToken()
+        if (!state.needsRecovery()
+                && !isBlocked()
+                && !state.hasToken()
                 && archived().isEmpty()) {
             return new RollbackResult.Unchanged(rolledBack());
         }
         TargetLock lock = new TargetLock(steps, layout, progress);
-        try (DiskLock _ = lock.take(options.lockPatience())) {
-            new Settlement(steps, layout).settle();
-            if (isToBeReversed(lock)) {
+        try (DiskLock _ = lock.acquire(options.lockTimeout())) {
+            new InterruptedRestoreRecovery(steps, layout).recover();
+            if (needsRollback(lock)) {
                 // From here on a failure is not undone: the next run recovers from it.
-                new Reversal(steps, layout, new Publication(steps, layout)).run();
+                new ArchiveRestore(steps, layout, new AtomicSwap(steps, layout)).run();
             }
             Optional<Path> aside = rolledBack();
-            tidyUp(lock);
+            cleanUp(lock);
             return aside.isPresent()
                     ? new RollbackResult.MovedBack(aside.get())
                     : new RollbackResult.Unchanged(Optional.empty());
         }
     }
 
-    private boolean isToBeReversed(TargetLock lock) throws RestoreException, IOException {
+    private boolean needsRollback(TargetLock lock) throws RestoreException, IOException {
         try {
-            return admit();
+            return checkPreconditions();
         } catch (RestoreException | IOException e) {
             undo(lock, e);
             throw e;
@@ -82,8 +86,8 @@ public final class Rollback {
     }
 
     /** Returns whether there is data to move back, and throws if moving it is not allowed. */
-    private boolean admit() throws RestoreException, IOException {
-        boolean restored = state.bearsToken();
+    private boolean checkPreconditions() throws RestoreException, IOException {
+        boolean restored = state.hasToken();
         Optional<Path> archived = archived();
         if (!restored && archived.isEmpty()) {
             return false;
@@ -123,7 +127,7 @@ public final class Rollback {
     private void undo(TargetLock lock, Exception cause) {
         try {
             lock.remove();
-            lock.removeMade();
+            lock.deleteCreatedDirectories();
         } catch (IOException e) {
             cause.addSuppressed(e);
         }
@@ -140,14 +144,14 @@ public final class Rollback {
     private Optional<Path> archived() throws IOException {
         Path archived = layout.archivedMember();
         boolean old = steps.disk().stat(archived).filter(DiskEntry::isDirectory).isPresent()
-                && TargetState.receipt(steps.disk(), archived)
+                && DataDirectoryState.receipt(steps.disk(), archived)
                         .filter(receipt -> receipt.token().equals(layout.token()))
                         .isEmpty();
         return old ? Optional.of(archived) : Optional.empty();
     }
 
     /** Returns whether {@code member} is a file. */
-    private boolean isBarred() throws IOException {
+    private boolean isBlocked() throws IOException {
         return steps.disk()
                 .stat(layout.member())
                 .filter(entry -> entry.kind() == DiskEntry.Kind.FILE)
@@ -155,9 +159,9 @@ public final class Rollback {
     }
 
     /** Cleans up after a completed rollback. The next run retries whatever fails here. */
-    private void tidyUp(TargetLock lock) {
+    private void cleanUp(TargetLock lock) {
         try {
-            Optional<Layout.Wal> wal = layout.wal();
+            Optional<RestorePaths.Wal> wal = layout.wal();
             if (wal.isPresent()) {
                 steps.at(CrashPoint.DELETE_EMPTY).deleteIfEmpty(wal.get().returning());
                 steps.at(CrashPoint.DELETE_EMPTY).deleteIfEmpty(wal.get().rolledBack());

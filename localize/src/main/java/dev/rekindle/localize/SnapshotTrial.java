@@ -26,29 +26,30 @@ record SnapshotTrial(long bytes, boolean whole) {
     private static final int BUFFER = 1 << 20;
 
     /** A trial fails after a minute without progress, because its caller waits less long than for a restore. */
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     /** Two ranges of this size cover the first segment of an encrypted object. */
-    private static final HttpLimits BEGINNING = new HttpLimits(BUFFER, 1, HttpLimits.USUAL.stall(), PATIENCE);
+    private static final HttpLimits PREFIX_LIMITS = new HttpLimits(BUFFER, 1, HttpLimits.DEFAULT.stall(), TIMEOUT);
 
-    private static final HttpLimits ALL = new HttpLimits(
-            HttpLimits.USUAL.rangeBytes(), HttpLimits.USUAL.parallel(), HttpLimits.USUAL.stall(), PATIENCE);
+    private static final HttpLimits FULL_LIMITS = new HttpLimits(
+            HttpLimits.DEFAULT.rangeBytes(), HttpLimits.DEFAULT.parallel(), HttpLimits.DEFAULT.stall(), TIMEOUT);
 
     /** Runs the trial. It fails with the same errors as a restore would. */
-    static SnapshotTrial run(SnapshotSource source, Acceptance acceptance, Progress progress)
+    static SnapshotTrial run(SnapshotSource source, Acceptance requirements, Progress progress)
             throws RestoreException, IOException, InterruptedException {
-        boolean known = acceptance.expectations().revision().isPresent();
-        var proof = new Proof(acceptance, source.describe());
-        var scanner = new SnapshotScanner(new ScanOptions(acceptance.trailer(), new RowPolicy.None()));
+        boolean known = requirements.expectations().revision().isPresent();
+        var check = new ExpectationCheck(requirements, source.describe());
+        var scanner = new SnapshotScanner(new ScanOptions(requirements.trailer(), new RowPolicy.None()));
         ByteBuffer buffer = ByteBuffer.allocate(BUFFER);
         long bytes = 0;
         progress.entered(Progress.Step.STREAM);
-        try (SnapshotStream stream = limited(source, known ? BEGINNING : ALL).open()) {
-            proof.announced(stream.size());
+        try (SnapshotStream stream =
+                limited(source, known ? PREFIX_LIMITS : FULL_LIMITS).open()) {
+            check.checkSize(stream.size());
             while (!known || scanner.announcedLength().isEmpty()) {
                 int count = stream.read(buffer.clear());
                 if (count < 0) {
-                    proof.report(scanner.finish());
+                    check.report(scanner.finish());
                     return new SnapshotTrial(bytes, true);
                 }
                 scanner.update(buffer.flip());
@@ -56,13 +57,13 @@ record SnapshotTrial(long bytes, boolean whole) {
                 progress.read(bytes, stream.size());
             }
         }
-        proof.announced(scanner.announcedLength());
+        check.checkSize(scanner.announcedLength());
         return new SnapshotTrial(bytes, false);
     }
 
     private static SnapshotSource limited(SnapshotSource source, HttpLimits limits) {
         return switch (source) {
-            case HttpSource http -> http.within(limits);
+            case HttpSource http -> http.withLimits(limits);
             case UnpackedSource packed -> new UnpackedSource(limited(packed.stored(), limits), packed.storedSha256());
             case DecodedSource decoded -> new DecodedSource(limited(decoded.stored(), limits), decoded.encoding());
             default -> source;

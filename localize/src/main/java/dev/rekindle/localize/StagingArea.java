@@ -9,11 +9,11 @@ import java.util.Optional;
 
 /** The staging directories of one restore: one in the data directory, and one in a separate WAL directory, each on its own volume. */
 final class StagingArea {
-    private final Steps steps;
+    private final DiskSteps steps;
     private final Disk disk;
-    private final Layout layout;
+    private final RestorePaths layout;
 
-    StagingArea(Steps steps, Layout layout) {
+    StagingArea(DiskSteps steps, RestorePaths layout) {
         this.steps = steps;
         this.disk = steps.disk();
         this.layout = layout;
@@ -21,17 +21,17 @@ final class StagingArea {
 
     /** Creates and syncs the empty staging directories. */
     void create() throws IOException {
-        for (WorkDirectory work : places()) {
-            make(work.parent());
-            make(work.path());
-            make(work.staging(layout.token()));
+        for (WorkDirectory work : workDirectories()) {
+            createDirectories(work.parent());
+            createDirectories(work.path());
+            createDirectories(work.staging(layout.token()));
         }
     }
 
-    private void make(Path directory) throws IOException {
+    private void createDirectories(Path directory) throws IOException {
         Path parent = directory.getParent();
         if (disk.stat(directory).isEmpty() && parent != null) {
-            make(parent);
+            createDirectories(parent);
             steps.at(CrashPoint.CREATE_STAGING).createDirectory(directory, 0700);
             disk.syncDirectory(parent);
         }
@@ -41,11 +41,11 @@ final class StagingArea {
      * Gives an explicitly specified owner any data or WAL directory that contains only Rekindle's files, because
      * Rekindle may have created it.
      */
-    void giveAwayWhatIsOurs(OwnerRules owner) throws IOException {
-        if (owner.strict() == OwnerRules.Strictness.MAY) {
+    void chownUnusedDirectories(OwnerRules owner) throws IOException {
+        if (owner.strict() == OwnerRules.Strictness.BEST_EFFORT) {
             return;
         }
-        for (WorkDirectory work : places()) {
+        for (WorkDirectory work : workDirectories()) {
             if (List.of(String.valueOf(work.path().getFileName()), "lost+found")
                     .containsAll(disk.list(work.parent()))) {
                 steps.at(CrashPoint.SET_OWNER).setOwner(work.parent(), owner.uid(), owner.gid());
@@ -55,11 +55,11 @@ final class StagingArea {
 
     /** Deletes the staging directories, and related directories that are empty. */
     void delete() throws IOException {
-        for (WorkDirectory work : places()) {
+        for (WorkDirectory work : workDirectories()) {
             steps.at(CrashPoint.DELETE_STAGING).deleteTree(work.staging(layout.token()));
             steps.at(CrashPoint.DELETE_EMPTY).deleteIfEmpty(work.archive(layout.token()));
         }
-        Optional<Layout.Wal> wal = layout.wal();
+        Optional<RestorePaths.Wal> wal = layout.wal();
         if (wal.isPresent()) {
             steps.at(CrashPoint.DELETE_EMPTY).deleteIfEmpty(wal.get().work().path());
         }
@@ -80,9 +80,9 @@ final class StagingArea {
         }
     }
 
-    private List<WorkDirectory> places() {
-        List<WorkDirectory> places = new ArrayList<>(List.of(layout.work()));
-        layout.wal().ifPresent(wal -> places.add(wal.work()));
-        return places;
+    private List<WorkDirectory> workDirectories() {
+        List<WorkDirectory> workDirectories = new ArrayList<>(List.of(layout.work()));
+        layout.wal().ifPresent(wal -> workDirectories.add(wal.work()));
+        return workDirectories;
     }
 }

@@ -7,9 +7,9 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
 /** Creates small files and directories in a staging directory, and syncs whole trees. */
-record StagingFiles(Steps steps, Progress progress) {
-    /** Creates a directory that is private until {@link #settle} sets its owner. */
-    void makeDirectory(Path directory) throws IOException {
+record StagingFiles(DiskSteps steps, Progress progress) {
+    /** Creates a directory that is private until {@link #chownAndSync} sets its owner. */
+    void createDirectory(Path directory) throws IOException {
         steps.at(CrashPoint.CREATE_STAGING).createDirectory(directory, 0700);
     }
 
@@ -30,13 +30,13 @@ record StagingFiles(Steps steps, Progress progress) {
     }
 
     /** Sets owner and modes of a file or tree and syncs it, bottom up. The caller syncs the parent of {@code path}. */
-    void settle(Path path, OwnerRules owner) throws IOException {
+    void chownAndSync(Path path, OwnerRules owner) throws IOException {
         DiskEntry entry = steps.disk()
                 .stat(path)
                 .orElseThrow(() -> new IOException(path + ": disappeared while it was being written"));
         if (entry.isDirectory()) {
             for (String name : steps.disk().list(path)) {
-                settle(path.resolve(name), owner);
+                chownAndSync(path.resolve(name), owner);
             }
             owner.apply(steps, path, progress);
             steps.at(CrashPoint.SYNC_STAGING).syncDirectory(path);

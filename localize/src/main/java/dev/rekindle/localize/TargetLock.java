@@ -20,14 +20,14 @@ import java.util.Optional;
 final class TargetLock {
     private static final Duration POLL = Duration.ofMillis(50);
 
-    private final Steps steps;
-    private final Layout layout;
+    private final DiskSteps steps;
+    private final RestorePaths layout;
     private final Progress progress;
 
     /** The data directory and its parents, if this run created them, outermost first. */
-    private final List<Path> made = new ArrayList<>();
+    private final List<Path> created = new ArrayList<>();
 
-    TargetLock(Steps steps, Layout layout, Progress progress) {
+    TargetLock(DiskSteps steps, RestorePaths layout, Progress progress) {
         this.steps = steps;
         this.layout = layout;
         this.progress = progress;
@@ -36,25 +36,25 @@ final class TargetLock {
     /**
      * Acquires the lock, creating the data directory and {@code .rekindle} if they are missing. The caller closes it.
      */
-    DiskLock take(Duration patience) throws RestoreException, IOException, InterruptedException {
+    DiskLock acquire(Duration timeout) throws RestoreException, IOException, InterruptedException {
         requireReachable();
-        long deadline = System.nanoTime() + patience.toNanos();
+        long deadline = System.nanoTime() + timeout.toNanos();
         boolean waiting = false;
         while (true) {
-            Optional<DiskLock> lock = tryTake();
+            Optional<DiskLock> lock = tryAcquire();
             if (lock.isPresent()) {
                 return lock.get();
             }
             if (!waiting) {
                 progress.notice(layout.dataDir() + ": another restore is running here; waiting up to "
-                        + patience.toSeconds() + " s");
+                        + timeout.toSeconds() + " s");
                 waiting = true;
             }
             if (System.nanoTime() - deadline > 0) {
                 throw new EnvironmentException(
                         Reason.RESTORE_IN_PROGRESS,
-                        layout.dataDir() + ": another restore has locked this data directory for "
-                                + patience.toSeconds() + " s; wait for it to finish, then run again");
+                        layout.dataDir() + ": another restore has locked this data directory for " + timeout.toSeconds()
+                                + " s; wait for it to finish, then run again");
             }
             Thread.sleep(POLL);
         }
@@ -90,12 +90,12 @@ final class TargetLock {
         }
     }
 
-    private Optional<DiskLock> tryTake() throws IOException {
+    private Optional<DiskLock> tryAcquire() throws IOException {
         WorkDirectory work = layout.work();
         try {
-            makeDirectories(layout.dataDir(), CrashPoint.CREATE_DATA_DIRECTORY);
-            makeDirectories(work.path(), CrashPoint.CREATE_WORK_DIRECTORY);
-            return steps.at(CrashPoint.TAKE_LOCK).tryLock(work.lock());
+            createDirectories(layout.dataDir(), CrashPoint.CREATE_DATA_DIRECTORY);
+            createDirectories(work.path(), CrashPoint.CREATE_WORK_DIRECTORY);
+            return steps.at(CrashPoint.ACQUIRE_LOCK).tryLock(work.lock());
         } catch (NoSuchFileException | FileAlreadyExistsException e) {
             // Race: the previous holder deleted the empty directory, or another process created it. Retry.
             return Optional.empty();
@@ -103,17 +103,17 @@ final class TargetLock {
     }
 
     /** Creates a directory and its missing parents, and syncs the parent of each. */
-    private void makeDirectories(Path directory, CrashPoint point) throws IOException {
+    private void createDirectories(Path directory, CrashPoint point) throws IOException {
         Disk disk = steps.disk();
         Optional<DiskEntry> entry = disk.stat(directory);
         Path parent = directory.getParent();
         if (entry.isPresent() || parent == null) {
             return;
         }
-        makeDirectories(parent, point);
+        createDirectories(parent, point);
         steps.at(point).createDirectory(directory, 0700);
         if (point == CrashPoint.CREATE_DATA_DIRECTORY) {
-            made.add(directory);
+            created.add(directory);
         }
         disk.syncDirectory(parent);
     }
@@ -127,8 +127,8 @@ final class TargetLock {
     }
 
     /** Deletes the directories that this run created, if they are empty. Call after {@link #remove}. */
-    void removeMade() throws IOException {
-        for (Path directory : made.reversed()) {
+    void deleteCreatedDirectories() throws IOException {
+        for (Path directory : created.reversed()) {
             if (!steps.at(CrashPoint.DELETE_EMPTY).deleteIfEmpty(directory)) {
                 return;
             }

@@ -19,10 +19,10 @@ import java.util.TreeMap;
  * Kubernetes truncates a termination message at 4096 bytes, so texts are kept short.
  */
 record TerminationLine(ExitCode exitCode, String json) {
-    private static final int LONGEST_TEXT = 1000;
+    private static final int MAX_TEXT_LENGTH = 1000;
 
     /** Each entry takes up to 110 bytes. */
-    private static final int MOST_KEPT = 16;
+    private static final int MAX_KEPT_ENTRIES = 16;
 
     static TerminationLine of(RestoreResult result, LocalizeOptions options, long elapsedMillis) {
         JsonObject.Builder line = start(options.restore(), options.token());
@@ -79,7 +79,7 @@ record TerminationLine(ExitCode exitCode, String json) {
 
     static TerminationLine of(VolumeTrial trial, LocalizeOptions options, long elapsedMillis) {
         List<JsonValue> kept = trial.kept().stream()
-                .limit(MOST_KEPT)
+                .limit(MAX_KEPT_ENTRIES)
                 .<JsonValue>map(one -> JsonObject.builder()
                         .put("name", String.valueOf(one.path().getFileName()))
                         .put("bytes", one.bytes())
@@ -141,9 +141,9 @@ record TerminationLine(ExitCode exitCode, String json) {
     static TerminationLine of(Failure failure, String restore, String token, long elapsedMillis) {
         JsonObject.Builder line = start(restore, token)
                 .put("reason", failure.reason().toString())
-                .put("message", shortened(failure.message()));
+                .put("message", truncate(failure.message()));
         if (!failure.expected().isEmpty() || !failure.found().isEmpty()) {
-            line.put("expected", shortened(failure.expected())).put("found", shortened(failure.found()));
+            line.put("expected", truncate(failure.expected())).put("found", truncate(failure.found()));
         }
         line.put("exitCode", failure.exitCode().status()).put("elapsedMs", elapsedMillis);
         return new TerminationLine(failure.exitCode(), JsonWriter.write(line.build()));
@@ -157,7 +157,7 @@ record TerminationLine(ExitCode exitCode, String json) {
         return token.isEmpty() ? line : line.put("token", token);
     }
 
-    private static String shortened(String text) {
-        return text.length() <= LONGEST_TEXT ? text : text.substring(0, LONGEST_TEXT) + "…";
+    private static String truncate(String text) {
+        return text.length() <= MAX_TEXT_LENGTH ? text : text.substring(0, MAX_TEXT_LENGTH) + "…";
     }
 }

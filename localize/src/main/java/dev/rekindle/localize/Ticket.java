@@ -7,8 +7,8 @@ import dev.rekindle.localize.failure.UsageException;
 import dev.rekindle.localize.materialize.PasswordReset;
 import dev.rekindle.localize.source.FileSource;
 import dev.rekindle.localize.source.HttpSource;
-import dev.rekindle.localize.source.Renewal;
 import dev.rekindle.localize.source.SnapshotSource;
+import dev.rekindle.localize.source.TicketRenewalSource;
 import dev.rekindle.snapshot.EtcdMinor;
 import dev.rekindle.snapshot.TrailerPolicy;
 import java.net.URI;
@@ -76,7 +76,7 @@ public record Ticket(
         Acceptance.EmptyKeyspace emptyKeyspace,
         Optional<PasswordReset> password) {
     /** The kubelet takes up to 90 seconds to update a mounted Secret. */
-    private static final Duration RENEWAL = Duration.ofMinutes(3);
+    private static final Duration RENEWAL_TIMEOUT = Duration.ofMinutes(3);
 
     private static final String GZIP = "gzip";
     private static final String PACKED = "packed";
@@ -105,10 +105,13 @@ public record Ticket(
         }
         OptionalLong bump = files.number("bump-revision");
         if (bump.isPresent() && bump.getAsLong() < 0) {
-            throw files.wrong("bump-revision", "0 or a positive whole number");
+            throw files.invalid("bump-revision", "0 or a positive whole number");
         }
         Ticket ticket = new Ticket(
-                decoded(files, source(files, new Renewal(() -> newest(directory), RENEWAL)), expectations),
+                decoded(
+                        files,
+                        source(files, new TicketRenewalSource(() -> rereadSource(directory), RENEWAL_TIMEOUT)),
+                        expectations),
                 expectations,
                 existingData(files),
                 bump.orElse(0) == 0 ? OptionalLong.empty() : bump,
@@ -117,14 +120,14 @@ public record Ticket(
                 trailer(files),
                 emptyKeyspace(files),
                 password(files));
-        files.refuseUnread();
+        files.rejectUnknown();
         return ticket;
     }
 
     /** Rereads only the URL and headers, because the expected values never change during a download. */
-    private static Optional<HttpSource> newest(Path directory) {
+    private static Optional<HttpSource> rereadSource(Path directory) {
         try {
-            return source(TicketFiles.read(directory), Renewal.NONE)
+            return source(TicketFiles.read(directory), TicketRenewalSource.NONE)
                     .filter(HttpSource.class::isInstance)
                     .map(HttpSource.class::cast);
         } catch (UsageException _) {
@@ -132,10 +135,11 @@ public record Ticket(
         }
     }
 
-    private static Optional<SnapshotSource> source(TicketFiles files, Renewal renewal) throws UsageException {
+    private static Optional<SnapshotSource> source(TicketFiles files, TicketRenewalSource renewal)
+            throws UsageException {
         Optional<String> url = files.text("url");
         Map<String, String> headers = files.headers();
-        Optional<String> authority = files.text("ca");
+        Optional<String> caPem = files.text("ca");
         if (url.isEmpty()) {
             return Optional.empty();
         }
@@ -145,7 +149,7 @@ public record Ticket(
         }
         try {
             HttpSource source = HttpSource.of(uri, headers).renewedBy(renewal);
-            return Optional.of(authority.isPresent() ? source.trusting(authority.get()) : source);
+            return Optional.of(caPem.isPresent() ? source.trusting(caPem.get()) : source);
         } catch (IllegalArgumentException e) {
             throw new UsageException("ticket: " + e.getMessage());
         }
@@ -155,21 +159,21 @@ public record Ticket(
             TicketFiles files, Optional<SnapshotSource> stored, Expectations expectations) throws UsageException {
         Optional<String> layers = files.text("encoding");
         if (layers.isEmpty()) {
-            files.refuseWithout("encoding", "stored-size", "stored-sha256", "data-key", "associated-data");
+            files.rejectWithout("encoding", "stored-size", "stored-sha256", "data-key", "associated-data");
             return stored;
         }
         if (layers.get().equals(PACKED)) {
-            files.refuseWithout(AES + " in encoding", "data-key", "associated-data", "stored-size");
+            files.rejectWithout(AES + " in encoding", "data-key", "associated-data", "stored-size");
             Optional<String> digest = files.text("stored-sha256").map(digits -> digits.toLowerCase(Locale.ROOT));
             return stored.map(source -> new UnpackedSource(source, digest));
         }
         boolean compressed = layers.get().equals(GZIP) || layers.get().equals(GZIP + ", " + AES);
         boolean encrypted = layers.get().equals(AES) || layers.get().equals(GZIP + ", " + AES);
         if (!compressed && !encrypted) {
-            throw files.wrong("encoding", GZIP + ", or " + AES + ", or \"" + GZIP + ", " + AES + "\"");
+            throw files.invalid("encoding", GZIP + ", or " + AES + ", or \"" + GZIP + ", " + AES + "\"");
         }
         if (!encrypted) {
-            files.refuseWithout(AES + " in encoding", "data-key", "associated-data");
+            files.rejectWithout(AES + " in encoding", "data-key", "associated-data");
         }
         try {
             Encoding encoding = new Encoding(
@@ -192,7 +196,7 @@ public record Ticket(
         try {
             return new URI(url);
         } catch (URISyntaxException _) {
-            throw files.wrong("url", URL_FORM);
+            throw files.invalid("url", URL_FORM);
         }
     }
 
@@ -200,7 +204,7 @@ public record Ticket(
         try {
             return Path.of(uri);
         } catch (IllegalArgumentException _) {
-            throw files.wrong("url", URL_FORM);
+            throw files.invalid("url", URL_FORM);
         }
     }
 
@@ -208,7 +212,7 @@ public record Ticket(
         return switch (files.text("existing-data").orElse("Refuse")) {
             case "Refuse" -> ExistingData.REFUSE;
             case "Archive" -> ExistingData.ARCHIVE;
-            default -> throw files.wrong("existing-data", "Refuse or Archive");
+            default -> throw files.invalid("existing-data", "Refuse or Archive");
         };
     }
 
@@ -216,7 +220,7 @@ public record Ticket(
         return switch (files.text("trailer").orElse("Require")) {
             case "Require" -> TrailerPolicy.REQUIRED;
             case "Ignore" -> TrailerPolicy.IGNORED;
-            default -> throw files.wrong("trailer", "Require or Ignore");
+            default -> throw files.invalid("trailer", "Require or Ignore");
         };
     }
 
@@ -224,14 +228,14 @@ public record Ticket(
         return switch (files.text("empty-keyspace").orElse("Refuse")) {
             case "Refuse" -> Acceptance.EmptyKeyspace.REFUSED;
             case "Allow" -> Acceptance.EmptyKeyspace.ALLOWED;
-            default -> throw files.wrong("empty-keyspace", "Refuse or Allow");
+            default -> throw files.invalid("empty-keyspace", "Refuse or Allow");
         };
     }
 
     private static Optional<PasswordReset> password(TicketFiles files) throws UsageException {
         Optional<String> user = files.text("login-user");
         if (user.isEmpty()) {
-            files.refuseWithout("login-user", "login-hash");
+            files.rejectWithout("login-user", "login-hash");
             return Optional.empty();
         }
         try {
@@ -245,7 +249,7 @@ public record Ticket(
         Optional<String> text = files.text("target-version");
         Optional<EtcdMinor> version = text.flatMap(EtcdMinor::parse);
         if (text.isPresent() && version.isEmpty()) {
-            throw files.wrong("target-version", "a version such as 3.6");
+            throw files.invalid("target-version", "a version such as 3.6");
         }
         return version;
     }

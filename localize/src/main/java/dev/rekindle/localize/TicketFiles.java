@@ -76,7 +76,7 @@ final class TicketFiles {
         unread.remove(name);
         String value = values.get(name);
         if (value != null && value.isBlank()) {
-            throw wrong(name, "a value; remove the file to leave it out");
+            throw invalid(name, "a value; remove the file to leave it out");
         }
         return Optional.ofNullable(value);
     }
@@ -86,7 +86,7 @@ final class TicketFiles {
     }
 
     /** Rejects the named values because they require {@code condition}, which is not met. */
-    void refuseWithout(String condition, String... names) throws UsageException {
+    void rejectWithout(String condition, String... names) throws UsageException {
         for (String name : names) {
             if (text(name).isPresent()) {
                 throw new UsageException("ticket " + directory.resolve(name) + ": requires " + condition);
@@ -102,7 +102,7 @@ final class TicketFiles {
         try {
             return OptionalLong.of(Long.parseLong(text.get()));
         } catch (NumberFormatException _) {
-            throw wrong(name, "a whole number");
+            throw invalid(name, "a whole number");
         }
     }
 
@@ -114,7 +114,7 @@ final class TicketFiles {
         try {
             return OptionalLong.of(Long.parseUnsignedLong(text.get(), 16));
         } catch (NumberFormatException _) {
-            throw wrong(name, "an id of at most 16 hexadecimal digits");
+            throw invalid(name, "an id of at most 16 hexadecimal digits");
         }
     }
 
@@ -130,7 +130,7 @@ final class TicketFiles {
     }
 
     /** Rejects unknown files. */
-    void refuseUnread() throws UsageException {
+    void rejectUnknown() throws UsageException {
         if (!unread.isEmpty()) {
             throw new UsageException("ticket " + directory.resolve(unread.first())
                     + ": unknown field; remove the file or correct its name");
@@ -142,7 +142,7 @@ final class TicketFiles {
     }
 
     /** Creates the error for an invalid value, without quoting the value. */
-    UsageException wrong(String name, String expected) {
+    UsageException invalid(String name, String expected) {
         return new UsageException("ticket " + directory.resolve(name) + ": expected " + expected);
     }
 }

@@ -29,7 +29,7 @@ record VolumeTrial(long free, long reserve, List<KeptData> kept) {
         }
         return new VolumeTrial(
                 disk.usableSpace(there),
-                MemberStaging.ROOM + NEXT_SEGMENT,
+                MemberStaging.HEADROOM_BYTES + NEXT_SEGMENT,
                 KeptData.in(new WorkDirectory(dataDir), disk));
     }
 }

@@ -2,7 +2,7 @@ package dev.rekindle.localize;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rekindle.localize.stream.PipelineShape;
+import dev.rekindle.localize.stream.PipelineSizes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,9 +21,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Kills a restore before each disk change and checks that the next run completes it. */
 @ExtendWith(SmallSnapshot.Resolver.class)
 class CrashPointTest {
-    private static final PipelineShape SMALL_CHUNKS = new PipelineShape(8 << 10, 3, 16 << 10);
+    private static final PipelineSizes SMALL_CHUNKS = new PipelineSizes(8 << 10, 3, 16 << 10);
 
-    @TempDir(factory = InMemory.class)
+    @TempDir(factory = InMemoryTempDirFactory.class)
     private Path directory;
 
     /** Simulates a kill. It is an Error, so that the engine does not clean up. */
@@ -33,11 +33,11 @@ class CrashPointTest {
 
     @ParameterizedTest
     @EnumSource
-    void completesAfterKillAtAnyPoint(Scenario scenario, SmallSnapshot snapshot) throws Exception {
+    void completesAfterKillAtAnyPoint(CrashScenario scenario, SmallSnapshot snapshot) throws Exception {
         Path golden = directory.resolve("golden");
         scenario.prepare(golden);
         List<CrashPoint> points = new ArrayList<>();
-        run(scenario, golden, Scenario.TOKEN, snapshot, points::add);
+        run(scenario, golden, CrashScenario.TOKEN, snapshot, points::add);
         Path before = directory.resolve("before");
         scenario.prepare(before);
 
@@ -52,22 +52,23 @@ class CrashPointTest {
             assertThat(staging(root))
                     .as("%s killed before change %s", scenario, n)
                     .isLessThanOrEqualTo(1);
-            RestoreResult result = run(scenario, root, Scenario.TOKEN, snapshot, CrashHook.NONE);
-            assertThat(Scenario.published(root))
+            RestoreResult result = run(scenario, root, CrashScenario.TOKEN, snapshot, CrashHook.NONE);
+            assertThat(CrashScenario.published(root))
                     .as("%s killed before %s, then %s", scenario, points.get(n), result)
-                    .isEqualTo(Scenario.published(golden));
-            scenario.assertTidyWithOldDataArchived(root, before);
-            Trees.delete(root);
+                    .isEqualTo(CrashScenario.published(golden));
+            scenario.assertCleanWithOldDataArchived(root, before);
+            DirectoryTrees.delete(root);
         }
     }
 
     @ParameterizedTest
     @EnumSource
-    void keepsOldDataWhenAnotherRestoreFollowsAKilledOne(Scenario scenario, SmallSnapshot snapshot) throws Exception {
+    void keepsOldDataWhenAnotherRestoreFollowsAKilledOne(CrashScenario scenario, SmallSnapshot snapshot)
+            throws Exception {
         Path golden = directory.resolve("golden");
         scenario.prepare(golden);
         AtomicInteger changes = new AtomicInteger();
-        run(scenario, golden, Scenario.TOKEN, snapshot, _ -> changes.incrementAndGet());
+        run(scenario, golden, CrashScenario.TOKEN, snapshot, _ -> changes.incrementAndGet());
         Path before = directory.resolve("before");
         scenario.prepare(before);
 
@@ -78,21 +79,21 @@ class CrashPointTest {
 
             run(scenario, root, "tok-2", snapshot, CrashHook.NONE);
 
-            assertThat(Scenario.published(root))
+            assertThat(CrashScenario.published(root))
                     .as("%s killed before change %s", scenario, n)
-                    .isEqualTo(Scenario.published(golden));
-            scenario.assertTidyWithOldDataArchived(root, before);
-            Trees.delete(root);
+                    .isEqualTo(CrashScenario.published(golden));
+            scenario.assertCleanWithOldDataArchived(root, before);
+            DirectoryTrees.delete(root);
         }
     }
 
     @Test
     void reachesEveryCrashPoint(SmallSnapshot snapshot) throws Exception {
         Set<CrashPoint> reached = EnumSet.noneOf(CrashPoint.class);
-        for (Scenario scenario : Scenario.values()) {
+        for (CrashScenario scenario : CrashScenario.values()) {
             Path root = directory.resolve(scenario.name());
             scenario.prepare(root);
-            run(scenario, root, Scenario.TOKEN, snapshot, reached::add);
+            run(scenario, root, CrashScenario.TOKEN, snapshot, reached::add);
             // Left by restores that were killed long ago.
             Files.createDirectories(root.resolve("data/.rekindle/staging-older/member"));
             Files.createDirectories(root.resolve("data/.rekindle/archive-older"));
@@ -108,15 +109,16 @@ class CrashPointTest {
     }
 
     private static long staging(Path root) throws IOException {
-        return Scenario.names(root.resolve("data/.rekindle")).stream()
+        return CrashScenario.names(root.resolve("data/.rekindle")).stream()
                 .filter(name -> name.startsWith("staging-"))
                 .count();
     }
 
-    private static boolean killAt(int change, Scenario scenario, Path root, SmallSnapshot snapshot) throws Exception {
+    private static boolean killAt(int change, CrashScenario scenario, Path root, SmallSnapshot snapshot)
+            throws Exception {
         AtomicInteger count = new AtomicInteger();
         try {
-            run(scenario, root, Scenario.TOKEN, snapshot, _ -> {
+            run(scenario, root, CrashScenario.TOKEN, snapshot, _ -> {
                 if (count.getAndIncrement() == change) {
                     throw new Killed();
                 }
@@ -127,15 +129,18 @@ class CrashPointTest {
         }
     }
 
-    private static RestoreResult run(Scenario scenario, Path root, String token, SmallSnapshot snapshot, CrashHook hook)
-            throws Exception {
+    private static RestoreResult run(
+            CrashScenario scenario, Path root, String token, SmallSnapshot snapshot, CrashHook hook) throws Exception {
         return new Restore(
-                        scenario.request(root, token, snapshot), QuickDisk.of(scenario), Progress.SILENT, options(hook))
+                        scenario.request(root, token, snapshot),
+                        NoSyncDisk.of(scenario),
+                        Progress.SILENT,
+                        options(hook))
                 .run();
     }
 
-    private static void rollBack(Scenario scenario, Path root, String token, CrashHook hook) throws Exception {
-        new Rollback(scenario.layout(root, token), QuickDisk.of(scenario), Progress.SILENT, options(hook)).run();
+    private static void rollBack(CrashScenario scenario, Path root, String token, CrashHook hook) throws Exception {
+        new Rollback(scenario.layout(root, token), NoSyncDisk.of(scenario), Progress.SILENT, options(hook)).run();
     }
 
     private static Restore.Options options(CrashHook hook) {

@@ -3,7 +3,7 @@ package dev.rekindle.localize;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import dev.rekindle.localize.decode.Sealed;
+import dev.rekindle.localize.decode.ReferenceEncoder;
 import dev.rekindle.localize.disk.PosixDisk;
 import dev.rekindle.localize.failure.Reason;
 import dev.rekindle.localize.failure.SnapshotRefusedException;
@@ -36,28 +36,32 @@ class EncodedRestoreTest {
     @Test
     void restoresTheSameMemberAsFromThePlainSnapshot(SmallSnapshot snapshot) throws Exception {
         Path expected = directory.resolve("expected");
-        Restore.run(request(expected, Scenario.content(snapshot)), new PosixDisk(), Progress.SILENT);
+        Restore.run(request(expected, CrashScenario.content(snapshot)), new PosixDisk(), Progress.SILENT);
 
-        restore("gzip", Sealed.gzip(plain, 10_000), Sealed.KEY);
+        restore("gzip", ReferenceEncoder.gzip(plain, 10_000), ReferenceEncoder.KEY);
         assertThat(tree("gzip")).isEqualTo(tree("expected"));
-        restore(AES, Sealed.encrypt(plain), Sealed.KEY);
+        restore(AES, ReferenceEncoder.encrypt(plain), ReferenceEncoder.KEY);
         assertThat(tree(AES)).isEqualTo(tree("expected"));
-        restore("gzip, " + AES, Sealed.encrypt(Sealed.gzip(plain, 10_000)), Sealed.KEY);
+        restore("gzip, " + AES, ReferenceEncoder.encrypt(ReferenceEncoder.gzip(plain, 10_000)), ReferenceEncoder.KEY);
         assertThat(tree("gzip, " + AES)).isEqualTo(tree("expected"));
     }
 
     @Test
     void publishesNothingIfDecodingFails() throws Exception {
-        byte[] sealed = Sealed.encrypt(plain);
+        byte[] sealed = ReferenceEncoder.encrypt(plain);
         byte[] damaged = sealed.clone();
         damaged[sealed.length / 2] ^= 4;
 
         assertRefused(AES, sealed, "ab".repeat(32), Reason.DECRYPTION_FAILED);
-        assertRefused(AES, damaged, Sealed.KEY, Reason.DECRYPTION_FAILED);
-        assertRefused(AES, Arrays.copyOf(sealed, sealed.length - 1), Sealed.KEY, Reason.DECRYPTION_FAILED);
-        assertRefused(AES, plain, Sealed.KEY, Reason.DECRYPTION_FAILED);
-        assertRefused("gzip", sealed, Sealed.KEY, Reason.DECOMPRESSION_FAILED);
-        assertRefused("gzip", Sealed.gzip(new byte[64 << 20], 64 << 20), Sealed.KEY, Reason.SIZE_MISMATCH);
+        assertRefused(AES, damaged, ReferenceEncoder.KEY, Reason.DECRYPTION_FAILED);
+        assertRefused(AES, Arrays.copyOf(sealed, sealed.length - 1), ReferenceEncoder.KEY, Reason.DECRYPTION_FAILED);
+        assertRefused(AES, plain, ReferenceEncoder.KEY, Reason.DECRYPTION_FAILED);
+        assertRefused("gzip", sealed, ReferenceEncoder.KEY, Reason.DECOMPRESSION_FAILED);
+        assertRefused(
+                "gzip",
+                ReferenceEncoder.gzip(new byte[64 << 20], 64 << 20),
+                ReferenceEncoder.KEY,
+                Reason.SIZE_MISMATCH);
     }
 
     private void assertRefused(String encoding, byte[] object, String key, Reason reason) {
@@ -76,7 +80,7 @@ class EncodedRestoreTest {
         Files.writeString(ticket.resolve("encoding"), encoding);
         if (encoding.contains(AES)) {
             Files.writeString(ticket.resolve("data-key"), key);
-            Files.writeString(ticket.resolve("associated-data"), Sealed.MEANING);
+            Files.writeString(ticket.resolve("associated-data"), ReferenceEncoder.ASSOCIATED_DATA);
         }
         Ticket read = Ticket.read(ticket);
         Content.FromSnapshot content = new Content.FromSnapshot(
@@ -95,6 +99,6 @@ class EncodedRestoreTest {
     }
 
     private Map<String, String> tree(String dataDir) throws IOException {
-        return Trees.of(directory.resolve(dataDir));
+        return DirectoryTrees.of(directory.resolve(dataDir));
     }
 }

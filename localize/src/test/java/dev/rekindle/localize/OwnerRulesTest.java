@@ -32,7 +32,7 @@ class OwnerRulesTest {
         assertThat(rules.uid() + ":" + rules.gid()).as(pod).isEqualTo(owner);
         assertThat(Integer.toOctalString(rules.directoryMode())).isEqualTo(directories);
         assertThat(Integer.toOctalString(rules.fileMode())).isEqualTo(files);
-        assertThat(rules.strict()).isEqualTo(OwnerRules.Strictness.MAY);
+        assertThat(rules.strict()).isEqualTo(OwnerRules.Strictness.BEST_EFFORT);
     }
 
     private static DiskEntry entry(String text) {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Simulates the disk state after a power cut. Content is durable once its file is synced. A name change is durable once
- * one of its directories is synced (a journal has both halves of a rename, or neither). {@link Luck} selects which
+ * one of its directories is synced (a journal has both halves of a rename, or neither). {@link UnsyncedOutcome} selects which
  * unsynced changes reached the disk.
  */
 final class PowerCut {
@@ -26,7 +26,7 @@ final class PowerCut {
     private final List<NameChange> nameChanges = new ArrayList<>();
 
     /** Which unsynced changes survive. */
-    enum Luck {
+    enum UnsyncedOutcome {
         /** None. */
         NOTHING_UNSYNCED,
         /** All. */
@@ -79,14 +79,15 @@ final class PowerCut {
      *
      * @param before the directory as it was before the first change, all of it durable
      */
-    static void after(int count, List<Change> changes, Luck luck, Path before, Path target) throws IOException {
+    static void after(int count, List<Change> changes, UnsyncedOutcome outcome, Path before, Path target)
+            throws IOException {
         PowerCut cut = new PowerCut();
         cut.load(before, cut.root);
         for (Change change : changes.subList(0, count)) {
             cut.apply(change);
         }
-        cut.settle(luck);
-        boolean content = luck == Luck.EVERYTHING || luck == Luck.CONTENT_ONLY;
+        cut.settle(outcome);
+        boolean content = outcome == UnsyncedOutcome.EVERYTHING || outcome == UnsyncedOutcome.CONTENT_ONLY;
         write(cut.root, content, target);
     }
 
@@ -151,11 +152,11 @@ final class PowerCut {
         change.effect.forEach((place, node) -> put(place.directory().now, place.name(), node));
     }
 
-    private void settle(Luck luck) {
-        boolean names = luck == Luck.EVERYTHING || luck == Luck.NAMES_ONLY;
+    private void settle(UnsyncedOutcome outcome) {
+        boolean names = outcome == UnsyncedOutcome.EVERYTHING || outcome == UnsyncedOutcome.NAMES_ONLY;
         for (int i = 0; i < nameChanges.size(); i++) {
             NameChange change = nameChanges.get(i);
-            boolean overtook = luck == Luck.LAST_NAME_FIRST && i == nameChanges.size() - 1;
+            boolean overtook = outcome == UnsyncedOutcome.LAST_NAME_FIRST && i == nameChanges.size() - 1;
             if (names || change.synced || overtook) {
                 change.effect.forEach((place, node) -> put(place.directory().durable, place.name(), node));
             }

@@ -3,7 +3,7 @@ package dev.rekindle.localize;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.localize.disk.Disk;
-import dev.rekindle.localize.stream.PipelineShape;
+import dev.rekindle.localize.stream.PipelineSizes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,40 +25,40 @@ import org.junit.jupiter.params.provider.EnumSource;
 @ExtendWith(SmallSnapshot.Resolver.class)
 @Timeout(600)
 class PowerCutTest {
-    private static final PipelineShape CHUNKS = new PipelineShape(16 << 10, 3, 32 << 10);
+    private static final PipelineSizes CHUNKS = new PipelineSizes(16 << 10, 3, 32 << 10);
 
-    @TempDir(factory = InMemory.class)
+    @TempDir(factory = InMemoryTempDirFactory.class)
     private Path directory;
 
     @ParameterizedTest
     @EnumSource
-    void leavesTheOldStateOrTheNewOneAndCompletesOnTheNextRun(Scenario scenario, SmallSnapshot snapshot)
+    void leavesTheOldStateOrTheNewOneAndCompletesOnTheNextRun(CrashScenario scenario, SmallSnapshot snapshot)
             throws Exception {
         Path before = directory.resolve("before");
         scenario.prepare(before);
         Path live = directory.resolve("live");
         scenario.prepare(live);
-        RecordingDisk recorder = new RecordingDisk(QuickDisk.of(scenario), live);
-        run(scenario, live, recorder, Scenario.TOKEN, snapshot);
+        RecordingDisk recorder = new RecordingDisk(NoSyncDisk.of(scenario), live);
+        run(scenario, live, recorder, CrashScenario.TOKEN, snapshot);
         List<RecordingDisk.Change> changes = recorder.changes();
         Set<Map<String, String>> seen = new HashSet<>();
 
         for (int count = 0; count <= changes.size(); count++) {
-            for (PowerCut.Luck luck : PowerCut.Luck.values()) {
+            for (PowerCut.UnsyncedOutcome luck : PowerCut.UnsyncedOutcome.values()) {
                 Path root = directory.resolve("after");
                 PowerCut.after(count, changes, luck, before, root);
-                if (seen.add(Trees.of(root))) {
+                if (seen.add(DirectoryTrees.of(root))) {
                     String where = scenario + " cut after change " + count + " of " + changes.size() + ", " + luck;
                     assertOldOrNew(scenario, where, root, before, live);
                     assertCompletes(scenario, where, root, before, live, snapshot);
                 }
-                Trees.delete(root);
+                DirectoryTrees.delete(root);
             }
         }
         assertThat(seen.size()).isGreaterThan(10);
     }
 
-    private static void assertOldOrNew(Scenario scenario, String where, Path root, Path before, Path live)
+    private static void assertOldOrNew(CrashScenario scenario, String where, Path root, Path before, Path live)
             throws IOException {
         Path member = root.resolve("data/member");
         if (Files.isRegularFile(member)) {
@@ -66,30 +66,31 @@ class PowerCutTest {
             assertThat(scenario.hasWalDirectory()).as(where).isTrue();
             return;
         }
-        Map<String, String> published = Scenario.published(root);
+        Map<String, String> published = CrashScenario.published(root);
         boolean betweenTwoRenames = !scenario.canExchange() && !Files.exists(member);
         if (!betweenTwoRenames) {
-            assertThat(published).as(where).isIn(Scenario.published(before), Scenario.published(live));
+            assertThat(published).as(where).isIn(CrashScenario.published(before), CrashScenario.published(live));
         }
-        if (Files.exists(member) && published.equals(Scenario.published(live)) && !scenario.isJoiner()) {
-            assertThat(Trees.of(member)).as(where).isEqualTo(Trees.of(live.resolve("data/member")));
+        if (Files.exists(member) && published.equals(CrashScenario.published(live)) && !scenario.isJoiner()) {
+            assertThat(DirectoryTrees.of(member)).as(where).isEqualTo(DirectoryTrees.of(live.resolve("data/member")));
         }
     }
 
     private static void assertCompletes(
-            Scenario scenario, String where, Path root, Path before, Path live, SmallSnapshot snapshot)
+            CrashScenario scenario, String where, Path root, Path before, Path live, SmallSnapshot snapshot)
             throws Exception {
-        assertThat(Scenario.names(root.resolve("data/.rekindle")).stream().filter(name -> name.startsWith("staging-")))
+        assertThat(CrashScenario.names(root.resolve("data/.rekindle")).stream()
+                        .filter(name -> name.startsWith("staging-")))
                 .as(where)
                 .hasSizeLessThanOrEqualTo(1);
 
-        run(scenario, root, QuickDisk.of(scenario), Scenario.TOKEN, snapshot);
+        run(scenario, root, NoSyncDisk.of(scenario), CrashScenario.TOKEN, snapshot);
 
-        assertThat(Scenario.published(root)).as(where).isEqualTo(Scenario.published(live));
-        scenario.assertTidyWithOldDataArchived(root, before);
+        assertThat(CrashScenario.published(root)).as(where).isEqualTo(CrashScenario.published(live));
+        scenario.assertCleanWithOldDataArchived(root, before);
     }
 
-    private static void run(Scenario scenario, Path root, Disk disk, String token, SmallSnapshot snapshot)
+    private static void run(CrashScenario scenario, Path root, Disk disk, String token, SmallSnapshot snapshot)
             throws Exception {
         Restore.Options options =
                 new Restore.Options(CrashHook.NONE, CHUNKS, Duration.ofSeconds(5), RestoredData.Use.COMPARED);

@@ -50,7 +50,7 @@ final class RecordingDisk extends DelegatingDisk {
         return List.copyOf(changes);
     }
 
-    private synchronized void note(Change change) {
+    private synchronized void recordChange(Change change) {
         changes.add(change);
     }
 
@@ -61,13 +61,13 @@ final class RecordingDisk extends DelegatingDisk {
     @Override
     public void createDirectory(Path directory, int mode) throws IOException {
         super.createDirectory(directory, mode);
-        note(new Change.MakeDirectory(relative(directory)));
+        recordChange(new Change.MakeDirectory(relative(directory)));
     }
 
     @Override
     public DiskFile create(Path file, int mode) throws IOException {
         DiskFile created = super.create(file, mode);
-        note(new Change.MakeFile(relative(file)));
+        recordChange(new Change.MakeFile(relative(file)));
         return new RecordingFile(relative(file), created);
     }
 
@@ -79,20 +79,20 @@ final class RecordingDisk extends DelegatingDisk {
     @Override
     public void syncDirectory(Path directory) throws IOException {
         super.syncDirectory(directory);
-        note(new Change.SyncDirectory(relative(directory)));
+        recordChange(new Change.SyncDirectory(relative(directory)));
     }
 
     @Override
     public void rename(Path from, Path to) throws IOException {
         super.rename(from, to);
-        note(new Change.Rename(relative(from), relative(to)));
+        recordChange(new Change.Rename(relative(from), relative(to)));
     }
 
     @Override
     public Exchange exchange(Path one, Path other) throws IOException {
         Exchange outcome = super.exchange(one, other);
         if (outcome == Exchange.DONE) {
-            note(new Change.Swap(relative(one), relative(other)));
+            recordChange(new Change.Swap(relative(one), relative(other)));
         }
         return outcome;
     }
@@ -102,7 +102,7 @@ final class RecordingDisk extends DelegatingDisk {
         boolean exists = stat(path).isPresent();
         super.deleteTree(path);
         if (exists) {
-            note(new Change.Delete(relative(path)));
+            recordChange(new Change.Delete(relative(path)));
         }
     }
 
@@ -111,7 +111,7 @@ final class RecordingDisk extends DelegatingDisk {
         boolean exists = stat(directory).isPresent();
         boolean gone = super.deleteIfEmpty(directory);
         if (exists && gone) {
-            note(new Change.Delete(relative(directory)));
+            recordChange(new Change.Delete(relative(directory)));
         }
         return gone;
     }
@@ -121,7 +121,7 @@ final class RecordingDisk extends DelegatingDisk {
         Optional<DiskEntry> before = stat(file);
         Optional<DiskLock> lock = super.tryLock(file);
         if (before.isEmpty()) {
-            note(new Change.MakeFile(relative(file)));
+            recordChange(new Change.MakeFile(relative(file)));
         }
         return lock;
     }
@@ -141,7 +141,7 @@ final class RecordingDisk extends DelegatingDisk {
                     .put(source.duplicate())
                     .flip();
             file.write(source, position);
-            note(new Change.Write(path, position, copy));
+            recordChange(new Change.Write(path, position, copy));
         }
 
         @Override
@@ -157,19 +157,19 @@ final class RecordingDisk extends DelegatingDisk {
         @Override
         public void truncate(long size) throws IOException {
             file.truncate(size);
-            note(new Change.Truncate(path, size));
+            recordChange(new Change.Truncate(path, size));
         }
 
         @Override
         public void flush() throws IOException {
             file.flush();
-            note(new Change.SyncFile(path));
+            recordChange(new Change.SyncFile(path));
         }
 
         @Override
         public void sync() throws IOException {
             file.sync();
-            note(new Change.SyncFile(path));
+            recordChange(new Change.SyncFile(path));
         }
 
         @Override

@@ -64,7 +64,7 @@ class RestoreTest {
             assertThat(restored.timings())
                     .containsKeys(Progress.Step.STREAM, Progress.Step.SYNC, Progress.Step.PUBLISH);
         });
-        assertThat(Trees.of(dataDir))
+        assertThat(DirectoryTrees.of(dataDir))
                 .containsOnlyKeys(
                         "",
                         "member",
@@ -82,13 +82,13 @@ class RestoreTest {
     @Test
     void readsNothingWhenItIsDone() throws Exception {
         run(request("t1"));
-        Map<String, String> before = Trees.of(dataDir);
+        Map<String, String> before = DirectoryTrees.of(dataDir);
         RestoreRequest again =
                 request("t1", content(directory.resolve("missing.db"), Acceptance.USUAL), ExistingData.REFUSE);
 
         assertThat(run(again)).isEqualTo(new RestoreResult.AlreadyDone(Optional.empty(), Optional.empty()));
 
-        assertThat(Trees.of(dataDir)).isEqualTo(before);
+        assertThat(DirectoryTrees.of(dataDir)).isEqualTo(before);
     }
 
     @Test
@@ -135,14 +135,14 @@ class RestoreTest {
     @Test
     void leavesForeignDataAlone() throws Exception {
         oldMember();
-        Map<String, String> before = Trees.of(dataDir);
+        Map<String, String> before = DirectoryTrees.of(dataDir);
 
         assertThatExceptionOfType(TargetRefusedException.class)
                 .isThrownBy(() -> run(request("t1")))
                 .satisfies(e -> assertThat(e.reason()).isEqualTo(Reason.TARGET_NOT_EMPTY))
                 .withMessageContaining("existing-data to Archive");
 
-        assertThat(Trees.of(dataDir)).isEqualTo(before);
+        assertThat(DirectoryTrees.of(dataDir)).isEqualTo(before);
     }
 
     @Test
@@ -157,26 +157,26 @@ class RestoreTest {
     @Test
     void archivesOldDataOnlyAfterVerification() throws Exception {
         oldMember();
-        Map<String, String> old = Trees.of(dataDir.resolve("member"));
+        Map<String, String> old = DirectoryTrees.of(dataDir.resolve("member"));
         RestoreRequest damaged = request("t1", content(flipped(), Acceptance.USUAL), ExistingData.ARCHIVE);
 
         assertThatExceptionOfType(SnapshotCorruptException.class).isThrownBy(() -> run(damaged));
-        assertThat(Trees.of(dataDir.resolve("member"))).isEqualTo(old);
+        assertThat(DirectoryTrees.of(dataDir.resolve("member"))).isEqualTo(old);
         assertThat(dataDir.resolve(".rekindle")).doesNotExist();
 
-        RestoreResult result = run(request("t2", Scenario.content(snapshot), ExistingData.ARCHIVE));
+        RestoreResult result = run(request("t2", CrashScenario.content(snapshot), ExistingData.ARCHIVE));
 
         Path archive = dataDir.resolve(".rekindle/archive-t2");
         assertThat(result)
                 .isInstanceOfSatisfying(
                         RestoreResult.Restored.class,
                         restored -> assertThat(restored.archived()).contains(archive));
-        assertThat(Trees.of(archive.resolve("member"))).isEqualTo(old);
+        assertThat(DirectoryTrees.of(archive.resolve("member"))).isEqualTo(old);
     }
 
     @Test
     void treatsNeverWrittenMemberAsEmptyAndArchivesIt() throws Exception {
-        Trees.copy(snapshot.neverWritten(), dataDir);
+        DirectoryTrees.copy(snapshot.neverWritten(), dataDir);
 
         RestoreResult result = run(request("t1"));
 
@@ -201,7 +201,7 @@ class RestoreTest {
         Files.createSymbolicLink(dataDir.resolve("member"), directory);
 
         assertThatExceptionOfType(TargetRefusedException.class)
-                .isThrownBy(() -> run(request("t1", Scenario.content(snapshot), ExistingData.ARCHIVE)))
+                .isThrownBy(() -> run(request("t1", CrashScenario.content(snapshot), ExistingData.ARCHIVE)))
                 .withMessageContaining("not a directory");
     }
 
@@ -212,7 +212,7 @@ class RestoreTest {
             etcd.api().put("served", "yes");
 
             assertThatExceptionOfType(TargetRefusedException.class)
-                    .isThrownBy(() -> run(request("t1", Scenario.content(snapshot), ExistingData.ARCHIVE)))
+                    .isThrownBy(() -> run(request("t1", CrashScenario.content(snapshot), ExistingData.ARCHIVE)))
                     .satisfies(e -> assertThat(e.reason()).isEqualTo(Reason.TARGET_IN_USE));
 
             assertThat(etcd.api().get("served")).isPresent();
@@ -357,14 +357,15 @@ class RestoreTest {
     @Test
     void emptiesJoinerOnlyOnce() throws Exception {
         oldMember();
-        Map<String, String> old = Trees.of(dataDir.resolve("member"));
+        Map<String, String> old = DirectoryTrees.of(dataDir.resolve("member"));
         RestoreRequest joiner = request("t1", new Content.Nothing(), ExistingData.ARCHIVE);
 
         assertThat(run(joiner))
                 .isEqualTo(new RestoreResult.StartsEmpty(Optional.of(dataDir.resolve(".rekindle/archive-t1"))));
 
         assertThat(dataDir.resolve("member")).doesNotExist();
-        assertThat(Trees.of(dataDir.resolve(".rekindle/archive-t1/member"))).isEqualTo(old);
+        assertThat(DirectoryTrees.of(dataDir.resolve(".rekindle/archive-t1/member")))
+                .isEqualTo(old);
         oldMember();
         assertThat(run(joiner))
                 .isEqualTo(new RestoreResult.AlreadyDone(
@@ -423,7 +424,7 @@ class RestoreTest {
 
     private RestoreRequest requestFor(int uid, int gid) {
         Target target = new Target(dataDir, Optional.empty(), ExistingData.REFUSE, new Ownership.Given(uid, gid));
-        return new RestoreRequest("t1", target, Scenario.content(snapshot));
+        return new RestoreRequest("t1", target, CrashScenario.content(snapshot));
     }
 
     private void assertOwner(int uid, int gid) throws IOException {
@@ -439,7 +440,7 @@ class RestoreTest {
     }
 
     private RestoreRequest request(String token) {
-        return request(token, Scenario.content(snapshot), ExistingData.REFUSE);
+        return request(token, CrashScenario.content(snapshot), ExistingData.REFUSE);
     }
 
     private RestoreRequest request(String token, Content content, ExistingData existing) {

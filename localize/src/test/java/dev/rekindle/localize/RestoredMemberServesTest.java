@@ -71,7 +71,9 @@ class RestoredMemberServesTest {
     @EnumSource
     void etcdDoesNotStartIfMemberIsAFile(EtcdVersion version) throws Exception {
         Path dataDir = Files.createDirectories(directory.resolve("data"));
-        Files.write(dataDir.resolve("member"), new Barrier("t", Optional.of(directory), Barrier.Then.MEMBER).toBytes());
+        Files.write(
+                dataDir.resolve("member"),
+                new BootBlocker("t", Optional.of(directory), BootBlocker.Successor.MEMBER).toBytes());
 
         try (EtcdProcess etcd = EtcdProcess.of(version).dataDir(dataDir).launch()) {
             assertThat(etcd.awaitExit(Duration.ofMinutes(2))).isNotZero();

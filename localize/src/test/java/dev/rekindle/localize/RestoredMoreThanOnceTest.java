@@ -45,14 +45,14 @@ class RestoredMoreThanOnceTest {
         rollBack("first", target);
 
         assertThat(directory.resolve("data/member/snap/db")).hasContent("old");
-        assertThat(Scenario.names(directory.resolve("data/.rekindle")))
+        assertThat(CrashScenario.names(directory.resolve("data/.rekindle")))
                 .containsExactlyInAnyOrder(
                         "rolled-back-first", "rolled-back-second", "rolled-back-third", "rolled-back-fourth");
     }
 
     private void restore(String token, Target target, SmallSnapshot snapshot) throws Exception {
         before.push(served(target));
-        Restore.run(new RestoreRequest(token, target, Scenario.content(snapshot)), disk, Progress.SILENT);
+        Restore.run(new RestoreRequest(token, target, CrashScenario.content(snapshot)), disk, Progress.SILENT);
         assertThat(served(target)).isNotEqualTo(before.peek());
     }
 
@@ -63,9 +63,9 @@ class RestoredMoreThanOnceTest {
 
     /** Returns the files that etcd would start from. */
     private static Map<String, String> served(Target target) throws Exception {
-        Map<String, String> files = Trees.of(target.dataDir().resolve("member"));
+        Map<String, String> files = DirectoryTrees.of(target.dataDir().resolve("member"));
         if (target.walDir().isPresent()) {
-            Trees.of(target.walDir().get()).forEach((name, content) -> {
+            DirectoryTrees.of(target.walDir().get()).forEach((name, content) -> {
                 if (!name.startsWith(".rekindle")) {
                     files.put("wal: " + name, content);
                 }

@@ -37,16 +37,17 @@ class RollbackTest {
     @Test
     void putsTheOldMemberBackAndKeepsTheRestoredOneAside() throws Exception {
         oldMember("old");
-        Map<String, String> old = Trees.of(dataDir.resolve("member"));
+        Map<String, String> old = DirectoryTrees.of(dataDir.resolve("member"));
         restore("t1");
-        Map<String, String> restored = Trees.of(dataDir.resolve("member"));
+        Map<String, String> restored = DirectoryTrees.of(dataDir.resolve("member"));
 
         RollbackResult result = rollBack("t1");
 
         assertThat(result).isEqualTo(new RollbackResult.MovedBack(dataDir.resolve(".rekindle/rolled-back-t1")));
-        assertThat(Trees.of(dataDir.resolve("member"))).isEqualTo(old);
-        assertThat(Trees.of(dataDir.resolve(".rekindle/rolled-back-t1/member"))).isEqualTo(restored);
-        assertThat(Scenario.names(dataDir.resolve(".rekindle"))).containsExactly("rolled-back-t1");
+        assertThat(DirectoryTrees.of(dataDir.resolve("member"))).isEqualTo(old);
+        assertThat(DirectoryTrees.of(dataDir.resolve(".rekindle/rolled-back-t1/member")))
+                .isEqualTo(restored);
+        assertThat(CrashScenario.names(dataDir.resolve(".rekindle"))).containsExactly("rolled-back-t1");
     }
 
     @Test
@@ -54,22 +55,22 @@ class RollbackTest {
         oldMember("old");
         restore("t1");
         rollBack("t1");
-        Map<String, String> before = Trees.of(dataDir);
+        Map<String, String> before = DirectoryTrees.of(dataDir);
 
         assertThat(rollBack("t1"))
                 .isEqualTo(new RollbackResult.Unchanged(Optional.of(dataDir.resolve(".rekindle/rolled-back-t1"))));
 
-        assertThat(Trees.of(dataDir)).isEqualTo(before);
+        assertThat(DirectoryTrees.of(dataDir)).isEqualTo(before);
     }
 
     @Test
     void leavesAVolumeAloneThatTheRestoreNeverChanged() throws Exception {
         oldMember("old");
-        Map<String, String> before = Trees.of(dataDir);
+        Map<String, String> before = DirectoryTrees.of(dataDir);
 
         assertThat(rollBack("t1")).isEqualTo(new RollbackResult.Unchanged(Optional.empty()));
 
-        assertThat(Trees.of(dataDir)).isEqualTo(before);
+        assertThat(DirectoryTrees.of(dataDir)).isEqualTo(before);
     }
 
     @Test
@@ -83,12 +84,12 @@ class RollbackTest {
     void rollsBackOnlyItsOwnRestore() throws Exception {
         oldMember("old");
         restore("t1");
-        Map<String, String> first = Trees.of(dataDir.resolve("member"));
+        Map<String, String> first = DirectoryTrees.of(dataDir.resolve("member"));
         restore("t2");
 
         rollBack("t2");
 
-        assertThat(Trees.of(dataDir.resolve("member"))).isEqualTo(first);
+        assertThat(DirectoryTrees.of(dataDir.resolve("member"))).isEqualTo(first);
         assertThat(dataDir.resolve(".rekindle/archive-t1/member/snap/db")).hasContent("old");
     }
 
@@ -98,21 +99,21 @@ class RollbackTest {
         restore("t1");
         Files.move(dataDir.resolve("member"), directory.resolve("elsewhere"));
         oldMember("somebody else's");
-        Map<String, String> before = Trees.of(dataDir);
+        Map<String, String> before = DirectoryTrees.of(dataDir);
 
         assertRefused("t1", "was not created by restore t1");
 
-        assertThat(Trees.of(dataDir)).isEqualTo(before);
+        assertThat(DirectoryTrees.of(dataDir)).isEqualTo(before);
     }
 
     @Test
     void rejectsRollbackWithoutOldData() throws Exception {
         restore("t1");
-        Map<String, String> before = Trees.of(dataDir);
+        Map<String, String> before = DirectoryTrees.of(dataDir);
 
         assertRefused("t1", "had no member before restore t1");
 
-        assertThat(Trees.of(dataDir)).isEqualTo(before);
+        assertThat(DirectoryTrees.of(dataDir)).isEqualTo(before);
     }
 
     @Test
@@ -169,7 +170,7 @@ class RollbackTest {
     }
 
     private void restore(String token) throws Exception {
-        Restore.run(new RestoreRequest(token, target(), Scenario.content(snapshot)), disk, Progress.SILENT);
+        Restore.run(new RestoreRequest(token, target(), CrashScenario.content(snapshot)), disk, Progress.SILENT);
     }
 
     private Target target() {

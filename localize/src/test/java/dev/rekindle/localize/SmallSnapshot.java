@@ -74,7 +74,7 @@ record SmallSnapshot(
 
     @Override
     public void close() throws IOException {
-        Trees.delete(directory);
+        DirectoryTrees.delete(directory);
     }
 
     /** Injects the snapshot as a test parameter. */

@@ -3,7 +3,7 @@ package dev.rekindle.localize;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.rekindle.localize.decode.Sealed;
+import dev.rekindle.localize.decode.ReferenceEncoder;
 import dev.rekindle.localize.json.JsonObject;
 import dev.rekindle.localize.json.JsonReader;
 import dev.rekindle.testing.EtcdProcess;
@@ -51,22 +51,22 @@ class SnapshotTrialTest {
     @Test
     void acceptsASnapshotHoweverItIsEncoded() throws Exception {
         assertThat(reason()).isEqualTo("Completed");
-        object(Sealed.gzip(plain, 10_000));
+        object(ReferenceEncoder.gzip(plain, 10_000));
         expect("encoding", "gzip");
         assertThat(reason()).isEqualTo("Completed");
-        encrypted(Sealed.encrypt(plain), AES, Sealed.KEY);
+        encrypted(ReferenceEncoder.encrypt(plain), AES, ReferenceEncoder.KEY);
         assertThat(reason()).isEqualTo("Completed");
-        encrypted(Sealed.encrypt(Sealed.gzip(plain, 10_000)), "gzip, " + AES, Sealed.KEY);
+        encrypted(ReferenceEncoder.encrypt(ReferenceEncoder.gzip(plain, 10_000)), "gzip, " + AES, ReferenceEncoder.KEY);
         assertThat(reason()).isEqualTo("Completed");
     }
 
     @Test
     void rejectsUndecodableObject() throws Exception {
-        encrypted(Sealed.encrypt(plain), AES, "ab".repeat(32));
+        encrypted(ReferenceEncoder.encrypt(plain), AES, "ab".repeat(32));
         assertThat(reason()).isEqualTo("DecryptionFailed");
-        encrypted(plain, AES, Sealed.KEY);
+        encrypted(plain, AES, ReferenceEncoder.KEY);
         assertThat(reason()).isEqualTo("DecryptionFailed");
-        encrypted(Sealed.encrypt(plain), "gzip, " + AES, Sealed.KEY);
+        encrypted(ReferenceEncoder.encrypt(plain), "gzip, " + AES, ReferenceEncoder.KEY);
         assertThat(reason()).isEqualTo("DecompressionFailed");
     }
 
@@ -77,7 +77,7 @@ class SnapshotTrialTest {
         expect("size", plain.length);
         object(Arrays.copyOf(plain, plain.length - 1));
         assertThat(reason()).isEqualTo("SizeMismatch");
-        encrypted(Sealed.encrypt(plain), AES, Sealed.KEY);
+        encrypted(ReferenceEncoder.encrypt(plain), AES, ReferenceEncoder.KEY);
         expect("stored-size", plain.length);
         assertThat(reason()).isEqualTo("SizeMismatch");
     }
@@ -140,7 +140,7 @@ class SnapshotTrialTest {
 
     @Test
     void writesNoFiles() throws Exception {
-        Map<String, String> before = Trees.of(directory);
+        Map<String, String> before = DirectoryTrees.of(directory);
         Path output = Files.createTempFile("trial", ".log");
         try {
             List<String> command = new ArrayList<>(List.of(
@@ -162,7 +162,7 @@ class SnapshotTrialTest {
 
             assertThat(process.waitFor(2, TimeUnit.MINUTES)).isTrue();
             assertThat(process.exitValue()).as(Files.readString(output)).isZero();
-            assertThat(Trees.of(directory)).isEqualTo(before);
+            assertThat(DirectoryTrees.of(directory)).isEqualTo(before);
         } finally {
             Files.delete(output);
         }
@@ -186,7 +186,7 @@ class SnapshotTrialTest {
         JsonObject end = (JsonObject) JsonReader.read(output.lines().toList().getLast());
         assertThat(end.integer("exitCode")).isEqualTo(exit);
         assertThat(exit == 0).isEqualTo("Completed".equals(end.text("reason")));
-        assertThat(output).doesNotContain(Sealed.KEY);
+        assertThat(output).doesNotContain(ReferenceEncoder.KEY);
         return end;
     }
 
@@ -222,7 +222,7 @@ class SnapshotTrialTest {
         object(bytes);
         expect("encoding", encoding);
         expect("data-key", key);
-        expect("associated-data", Sealed.MEANING);
+        expect("associated-data", ReferenceEncoder.ASSOCIATED_DATA);
     }
 
     private void expect(String name, Object value) throws IOException {

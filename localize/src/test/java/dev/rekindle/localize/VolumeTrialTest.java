@@ -61,7 +61,7 @@ class VolumeTrialTest {
         // Sorted by name, the second restore would come first.
         restore("t9").orFail();
         restore("t1").orFail();
-        Map<String, String> before = Trees.of(volume.view());
+        Map<String, String> before = DirectoryTrees.of(volume.view());
 
         JsonObject end = end(run("--role=Trial", "--data-dir=" + dataDir).orFail());
 
@@ -72,7 +72,7 @@ class VolumeTrialTest {
         assertThat(kept.getFirst().text("name")).isEqualTo("archive-t9");
         assertThat(kept.getFirst().integer("bytes")).isEqualTo(OLD);
         assertThat(kept.getLast().text("name")).isEqualTo("archive-t1");
-        assertThat(Trees.of(volume.view())).isEqualTo(before);
+        assertThat(DirectoryTrees.of(volume.view())).isEqualTo(before);
     }
 
     /** The controller knows the directory of a set's first pod, which may have the pod's name. */
@@ -87,13 +87,13 @@ class VolumeTrialTest {
     void noSpaceErrorListsKeptData() throws Exception {
         restore("t1").orFail();
         volume.leaveFree(1 << 20);
-        Map<String, String> before = Trees.of(volume.view());
+        Map<String, String> before = DirectoryTrees.of(volume.view());
 
         JsonObject end = end(restore("t2"));
 
         assertThat(end.text("reason")).isEqualTo("NoSpace");
         assertThat(end.text("message")).contains(dataDir + "/.rekindle/archive-t1 (" + OLD + " bytes)");
-        assertThat(Trees.of(volume.view())).isEqualTo(before);
+        assertThat(DirectoryTrees.of(volume.view())).isEqualTo(before);
     }
 
     /** The other roles read the data directory from etcd's command. */

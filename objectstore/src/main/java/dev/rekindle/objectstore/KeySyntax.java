@@ -56,7 +56,7 @@ public final class KeySyntax {
     }
 
     /** Parses a listed name, relative to the store's prefix. Adds an invalid name, quoted, to {@code unnameable}. */
-    public static Optional<ObjectKey> listed(String name, List<String> unnameable) {
+    public static Optional<ObjectKey> parseListed(String name, List<String> unnameable) {
         if (name.isEmpty() || name.endsWith("/")) {
             return Optional.empty(); // a console's "folder"
         }

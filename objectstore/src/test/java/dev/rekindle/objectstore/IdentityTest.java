@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rekindle.objectstore.url.StoreUrl;
 import dev.rekindle.testing.Command;
 import dev.rekindle.testing.CommandResult;
-import dev.rekindle.testing.TestAuthority;
-import dev.rekindle.testing.TestAuthority.PemPair;
-import dev.rekindle.testing.TestAuthority.Validity;
+import dev.rekindle.testing.TestCa;
+import dev.rekindle.testing.TestCa.PemPair;
+import dev.rekindle.testing.TestCa.Validity;
 import dev.rekindle.testing.TestCache;
 import dev.rekindle.testing.TestCertificates;
 import dev.rekindle.testing.gcs.FakeGcs;
@@ -168,11 +168,11 @@ class IdentityTest {
         public static void main(String[] arguments) throws Exception {
             Path home = Path.of(System.getProperty("user.home"));
             if (arguments[0].equals(GCS)) {
-                TestAuthority authority = TestAuthority.create("ca");
+                TestCa authority = TestCa.create("ca");
                 Path trusted = authority.write(home);
                 PemPair google = authority.issue(
                         home,
-                        TestAuthority.Subject.of("google").at(List.of("storage.googleapis.com", "sts.googleapis.com")),
+                        TestCa.Subject.of("google").at(List.of("storage.googleapis.com", "sts.googleapis.com")),
                         Validity.now());
                 SSLContext.setDefault(google.trusting(trusted));
                 try (FakeGcs gcs = FakeGcs.startAsGoogle(google).withBucket("backups");
@@ -185,7 +185,7 @@ class IdentityTest {
                 try (RunningS3Server minio = Minio.startWithTls(certificates);
                         var _ = IdentityServices.ofAws(Minio.shortLivedKeys(minio))) {
                     minio.createBucket("backups");
-                    roundTrip(arguments[0] + "&endpoint=" + minio.endpoint() + "&ca=" + certificates.authority());
+                    roundTrip(arguments[0] + "&endpoint=" + minio.endpoint() + "&ca=" + certificates.ca());
                 }
             }
         }
@@ -198,7 +198,7 @@ class IdentityTest {
                 StoredObject stored = upload.complete();
                 ReadTicket ticket = store.ticket(stored.key(), stored.version(), Duration.ofHours(1));
 
-                assertThat(TicketHolder.get(ticket, Optional.empty())).isEqualTo(content);
+                assertThat(TicketDownloader.get(ticket, Optional.empty())).isEqualTo(content);
                 assertThat(ticket.expires().orElseThrow())
                         .isBetween(Instant.now().plusSeconds(60), Instant.now().plus(IdentityServices.LIFE));
             }

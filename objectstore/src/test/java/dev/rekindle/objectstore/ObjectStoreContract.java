@@ -287,15 +287,15 @@ public final class ObjectStoreContract {
 
         ReadTicket ticket = store.ticket(KEY, stored.version(), Duration.ofMinutes(10));
 
-        assertThat(TicketHolder.get(ticket, trust)).isEqualTo(bytes);
+        assertThat(TicketDownloader.get(ticket, trust)).isEqualTo(bytes);
         assertThat(ticket.toString()).doesNotContain("Signature").doesNotContain("?");
         store.delete(KEY, stored.version());
         byte[] other = random(10_001);
         put(store, KEY, other);
         if (limits.contains(Limit.TICKETS_NAME_A_PATH)) {
-            assertThat(TicketHolder.get(ticket, trust)).isEqualTo(other);
+            assertThat(TicketDownloader.get(ticket, trust)).isEqualTo(other);
         } else {
-            assertThatThrownBy(() -> TicketHolder.get(ticket, trust))
+            assertThatThrownBy(() -> TicketDownloader.get(ticket, trust))
                     .as("the object was replaced")
                     .isInstanceOf(IOException.class)
                     .message()

@@ -13,8 +13,8 @@ public final class Absent {
     private Absent() {}
 
     /** Returns the value, or the default if it is null. */
-    public static <T> T or(@Nullable T value, T usual) {
-        return value == null ? usual : value;
+    public static <T> T or(@Nullable T value, T defaultValue) {
+        return value == null ? defaultValue : value;
     }
 
     /** Returns the list without unreadable items of a later release, or an empty list if it is null. */

@@ -11,7 +11,7 @@ public final class DurationText {
     private static final Pattern DAYS = Pattern.compile("([0-9]{1,4})d");
     private static final Pattern WHOLE = Pattern.compile("(?:[0-9]+(?:\\.[0-9]+)?(?:ms|s|m|h))+");
     private static final Pattern PART = Pattern.compile("([0-9]+(?:\\.[0-9]+)?)(ms|s|m|h)");
-    private static final int LONGEST = 32;
+    private static final int MAX_LENGTH = 32;
 
     private DurationText() {}
 
@@ -21,8 +21,8 @@ public final class DurationText {
         if (days.matches()) {
             return Duration.ofDays(Integer.parseInt(days.group(1)));
         }
-        if (text.length() > LONGEST || !WHOLE.matcher(text).matches()) {
-            throw new IllegalArgumentException("'" + text.substring(0, Math.min(text.length(), LONGEST))
+        if (text.length() > MAX_LENGTH || !WHOLE.matcher(text).matches()) {
+            throw new IllegalArgumentException("'" + text.substring(0, Math.min(text.length(), MAX_LENGTH))
                     + "' is not a duration such as 90s, 10m or 1h30m");
         }
         Duration sum = Duration.ZERO;

@@ -14,5 +14,5 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.FIELD, ElementType.METHOD})
 @JacksonAnnotationsInside
-@JsonSerialize(using = Fitted.class)
+@JsonSerialize(using = TruncatingSerializer.class)
 @Size(max = 4096) public @interface Sentence {}

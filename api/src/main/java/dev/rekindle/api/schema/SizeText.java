@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SizeText {
     private static final Pattern WHOLE = Pattern.compile("([1-9][0-9]{0,14})(k|M|G|T|Ki|Mi|Gi|Ti)?");
-    private static final int LONGEST = 20;
+    private static final int MAX_LENGTH = 20;
 
     private SizeText() {}
 
@@ -18,19 +18,19 @@ public final class SizeText {
     public static long parse(String text) {
         Matcher matcher = WHOLE.matcher(text);
         if (!matcher.matches()) {
-            throw wrong(text, null);
+            throw invalid(text, null);
         }
         String unit = matcher.group(2);
         try {
             return Math.multiplyExact(Long.parseLong(matcher.group(1)), unit == null ? 1 : bytes(unit));
         } catch (ArithmeticException e) {
-            throw wrong(text, e);
+            throw invalid(text, e);
         }
     }
 
-    private static IllegalArgumentException wrong(String text, @Nullable Throwable cause) {
+    private static IllegalArgumentException invalid(String text, @Nullable Throwable cause) {
         return new IllegalArgumentException(
-                "'" + text.substring(0, Math.min(text.length(), LONGEST)) + "' is not a size such as 500M or 100Gi",
+                "'" + text.substring(0, Math.min(text.length(), MAX_LENGTH)) + "' is not a size such as 500M or 100Gi",
                 cause);
     }
 

@@ -19,19 +19,19 @@ class DefinitionsPageTest {
 
     @Test
     void crdsAreUpToDate() throws IOException {
-        var files = Definitions.files();
+        var files = GeneratedCrds.files();
         write(BUILT, files);
         if (System.getProperty("rekindle.docs", "").equals("write")) {
-            write(Definitions.COMMITTED, files);
+            write(GeneratedCrds.COMMITTED, files);
         }
 
-        try (Stream<Path> committed = Files.list(Definitions.COMMITTED)) {
+        try (Stream<Path> committed = Files.list(GeneratedCrds.COMMITTED)) {
             assertThat(committed
                             .map(file -> file.getFileName().toString())
                             .filter(name -> !name.equals("kustomization.yaml")))
                     .containsExactlyInAnyOrderElementsOf(files.keySet());
         }
-        files.forEach((name, content) -> assertThat(Definitions.COMMITTED.resolve(name))
+        files.forEach((name, content) -> assertThat(GeneratedCrds.COMMITTED.resolve(name))
                 .as("stale; regenerate it: hack/test -Drekindle.docs=write '*PageTest'")
                 .content()
                 .isEqualTo(content));
@@ -39,7 +39,7 @@ class DefinitionsPageTest {
 
     @Test
     void generationIsDeterministic() {
-        assertThat(Definitions.files()).isEqualTo(Definitions.files());
+        assertThat(GeneratedCrds.files()).isEqualTo(GeneratedCrds.files());
     }
 
     @Test
@@ -68,7 +68,7 @@ class DefinitionsPageTest {
     /** The cause of a failure must be visible without {@code -o wide}. */
     @Test
     void everyPublicKindHasReasonOrMessageColumn() {
-        assertThat(Definitions.trees().values())
+        assertThat(GeneratedCrds.trees().values())
                 .filteredOn(tree -> tree.at("/spec/group").asText().equals("rekindle.dev"))
                 .hasSize(5)
                 .allSatisfy(tree -> assertThat(tree.at("/spec/versions/0/additionalPrinterColumns"))
@@ -89,7 +89,7 @@ class DefinitionsPageTest {
     @Test
     void everyRuleHasMessageAndReason() {
         var rules = new ArrayList<JsonNode>();
-        Definitions.trees()
+        GeneratedCrds.trees()
                 .values()
                 .forEach(tree -> tree.findValues("x-kubernetes-validations").forEach(list -> list.forEach(rules::add)));
 
@@ -100,7 +100,7 @@ class DefinitionsPageTest {
     }
 
     private static List<Field> fields() {
-        return Definitions.trees().values().stream().flatMap(Fields::of).toList();
+        return GeneratedCrds.trees().values().stream().flatMap(Fields::of).toList();
     }
 
     private static void write(Path directory, Map<String, String> files) throws IOException {

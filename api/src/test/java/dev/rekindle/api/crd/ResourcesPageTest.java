@@ -50,7 +50,7 @@ class ResourcesPageTest {
         List<String> known =
                 Arrays.stream(Reason.values()).map(Reason::toString).toList();
 
-        assertThat(Definitions.trees().values().stream()
+        assertThat(GeneratedCrds.trees().values().stream()
                         .flatMap(Fields::of)
                         .filter(field -> field.name().equals("reason")))
                 .hasSizeGreaterThan(3)
@@ -102,7 +102,7 @@ class ResourcesPageTest {
                 `=` gives the default. Examples are in `config/samples`, and reason codes in [reasons.md](reasons.md).
 
                 """);
-        for (ObjectNode tree : Definitions.trees().values()) {
+        for (ObjectNode tree : GeneratedCrds.trees().values()) {
             JsonNode names = tree.at("/spec/names");
             page.append("\n## ").append(names.path("kind").asText()).append("\n\n");
             page.append(DefinitionsPageTest.root(tree).path("description").asText())

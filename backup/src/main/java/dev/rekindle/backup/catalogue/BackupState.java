@@ -56,7 +56,7 @@ public sealed interface BackupState {
     }
 
     /** Returns whether the entry is unrelated to backups and can be left out of messages. */
-    default boolean isBystander() {
+    default boolean isUnrelated() {
         return switch (this) {
             case OfADrill _, Foreign _ -> true;
             case Complete _,

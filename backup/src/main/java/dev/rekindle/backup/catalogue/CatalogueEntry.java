@@ -1,6 +1,6 @@
 package dev.rekindle.backup.catalogue;
 
-import dev.rekindle.backup.lineage.Taken;
+import dev.rekindle.backup.lineage.BackupSummary;
 import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.backup.manifest.SignatureCheck;
 import dev.rekindle.backup.manifest.SignatureCheck.BadSignature;
@@ -32,7 +32,7 @@ public record CatalogueEntry(
             .reversed();
 
     /** Backups this close together may come from machines with different clocks, so their order is uncertain. */
-    private static final Duration AT_ONCE = Duration.ofMinutes(1);
+    private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(1);
 
     public CatalogueEntry {
         if (object.isEmpty() && manifest.isEmpty() && signature.isEmpty()) {
@@ -73,29 +73,29 @@ public record CatalogueEntry(
 
     /** Returns whether a restore may select it automatically: it is restorable and was taken with quorum. */
     public boolean verified() {
-        return restorable() && !isOfSurvivor();
+        return restorable() && !isWithoutQuorum();
     }
 
     /** Returns whether it was taken from a cluster without quorum. */
-    public boolean isOfSurvivor() {
+    public boolean isWithoutQuorum() {
         return state instanceof BackupState.Complete(var content)
                 && content.source().isOfSurvivor();
     }
 
     /** Summarizes the verified entries, in order, for lineage checks. */
-    public static List<Taken> taken(List<CatalogueEntry> entries) {
+    public static List<BackupSummary> summarize(List<CatalogueEntry> entries) {
         return entries.stream()
                 .filter(CatalogueEntry::verified)
-                .flatMap(entry -> entry.state().readManifest().stream().map(entry::taken))
+                .flatMap(entry -> entry.state().readManifest().stream().map(entry::summarize))
                 .toList();
     }
 
-    private Taken taken(Manifest content) {
-        return new Taken(
+    private BackupSummary summarize(Manifest content) {
+        return new BackupSummary(
                 key().value(),
                 content.source().clusterId(),
                 content.snapshot().revision(),
-                time.minus(AT_ONCE),
+                time.minus(CLOCK_TOLERANCE),
                 content.time().finished());
     }
 
@@ -119,7 +119,7 @@ public record CatalogueEntry(
         if (signatureCheck instanceof BadSignature(String reason)) {
             return reason;
         }
-        if (isOfSurvivor()) {
+        if (isWithoutQuorum()) {
             return "complete, but saved without a quorum: other members may have had newer data";
         }
         return object.isPresent() && manifest.isEmpty()

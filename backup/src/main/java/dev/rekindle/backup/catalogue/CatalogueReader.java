@@ -48,7 +48,7 @@ public final class CatalogueReader {
         Map<ObjectKey, StoredObject> signatures = signatures(objects);
         Map<ObjectKey, Reading> readings = readings(objects, signatures);
         return new Catalogue(
-                store.location(), prefix, new Pairing(objects, signatures, readings).entries(), unnameable);
+                store.location(), prefix, new ManifestMatcher(objects, signatures, readings).entries(), unnameable);
     }
 
     /** Reads the entry of one object without listing. Returns empty if the object does not exist. */
@@ -67,7 +67,7 @@ public final class CatalogueReader {
             }
         }
         Map<ObjectKey, StoredObject> signatures = signatures(objects);
-        return new Pairing(objects, signatures, readings(objects, signatures))
+        return new ManifestMatcher(objects, signatures, readings(objects, signatures))
                 .entries().stream()
                         .filter(entry -> entry.object().map(StoredObject::key).equals(Optional.of(object)))
                         .findFirst();

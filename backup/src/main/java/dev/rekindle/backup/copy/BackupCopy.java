@@ -2,8 +2,8 @@ package dev.rekindle.backup.copy;
 
 import dev.rekindle.backup.BackupException;
 import dev.rekindle.backup.BackupKeys;
-import dev.rekindle.backup.ChunkFan;
-import dev.rekindle.backup.ChunkFan.Branch;
+import dev.rekindle.backup.ChunkBroadcaster;
+import dev.rekindle.backup.ChunkBroadcaster.Branch;
 import dev.rekindle.backup.Publication;
 import dev.rekindle.backup.catalogue.ManifestReader;
 import dev.rekindle.backup.catalogue.ManifestReader.Reading;
@@ -70,7 +70,7 @@ public final class BackupCopy {
      * @throws BackupException if the stored copy differs or the thread is interrupted
      */
     public CopyResult run(CopyRequest request) throws IOException {
-        Source source = look(request);
+        Source source = inspectSource(request);
         requireName(request, source);
         var publication = new Publication(to, request.signature().signedBy());
         publication.requireFree(request.destination());
@@ -93,7 +93,7 @@ public final class BackupCopy {
         try {
             Manifest.StoredBytes bytes = source.described().object();
             publication.prove(stored, bytes.size(), bytes.sha256());
-            Manifest manifest = ManifestContent.moved(source.described(), stored);
+            Manifest manifest = ManifestContent.forCopy(source.described(), stored);
             publication.write(request.destination(), manifest);
             return new CopyResult(stored, manifest, proof, source.manifest().signature());
         } catch (IOException | RuntimeException e) {
@@ -109,20 +109,20 @@ public final class BackupCopy {
      * @param left the object at the destination key
      */
     public CopyResult finish(CopyRequest request, StoredObject left) throws IOException {
-        Source source = look(request);
+        Source source = inspectSource(request);
         requireName(request, source);
         Manifest.StoredBytes bytes = source.described().object();
         var unproved = new StoredObject(
                 left.key(), left.version(), left.size(), Optional.empty(), left.metadata(), left.lastModified());
         var publication = new Publication(to, request.signature().signedBy());
         publication.prove(unproved, bytes.size(), bytes.sha256());
-        Manifest manifest = ManifestContent.moved(source.described(), left);
+        Manifest manifest = ManifestContent.forCopy(source.described(), left);
         publication.write(request.destination(), manifest);
         return new CopyResult(left, manifest, Proof.BYTES, source.manifest().signature());
     }
 
     /** Runs the checks that do not need the snapshot's content. */
-    private Source look(CopyRequest request) throws IOException {
+    private Source inspectSource(CopyRequest request) throws IOException {
         StoredObject object = head(request.source().object());
         StoredObject manifest = head(request.source().manifest());
         requireRecorded(request, manifest);
@@ -166,7 +166,7 @@ public final class BackupCopy {
 
     private void copySnapshot(ReadableByteChannel in, Upload upload, Source source) throws IOException {
         var scanner = new SnapshotScanner(ScanOptions.snapshot().collectingRows(ROW_BUDGET_BYTES));
-        try (var fan = new ChunkFan(List.of(
+        try (var fan = new ChunkBroadcaster(List.of(
                 new Branch("copy-digest", scanner::updateDigest),
                 new Branch("copy-pages", scanner::updatePages),
                 new Branch("copy-upload", upload::write)))) {
@@ -180,7 +180,7 @@ public final class BackupCopy {
 
     private void copyBytes(ReadableByteChannel in, Upload upload, Source source) throws IOException {
         var digest = new Sha256();
-        try (var fan = new ChunkFan(
+        try (var fan = new ChunkBroadcaster(
                 List.of(new Branch("copy-digest", digest::update), new Branch("copy-upload", upload::write)))) {
             fan.sendAll(in::read, progress);
         }

@@ -20,12 +20,12 @@ public sealed interface CopySignature {
     record Replace(ManifestVerifier verifier, ManifestSigner signer) implements CopySignature {}
 
     /** Signs the copy without verifying the source's signature, for callers that pin the manifest version. */
-    record Vouch(ManifestSigner signer) implements CopySignature {}
+    record SignUnchecked(ManifestSigner signer) implements CopySignature {}
 
     /** Returns the verifier for the source. */
     default Optional<ManifestVerifier> checkedBy() {
         return switch (this) {
-            case Refuse(), Vouch _ -> Optional.empty();
+            case Refuse(), SignUnchecked _ -> Optional.empty();
             case Drop(Optional<ManifestVerifier> verifier) -> verifier;
             case Replace replace -> Optional.of(replace.verifier());
         };
@@ -36,7 +36,7 @@ public sealed interface CopySignature {
         return switch (this) {
             case Refuse(), Drop _ -> Optional.empty();
             case Replace replace -> Optional.of(replace.signer());
-            case Vouch(ManifestSigner signer) -> Optional.of(signer);
+            case SignUnchecked(ManifestSigner signer) -> Optional.of(signer);
         };
     }
 }

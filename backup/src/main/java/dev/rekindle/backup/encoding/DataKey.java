@@ -21,7 +21,7 @@ public final class DataKey {
         this.secret = secret;
     }
 
-    static DataKey fresh() {
+    static DataKey generate() {
         return new DataKey(SecretBytes.randomBytes(BYTES));
     }
 

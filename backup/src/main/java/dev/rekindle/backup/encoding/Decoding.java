@@ -22,14 +22,14 @@ public final class Decoding implements ReadableByteChannel {
     private static final int BUFFER_BYTES = 256 << 10;
 
     private final Manifest manifest;
-    private final ObjectBytes object;
+    private final DigestingInputStream object;
     private final InputStream plain;
     private final Sha256 digest = new Sha256();
     private final byte[] buffer = new byte[BUFFER_BYTES];
     private boolean open = true;
-    private boolean proved;
+    private boolean verified;
 
-    private Decoding(Manifest manifest, ObjectBytes object, InputStream plain) {
+    private Decoding(Manifest manifest, DigestingInputStream object, InputStream plain) {
         this.manifest = manifest;
         this.object = object;
         this.plain = plain;
@@ -43,12 +43,12 @@ public final class Decoding implements ReadableByteChannel {
      */
     public static Decoding open(ReadableByteChannel object, Manifest manifest, Optional<DataKey> key)
             throws IOException {
-        var bytes = new ObjectBytes(object);
+        var bytes = new DigestingInputStream(object);
         try {
             return new Decoding(manifest, bytes, decoded(bytes, manifest, key));
         } catch (IOException e) {
             object.close();
-            throw meaning(e, bytes, manifest);
+            throw translate(e, bytes, manifest);
         }
     }
 
@@ -82,15 +82,15 @@ public final class Decoding implements ReadableByteChannel {
         if (!open) {
             throw new ClosedChannelException();
         }
-        if (proved) {
+        if (verified) {
             return -1;
         }
         long missing = manifest.plain().size() - digest.size();
         int wanted = (int) Math.min(missing + 1, Math.min(buffer.length, target.remaining()));
         int count = next(wanted);
         if (count < 0) {
-            prove();
-            proved = true;
+            verify();
+            verified = true;
             return -1;
         }
         if (count > missing) {
@@ -110,7 +110,7 @@ public final class Decoding implements ReadableByteChannel {
             }
             return count;
         } catch (IOException e) {
-            throw meaning(e, object, manifest);
+            throw translate(e, object, manifest);
         }
     }
 
@@ -124,7 +124,7 @@ public final class Decoding implements ReadableByteChannel {
         }
     }
 
-    private void prove() throws EncodingException {
+    private void verify() throws EncodingException {
         require("stored size", manifest.object().size(), object.size());
         require("SHA-256 of the stored bytes", manifest.object().sha256(), object.sha256());
         require("decoded size", manifest.plain().size(), digest.size());
@@ -144,7 +144,7 @@ public final class Decoding implements ReadableByteChannel {
     }
 
     /** Returns the store's error if there was one. Any other error means that the object is damaged. */
-    private static IOException meaning(IOException e, ObjectBytes object, Manifest manifest) {
+    private static IOException translate(IOException e, DigestingInputStream object, Manifest manifest) {
         if (object.failure().isPresent()) {
             return object.failure().get();
         }

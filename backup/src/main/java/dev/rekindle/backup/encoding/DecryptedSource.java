@@ -50,7 +50,7 @@ public final class DecryptedSource implements PositionalSource {
             throw new IllegalStateException(StoredEncoding.SCHEME + " is not available in this JVM", e);
         } catch (IOException e) {
             object.close();
-            throw meaning(e, stored, manifest);
+            throw translate(e, stored, manifest);
         }
     }
 
@@ -68,13 +68,13 @@ public final class DecryptedSource implements PositionalSource {
                 // read() fills the buffer
             }
         } catch (IOException e) {
-            throw meaning(e, object, manifest);
+            throw translate(e, object, manifest);
         }
         return Arrays.copyOf(bytes.array(), bytes.position());
     }
 
     /** Returns the store's error if there was one, because Tink reports it like a wrong key. */
-    private static IOException meaning(IOException e, StoredChannel object, Manifest manifest) {
+    private static IOException translate(IOException e, StoredChannel object, Manifest manifest) {
         return object.failure.orElseGet(() -> new EncodingException(
                 Reason.OBJECT_DAMAGED,
                 manifest.object().key() + " cannot be decrypted: its bytes are damaged, or the key is another object's;"

@@ -15,11 +15,11 @@ import java.util.Optional;
  * Not thread-safe.
  */
 public final class EncodedUpload implements AutoCloseable {
-    private static final int MOST_THREADS = 4;
+    private static final int MAX_THREADS = 4;
 
     private final ObjectEncoding encoding;
     private final Upload upload;
-    private final StoredBytes stored;
+    private final DigestingChannel stored;
     private final WritableByteChannel encrypted;
     private final Optional<StoredEncoding.Encryption> encryption;
     private final Optional<GzipMembers> compressed;
@@ -29,7 +29,7 @@ public final class EncodedUpload implements AutoCloseable {
      *
      * @param encoding empty for a plain snapshot
      */
-    public record Form(long size, String sha256, Optional<StoredEncoding> encoding) {}
+    public record StoredForm(long size, String sha256, Optional<StoredEncoding> encoding) {}
 
     /**
      * Starts an object, with a new data key if it is encrypted.
@@ -40,10 +40,10 @@ public final class EncodedUpload implements AutoCloseable {
     public EncodedUpload(Upload upload, ObjectEncoding encoding, String clusterId, Instant started) throws IOException {
         this.encoding = encoding;
         this.upload = upload;
-        this.stored = new StoredBytes(upload);
+        this.stored = new DigestingChannel(upload);
         if (encoding.recipients().isPresent()) {
-            var meaning = new Meaning(clusterId, started, upload.key().name());
-            DataKey key = DataKey.fresh();
+            var meaning = new AssociatedData(clusterId, started, upload.key().name());
+            DataKey key = DataKey.generate();
             this.encrypted = encrypting(key, meaning, stored);
             this.encryption = Optional.of(new StoredEncoding.Encryption(
                     StoredEncoding.SCHEME,
@@ -59,17 +59,17 @@ public final class EncodedUpload implements AutoCloseable {
         };
     }
 
-    private static WritableByteChannel encrypting(DataKey key, Meaning meaning, WritableByteChannel below)
+    private static WritableByteChannel encrypting(DataKey key, AssociatedData meaning, WritableByteChannel below)
             throws IOException {
         try {
-            return new SegmentPieces(key.streamingAead().newEncryptingChannel(below, meaning.bytes()));
+            return new SegmentAlignedChannel(key.streamingAead().newEncryptingChannel(below, meaning.bytes()));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("AES256_GCM_HKDF_1MB is not available in this JVM", e);
         }
     }
 
     private static int threads() {
-        return Math.clamp(Runtime.getRuntime().availableProcessors(), 1, MOST_THREADS);
+        return Math.clamp(Runtime.getRuntime().availableProcessors(), 1, MAX_THREADS);
     }
 
     /** Consumes all remaining bytes of the buffer. */
@@ -90,9 +90,9 @@ public final class EncodedUpload implements AutoCloseable {
     }
 
     /** Flushes the encoders so that the upload can be completed. The arguments describe the plain snapshot. */
-    public Form finish(long size, String sha256) throws IOException {
+    public StoredForm finish(long size, String sha256) throws IOException {
         if (encoding.isPlain()) {
-            return new Form(size, sha256, Optional.empty());
+            return new StoredForm(size, sha256, Optional.empty());
         }
         if (compressed.isPresent()) {
             compressed.get().close();
@@ -101,7 +101,7 @@ public final class EncodedUpload implements AutoCloseable {
         }
         var described = new StoredEncoding(
                 compressed.map(gzip -> StoredEncoding.GZIP), encryption, new StoredEncoding.Plain(size, sha256));
-        return new Form(stored.size(), stored.sha256(), Optional.of(described));
+        return new StoredForm(stored.size(), stored.sha256(), Optional.of(described));
     }
 
     /** Stops the compression threads and leaves the upload open. */

@@ -30,20 +30,20 @@ final class GzipMembers implements WritableByteChannel {
     private static final byte[] HEADER = {0x1f, (byte) 0x8b, 8, 0, 0, 0, 0, 0, 4, (byte) 0xff};
     private static final int TRAILER_BYTES = 8;
     /** Deflate stores what it cannot compress, at five bytes for each of its blocks of at least 16 KiB. */
-    private static final int WORST_BYTES = MEMBER_BYTES + 5 * (MEMBER_BYTES / (16 << 10) + 1) + 64;
+    private static final int MAX_COMPRESSED_BYTES = MEMBER_BYTES + 5 * (MEMBER_BYTES / (16 << 10) + 1) + 64;
 
-    private final WritableByteChannel below;
+    private final WritableByteChannel target;
     private final ExecutorService workers;
     private final int members;
     private final ArrayDeque<Member> free = new ArrayDeque<>();
-    private final ArrayDeque<Future<Member>> underWay = new ArrayDeque<>();
+    private final ArrayDeque<Future<Member>> inFlight = new ArrayDeque<>();
     private @Nullable Member filling;
-    private int made;
+    private int allocated;
     private boolean open = true;
     private boolean empty = true;
 
-    GzipMembers(WritableByteChannel below, int threads) {
-        this.below = below;
+    GzipMembers(WritableByteChannel target, int threads) {
+        this.target = target;
         this.members = 2 * threads + 1;
         this.workers = Executors.newFixedThreadPool(
                 threads, Thread.ofPlatform().name("backup-gzip-", 0).daemon().factory());
@@ -70,8 +70,8 @@ final class GzipMembers implements WritableByteChannel {
 
     private Member next() throws IOException {
         Member member = free.poll();
-        if (member == null && made < members) {
-            made++;
+        if (member == null && allocated < members) {
+            allocated++;
             return new Member();
         }
         if (member == null) {
@@ -84,14 +84,14 @@ final class GzipMembers implements WritableByteChannel {
     private void submit(Member member) {
         filling = null;
         empty = false;
-        underWay.add(workers.submit(member::compress));
+        inFlight.add(workers.submit(member::compress));
     }
 
     private void writeOldest() throws IOException {
         try {
-            Member member = underWay.remove().get();
+            Member member = inFlight.remove().get();
             while (member.compressed.hasRemaining()) {
-                below.write(member.compressed);
+                target.write(member.compressed);
             }
             member.content.clear();
             free.add(member);
@@ -120,11 +120,11 @@ final class GzipMembers implements WritableByteChannel {
         if (filling != null || empty) {
             submit(filling == null ? next() : filling);
         }
-        while (!underWay.isEmpty()) {
+        while (!inFlight.isEmpty()) {
             writeOldest();
         }
         abandon();
-        below.close();
+        target.close();
     }
 
     /** Stops the threads. Each finishes at most its current member. */
@@ -136,8 +136,8 @@ final class GzipMembers implements WritableByteChannel {
     /** The input and output buffers of one gzip member, used by one thread at a time. */
     private static final class Member {
         private final ByteBuffer content = ByteBuffer.allocate(MEMBER_BYTES);
-        private final ByteBuffer compressed =
-                ByteBuffer.allocate(HEADER.length + WORST_BYTES + TRAILER_BYTES).order(ByteOrder.LITTLE_ENDIAN);
+        private final ByteBuffer compressed = ByteBuffer.allocate(HEADER.length + MAX_COMPRESSED_BYTES + TRAILER_BYTES)
+                .order(ByteOrder.LITTLE_ENDIAN);
 
         Member compress() {
             var crc = new CRC32();
@@ -150,7 +150,7 @@ final class GzipMembers implements WritableByteChannel {
                 while (!deflater.finished()) {
                     if (!compressed.hasRemaining()) {
                         throw new IllegalStateException(
-                                "deflate needs more than " + WORST_BYTES + " bytes for " + content.limit());
+                                "deflate needs more than " + MAX_COMPRESSED_BYTES + " bytes for " + content.limit());
                     }
                     deflater.deflate(compressed);
                 }

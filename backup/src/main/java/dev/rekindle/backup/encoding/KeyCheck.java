@@ -39,11 +39,11 @@ public final class KeyCheck {
                     object + " is encrypted for the keys " + String.join(", ", recipients)
                             + "; specify the private key of one of them");
         }
-        Meaning meaning = meaning(manifest, encryption);
+        AssociatedData associatedData = associatedData(manifest, encryption);
         for (PrivateKeys candidate : keys) {
             for (StoredEncoding.Recipient recipient : encryption.recipients()) {
                 if (candidate.ids().contains(recipient.keyId())) {
-                    return candidate.unwrap(bytes(object, recipient), meaning);
+                    return candidate.unwrap(bytes(object, recipient), associatedData);
                 }
             }
         }
@@ -55,17 +55,18 @@ public final class KeyCheck {
                         + "; specify the private key of a recipient, such as the escrow key");
     }
 
-    private static Meaning meaning(Manifest manifest, StoredEncoding.Encryption encryption) throws EncodingException {
-        Meaning meaning = Meaning.of(manifest);
-        if (!meaning.text().equals(encryption.associatedData())) {
+    private static AssociatedData associatedData(Manifest manifest, StoredEncoding.Encryption encryption)
+            throws EncodingException {
+        AssociatedData associatedData = AssociatedData.of(manifest);
+        if (!associatedData.text().equals(encryption.associatedData())) {
             throw new EncodingException(
                     Reason.MEANING_DIFFERS,
                     manifest.object().key() + ": the manifest does not belong to this object: it was "
                             + "encrypted as \"" + encryption.associatedData() + "\", but the manifest has \""
-                            + meaning.text()
+                            + associatedData.text()
                             + "\"");
         }
-        return meaning;
+        return associatedData;
     }
 
     private static byte[] bytes(String object, StoredEncoding.Recipient recipient) throws EncodingException {

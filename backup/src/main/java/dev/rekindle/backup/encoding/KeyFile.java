@@ -3,7 +3,7 @@ package dev.rekindle.backup.encoding;
 import com.google.crypto.tink.AccessesPartialKey;
 import com.google.crypto.tink.hybrid.HpkePublicKey;
 import dev.rekindle.backup.encoding.EncodingException.Reason;
-import dev.rekindle.objectstore.text.TypedText;
+import dev.rekindle.objectstore.text.UserInput;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -27,7 +27,7 @@ final class KeyFile {
                 throw new EncodingException(
                         Reason.BAD_KEY_FILE, file + " is larger than 64 KiB and so not a key file; check the path");
             }
-            return TypedText.decode(bytes);
+            return UserInput.decode(bytes);
         } catch (NoSuchFileException e) {
             throw new EncodingException(Reason.BAD_KEY_FILE, file + ": there is no such key file; check the path", e);
         }

@@ -98,7 +98,7 @@ public final class PrivateKeys {
         }
     }
 
-    DataKey unwrap(byte[] wrapped, Meaning meaning) throws EncodingException {
+    DataKey unwrap(byte[] wrapped, AssociatedData meaning) throws EncodingException {
         try {
             return DataKey.of(handle.getPrimitive(HybridConfig2026.get(), HybridDecrypt.class)
                     .decrypt(wrapped, meaning.bytes()));

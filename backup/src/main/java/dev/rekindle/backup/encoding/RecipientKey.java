@@ -52,7 +52,7 @@ public final class RecipientKey {
         return id;
     }
 
-    byte[] wrap(DataKey key, Meaning meaning) {
+    byte[] wrap(DataKey key, AssociatedData meaning) {
         try {
             return handle.getPrimitive(HybridConfig2026.get(), HybridEncrypt.class)
                     .encrypt(key.bytes(), meaning.bytes());

@@ -29,7 +29,7 @@ public record Recipients(List<RecipientKey> keys) {
     }
 
     /** Wraps the data key for each recipient, bound to the associated data. */
-    List<StoredEncoding.Recipient> wrap(DataKey key, Meaning meaning) {
+    List<StoredEncoding.Recipient> wrap(DataKey key, AssociatedData meaning) {
         return keys.stream()
                 .map(recipient -> new StoredEncoding.Recipient(
                         recipient.id(), Base64.getEncoder().encodeToString(recipient.wrap(key, meaning))))

@@ -65,7 +65,7 @@ public record Endpoint(Scheme scheme, String host, int port) {
     }
 
     /** Returns whether {@link URI}, and therefore gRPC, rejects the host name. */
-    boolean isForResolversOnly() {
+    boolean isInvalidUriHost() {
         try {
             return new URI("http://" + host).getHost() == null;
         } catch (URISyntaxException _) {
@@ -74,7 +74,7 @@ public record Endpoint(Scheme scheme, String host, int port) {
     }
 
     /** Returns the host as it appears in certificates: without a trailing dot or IPv6 zone. */
-    String certifiedName() {
+    String tlsName() {
         return host.endsWith(".") ? host.substring(0, host.length() - 1) : host.replaceFirst("%[^]]*", "");
     }
 

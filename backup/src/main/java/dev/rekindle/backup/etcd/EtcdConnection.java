@@ -23,9 +23,9 @@ public final class EtcdConnection implements AutoCloseable {
 
     private final Endpoint endpoint;
     private final ManagedChannel channel;
-    private final Calls calls;
+    private final GrpcCalls calls;
 
-    private EtcdConnection(Endpoint endpoint, ManagedChannel channel, Calls calls) {
+    private EtcdConnection(Endpoint endpoint, ManagedChannel channel, GrpcCalls calls) {
         this.endpoint = endpoint;
         this.channel = channel;
         this.calls = calls;
@@ -52,13 +52,13 @@ public final class EtcdConnection implements AutoCloseable {
                 .ifPresent(builder::overrideAuthority);
         options.guard().addresses().ifPresent(policy -> GuardedChannel.use(builder, policy));
         ManagedChannel channel = builder.build();
-        return new EtcdConnection(endpoint, channel, new Calls(endpoint, channel, options));
+        return new EtcdConnection(endpoint, channel, new GrpcCalls(endpoint, channel, options));
     }
 
     /** Resolves a name that gRPC would refuse, and leaves all others to gRPC. */
     private static NettyChannelBuilder to(Endpoint endpoint) throws EtcdException {
-        String certified = endpoint.certifiedName();
-        if (!endpoint.isForResolversOnly()) {
+        String certified = endpoint.tlsName();
+        if (!endpoint.isInvalidUriHost()) {
             boolean asWritten = certified.equals(endpoint.host()) || resolves(endpoint.host());
             NettyChannelBuilder builder =
                     NettyChannelBuilder.forAddress(asWritten ? endpoint.host() : certified, endpoint.port());

@@ -40,7 +40,7 @@ final class EtcdErrors {
     }
 
     /** Returns whether a wrong CA on either side may have caused the failure. */
-    static boolean isAboutAuthorities(EtcdException explained) {
+    static boolean mayBeWrongCa(EtcdException explained) {
         String message = String.valueOf(explained.getMessage());
         return message.contains("client certificate") || message.contains("trusted CA");
     }

@@ -12,9 +12,9 @@ import java.util.Optional;
 
 /** etcd's KV API. Returned revisions are the store's revision after the call. */
 public final class EtcdKv {
-    private final Calls calls;
+    private final GrpcCalls calls;
 
-    EtcdKv(Calls calls) {
+    EtcdKv(GrpcCalls calls) {
         this.calls = calls;
     }
 

@@ -7,9 +7,9 @@ import java.time.Duration;
 
 /** etcd's lease API. Granting and revoking a lease tests writes through Raft without changing the revision. */
 public final class EtcdLeases {
-    private final Calls calls;
+    private final GrpcCalls calls;
 
-    EtcdLeases(Calls calls) {
+    EtcdLeases(GrpcCalls calls) {
         this.calls = calls;
     }
 

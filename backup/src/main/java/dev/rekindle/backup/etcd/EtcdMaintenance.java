@@ -27,9 +27,9 @@ public final class EtcdMaintenance {
     private static final int STATUS_DATABASE_QUOTA = 12;
     private static final int HASH_REVISION = 4;
 
-    private final Calls calls;
+    private final GrpcCalls calls;
 
-    EtcdMaintenance(Calls calls) {
+    EtcdMaintenance(GrpcCalls calls) {
         this.calls = calls;
     }
 

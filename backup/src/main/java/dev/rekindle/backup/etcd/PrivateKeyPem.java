@@ -1,6 +1,6 @@
 package dev.rekindle.backup.etcd;
 
-import dev.rekindle.objectstore.text.TypedText;
+import dev.rekindle.objectstore.text.UserInput;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -43,7 +43,7 @@ final class PrivateKeyPem {
     private PrivateKeyPem() {}
 
     static PrivateKey read(Path file) throws IOException, GeneralSecurityException {
-        Matcher block = BLOCK.matcher(TypedText.decode(Tls.read(file)));
+        Matcher block = BLOCK.matcher(UserInput.decode(Tls.read(file)));
         if (!block.find()) {
             throw new InvalidKeySpecException(
                     file + " has no private key (--key); a PEM file with BEGIN PRIVATE KEY is expected");

@@ -30,20 +30,20 @@ final class SnapshotCall {
         record Ended(Status status, Metadata trailers) implements Event {}
     }
 
-    private final Calls calls;
+    private final GrpcCalls calls;
     private final ClientCall<SnapshotRequest, SnapshotMessage> call;
     private final int batch;
     private final LinkedBlockingQueue<Event> events = new LinkedBlockingQueue<>();
     private int taken;
     private volatile boolean cancelled;
 
-    private SnapshotCall(Calls calls, ClientCall<SnapshotRequest, SnapshotMessage> call, int batch) {
+    private SnapshotCall(GrpcCalls calls, ClientCall<SnapshotRequest, SnapshotMessage> call, int batch) {
         this.calls = calls;
         this.call = call;
         this.batch = batch;
     }
 
-    static SnapshotCall start(Calls calls, StreamLimits limits) throws EtcdException {
+    static SnapshotCall start(GrpcCalls calls, StreamLimits limits) throws EtcdException {
         ClientCall<SnapshotRequest, SnapshotMessage> call = calls.start(METHOD, limits.deadline());
         var started = new SnapshotCall(calls, call, limits.messagesAhead() / 2);
         call.start(started.listener(), new Metadata());

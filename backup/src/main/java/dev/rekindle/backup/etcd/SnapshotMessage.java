@@ -49,7 +49,7 @@ final class SnapshotMessage implements AutoCloseable {
     private final long remainingBytes;
     private final int length;
     private final InputStream blob;
-    private int taken;
+    private int consumed;
 
     private SnapshotMessage(long remainingBytes, int length, InputStream blob) {
         this.remainingBytes = remainingBytes;
@@ -94,18 +94,18 @@ final class SnapshotMessage implements AutoCloseable {
     }
 
     boolean hasRemaining() {
-        return taken < length;
+        return consumed < length;
     }
 
     /** Copies as much of the blob as fits into an array-backed buffer. */
-    void take(ByteBuffer target) throws IOException {
-        int wanted = Math.min(target.remaining(), length - taken);
+    void readInto(ByteBuffer target) throws IOException {
+        int wanted = Math.min(target.remaining(), length - consumed);
         int read = blob.readNBytes(target.array(), target.arrayOffset() + target.position(), wanted);
         if (read < wanted) {
-            throw new EOFException("a blob of " + length + " bytes ends after " + (taken + read));
+            throw new EOFException("a blob of " + length + " bytes ends after " + (consumed + read));
         }
         target.position(target.position() + read);
-        taken += read;
+        consumed += read;
     }
 
     /** Releases the network buffers. */

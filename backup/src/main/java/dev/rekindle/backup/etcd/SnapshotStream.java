@@ -29,7 +29,7 @@ public final class SnapshotStream implements AutoCloseable {
         this.call = call;
     }
 
-    static SnapshotStream open(Calls calls, StreamLimits limits) throws EtcdException {
+    static SnapshotStream open(GrpcCalls calls, StreamLimits limits) throws EtcdException {
         try {
             return start(calls, limits);
         } catch (EtcdException e) {
@@ -42,7 +42,7 @@ public final class SnapshotStream implements AutoCloseable {
         }
     }
 
-    private static SnapshotStream start(Calls calls, StreamLimits limits) throws EtcdException {
+    private static SnapshotStream start(GrpcCalls calls, StreamLimits limits) throws EtcdException {
         var stream = new SnapshotStream(calls.endpoint(), limits, SnapshotCall.start(calls, limits));
         try {
             stream.advance();
@@ -71,7 +71,7 @@ public final class SnapshotStream implements AutoCloseable {
         int before = target.remaining();
         while (target.hasRemaining() && !ended) {
             if (current.isPresent() && current.get().hasRemaining()) {
-                take(current.get(), target);
+                readFrom(current.get(), target);
             } else {
                 advance();
             }
@@ -87,9 +87,9 @@ public final class SnapshotStream implements AutoCloseable {
         release();
     }
 
-    private void take(SnapshotMessage message, ByteBuffer target) throws EtcdException {
+    private void readFrom(SnapshotMessage message, ByteBuffer target) throws EtcdException {
         try {
-            message.take(target);
+            message.readInto(target);
         } catch (IOException e) {
             throw unexpected("a message of the snapshot is malformed: " + e.getMessage());
         }

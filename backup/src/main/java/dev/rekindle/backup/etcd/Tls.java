@@ -2,7 +2,7 @@ package dev.rekindle.backup.etcd;
 
 import dev.rekindle.backup.etcd.EtcdException.Kind;
 import dev.rekindle.objectstore.net.PemCertificates;
-import dev.rekindle.objectstore.text.TypedText;
+import dev.rekindle.objectstore.text.UserInput;
 import io.grpc.netty.GrpcSslContexts;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -28,15 +28,15 @@ final class Tls {
     static SslContext context(Endpoint endpoint, TlsFiles files) throws EtcdException {
         try {
             SslContextBuilder builder = GrpcSslContexts.configure(SslContextBuilder.forClient(), SslProvider.JDK);
-            Optional<List<X509Certificate>> authorities = files.authority().isPresent()
-                    ? Optional.of(authorities(files.authority().get()))
+            Optional<List<X509Certificate>> caCertificates = files.authority().isPresent()
+                    ? Optional.of(caCertificates(files.authority().get()))
                     : Optional.empty();
             if (files.trust() == TlsFiles.Trust.ANYONE) {
                 builder.trustManager(InsecureTrustManagerFactory.INSTANCE);
-            } else if (endpoint.isForResolversOnly() && files.serverName().isEmpty()) {
-                builder.trustManager(UnderscoredName.of(endpoint.certifiedName(), authorities));
-            } else if (authorities.isPresent()) {
-                builder.trustManager(authorities.get());
+            } else if (endpoint.isInvalidUriHost() && files.serverName().isEmpty()) {
+                builder.trustManager(UnderscoreHostTrustManager.of(endpoint.tlsName(), caCertificates));
+            } else if (caCertificates.isPresent()) {
+                builder.trustManager(caCertificates.get());
             }
             if (files.clientCertificate().isPresent() && files.clientKey().isPresent()) {
                 ClientIdentity client = ClientIdentity.read(
@@ -56,13 +56,13 @@ final class Tls {
      * Neither is an error in itself: etcd may use separate CAs for servers and clients, and a server certificate can be
      * trusted directly.
      */
-    static Optional<String> doubt(TlsFiles files) {
+    static Optional<String> caHint(TlsFiles files) {
         if (files.authority().isEmpty()) {
             return Optional.empty();
         }
         Path authority = files.authority().get();
         try {
-            List<X509Certificate> trusted = authorities(authority);
+            List<X509Certificate> trusted = caCertificates(authority);
             if (trusted.stream().allMatch(one -> one.getBasicConstraints() < 0)) {
                 return Optional.of(authority + " contains "
                         + name(trusted.getFirst().getSubjectX500Principal()) + ", which is not a CA");
@@ -92,7 +92,7 @@ final class Tls {
         }
     }
 
-    private static List<X509Certificate> authorities(Path file) throws IOException, CertificateException {
+    private static List<X509Certificate> caCertificates(Path file) throws IOException, CertificateException {
         return certificates(file, "the CA certificates (--cacert)");
     }
 
@@ -106,8 +106,8 @@ final class Tls {
             throw new CertificateException(file + " is damaged or not a PEM certificate file: " + e.getMessage(), e);
         }
         if (all.isEmpty()) {
-            throw new CertificateException(file + " contains " + found(TypedText.decode(content)) + " instead of "
-                    + what + "; a PEM file with BEGIN CERTIFICATE is expected");
+            throw new CertificateException(file + " contains " + describeContent(UserInput.decode(content))
+                    + " instead of " + what + "; a PEM file with BEGIN CERTIFICATE is expected");
         }
         return all;
     }
@@ -117,7 +117,7 @@ final class Tls {
         return who.getName().isEmpty() ? "an unnamed CA" : who.getName();
     }
 
-    private static String found(String text) {
+    private static String describeContent(String text) {
         if (text.isBlank()) {
             return "nothing";
         }

@@ -22,12 +22,12 @@ public record RestoredClusters(Set<String> inService, Set<String> rolledBack) {
     }
 
     /** Returns whether the backup is from a restore that was rolled back. */
-    public boolean isRolledBack(Taken one) {
+    public boolean isRolledBack(BackupSummary one) {
         return rolledBack.contains(one.clusterId());
     }
 
     /** Excludes backups from restores that were rolled back. */
-    public List<Taken> served(List<Taken> taken) {
+    public List<BackupSummary> withoutRolledBack(List<BackupSummary> taken) {
         return taken.stream().filter(one -> !isRolledBack(one)).toList();
     }
 
@@ -35,18 +35,18 @@ public record RestoredClusters(Set<String> inService, Set<String> rolledBack) {
      * Returns the revision regression of the newest backup, if any. If a restore created its cluster, the user chose
      * the earlier state, so only backups since that restore count.
      */
-    public Optional<Setback> setback(List<Taken> newestFirst) {
-        List<Taken> taken = served(newestFirst);
+    public Optional<RevisionRegression> regression(List<BackupSummary> newestFirst) {
+        List<BackupSummary> taken = withoutRolledBack(newestFirst);
         Optional<String> chosen =
-                taken.stream().findFirst().map(Taken::clusterId).filter(inService::contains);
-        return Setback.among(taken.stream()
+                taken.stream().findFirst().map(BackupSummary::clusterId).filter(inService::contains);
+        return RevisionRegression.find(taken.stream()
                 .filter(one -> chosen.isEmpty() || chosen.get().equals(one.clusterId()))
                 .toList());
     }
 
     /** Returns the backups of clusters that no known restore created. Only their IDs can distinguish two clusters. */
-    public List<Taken> founded(List<Taken> taken) {
-        return served(taken).stream()
+    public List<BackupSummary> withoutRestored(List<BackupSummary> taken) {
+        return withoutRolledBack(taken).stream()
                 .filter(one -> !inService.contains(one.clusterId()))
                 .toList();
     }

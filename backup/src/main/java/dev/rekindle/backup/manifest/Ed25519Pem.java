@@ -1,6 +1,6 @@
 package dev.rekindle.backup.manifest;
 
-import dev.rekindle.objectstore.text.TypedText;
+import dev.rekindle.objectstore.text.UserInput;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -70,7 +70,7 @@ final class Ed25519Pem {
         if (bytes.length > MAX_BYTES) {
             throw new ManifestException(file + " is larger than 16 KiB and so not a key");
         }
-        String pemText = TypedText.decode(bytes);
+        String pemText = UserInput.decode(bytes);
         Matcher pem = Pattern.compile("-----BEGIN " + kind + "-----([^-]*)-----END " + kind + "-----")
                 .matcher(pemText);
         if (!pem.find()) {

@@ -48,7 +48,7 @@ public final class ManifestContent {
     }
 
     /** Returns the manifest for a copy, with the new key, version and store checksum. */
-    public static Manifest moved(Manifest manifest, StoredObject copy) {
+    public static Manifest forCopy(Manifest manifest, StoredObject copy) {
         var object = new Manifest.StoredBytes(
                 copy.key().value(),
                 copy.version().value(),
@@ -67,7 +67,7 @@ public final class ManifestContent {
     }
 
     /** Formats an enum for the manifest: {@code OTHERS_DIFFER} becomes {@code others-differ}. */
-    public static String spelled(Enum<?> value) {
+    public static String kebabCase(Enum<?> value) {
         return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
@@ -91,7 +91,7 @@ public final class ManifestContent {
                 verdict.member().role() == EtcdMember.Role.LEARNER,
                 verdict.version(),
                 verdict.hash().map(ManifestContent::hash),
-                spelled(verdict.verdict()),
+                kebabCase(verdict.verdict()),
                 verdict.reason().isEmpty() ? Optional.empty() : Optional.of(verdict.reason()));
     }
 }

@@ -34,7 +34,7 @@ public final class ManifestSigner {
             PublicKey belonging = publicKeyOf((EdECPrivateKey) key);
             var signer = new ManifestSigner(key, Ed25519Pem.keyId(belonging));
             byte[] probe = {'p', 'r', 'o', 'b', 'e'};
-            if (!ManifestVerifier.holds(belonging, probe, signer.signatureOf(probe))) {
+            if (!ManifestVerifier.isValid(belonging, probe, signer.signatureOf(probe))) {
                 throw new ManifestException(privateKeyPem + " contains a key whose public key could not be derived");
             }
             return signer;
@@ -71,7 +71,7 @@ public final class ManifestSigner {
     private static PublicKey publicKeyOf(EdECPrivateKey key) throws GeneralSecurityException {
         byte[] secret = key.getBytes().orElseThrow(() -> new GeneralSecurityException("the key is not extractable"));
         KeyPairGenerator generator = KeyPairGenerator.getInstance(ALGORITHM);
-        generator.initialize(NamedParameterSpec.ED25519, new Given(secret));
+        generator.initialize(NamedParameterSpec.ED25519, new FixedRandom(secret));
         return generator.generateKeyPair().getPublic();
     }
 
@@ -81,11 +81,11 @@ public final class ManifestSigner {
     }
 
     /** Returns fixed bytes instead of random ones. */
-    private static final class Given extends SecureRandom {
+    private static final class FixedRandom extends SecureRandom {
         private static final long serialVersionUID = 1L;
         private final byte[] bytes;
 
-        Given(byte[] bytes) {
+        FixedRandom(byte[] bytes) {
             this.bytes = bytes;
         }
 

@@ -74,7 +74,7 @@ public final class ManifestVerifier {
             return new BadSignature(name + " is signed by a key that is not trusted: expected one of "
                     + String.join(", ", new TreeSet<>(keys.keySet())) + ", found " + claimed.keyId());
         }
-        return holds(key, manifest, claimed.bytes())
+        return isValid(key, manifest, claimed.bytes())
                 ? new Signed(claimed.keyId())
                 : new BadSignature(name + " was altered after key " + claimed.keyId()
                         + " signed it, or the signature is forged; do not trust it");
@@ -89,7 +89,7 @@ public final class ManifestVerifier {
         return check;
     }
 
-    static boolean holds(PublicKey key, byte[] bytes, byte[] signature) {
+    static boolean isValid(PublicKey key, byte[] bytes, byte[] signature) {
         try {
             Signature verifier = Signature.getInstance("Ed25519");
             verifier.initVerify(key);

@@ -7,8 +7,8 @@ import dev.rekindle.backup.etcd.EtcdConnection;
 import dev.rekindle.backup.etcd.EtcdException;
 import dev.rekindle.backup.etcd.MemberList;
 import dev.rekindle.backup.etcd.MemberStatus;
-import dev.rekindle.backup.member.Answers.Answer;
 import dev.rekindle.backup.member.MemberView.Observation;
+import dev.rekindle.backup.member.StatusResponses.EndpointResult;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,9 +24,9 @@ import java.util.concurrent.TimeUnit;
  */
 public final class ClusterSurvey implements AutoCloseable {
     /** Followers are often briefly behind. One counts as lagging only after this time. */
-    private static final Duration CATCH_UP = Duration.ofSeconds(2);
+    private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(2);
 
-    private static final Duration ASK_AGAIN = Duration.ofMillis(50);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     private final List<Endpoint> named;
     private final ConnectionOptions options;
@@ -34,7 +34,7 @@ public final class ClusterSurvey implements AutoCloseable {
     private final Map<Endpoint, EtcdConnection> connections = new HashMap<>();
     private final Map<Long, EtcdConnection> byMember = new HashMap<>();
 
-    /** Prepares a survey; nothing is sent until {@link #look()}. */
+    /** Prepares a survey; nothing is sent until {@link #inspect()}. */
     public ClusterSurvey(List<Endpoint> named, ConnectionOptions options, MemberDiscovery discovery) {
         if (named.isEmpty()) {
             throw new IllegalArgumentException("no endpoint was specified");
@@ -48,18 +48,18 @@ public final class ClusterSurvey implements AutoCloseable {
      * Queries every member. Fails with {@link EtcdException} if no specified endpoint responds, they belong to
      * different clusters, or there is no quorum. A single unreachable member is part of the result.
      */
-    public ClusterView look() throws EtcdException {
-        Answers answers = ask(named);
+    public ClusterView inspect() throws EtcdException {
+        StatusResponses answers = queryStatuses(named);
         answers.requireOneCluster();
         MemberList list = members(answers);
         long revision;
         try {
-            revision = answers.anyOf(connection -> connection.kv().linearizableRevision());
+            revision = answers.firstSuccess(connection -> connection.kv().linearizableRevision());
         } catch (EtcdException e) {
-            throw NoQuorum.told(e, answers, list);
+            throw NoQuorum.explain(e, answers, list);
         }
         List<EtcdAlarm> alarms =
-                answers.anyOf(connection -> connection.maintenance().alarms());
+                answers.firstSuccess(connection -> connection.maintenance().alarms());
         List<MemberView> views =
                 new ArrayList<>(list.members().stream().map(answers::view).toList());
         if (discovery == MemberDiscovery.ADVERTISED) {
@@ -73,13 +73,13 @@ public final class ClusterSurvey implements AutoCloseable {
      * Queries the single specified endpoint without quorum. The member can still stream a snapshot, but its data may be
      * stale and it cannot list alarms.
      */
-    public ClusterView lookAtSurvivor() throws EtcdException {
-        Answers answers = ask(named);
+    public ClusterView inspectSurvivor() throws EtcdException {
+        StatusResponses answers = queryStatuses(named);
         MemberList list;
         try {
             list = members(answers);
         } catch (EtcdException e) {
-            throw options.login().isPresent() && NoQuorum.isWhy(e) ? EtcdException.loginWithoutQuorum(e) : e;
+            throw options.login().isPresent() && NoQuorum.mayHaveCaused(e) ? EtcdException.loginWithoutQuorum(e) : e;
         }
         return new ClusterView(
                 list.clusterId(), 0, list.members().stream().map(answers::view).toList(), List.of());
@@ -101,43 +101,45 @@ public final class ClusterSurvey implements AutoCloseable {
      * Lists the members. A self-advertising grpc-proxy lists only itself, without an ID; the status responses are used
      * then.
      */
-    private static MemberList members(Answers answers) throws EtcdException {
-        MemberList list = answers.anyOf(connection -> connection.maintenance().members());
+    private static MemberList members(StatusResponses answers) throws EtcdException {
+        MemberList list =
+                answers.firstSuccess(connection -> connection.maintenance().members());
         return list.members().stream().anyMatch(member -> member.id() != 0) ? list : answers.members();
     }
 
-    private Answers ask(List<Endpoint> endpoints) throws EtcdException {
+    private StatusResponses queryStatuses(List<Endpoint> endpoints) throws EtcdException {
         for (Endpoint endpoint : endpoints) {
             if (!connections.containsKey(endpoint)) {
                 connections.put(endpoint, EtcdConnection.open(endpoint, options));
             }
         }
-        var answers = new Answers(InParallel.map(endpoints, this::askOne));
+        var answers = new StatusResponses(InParallel.map(endpoints, this::queryStatus));
         answers.statuses()
                 .forEach(answer -> byMember.putIfAbsent(answer.status().memberId(), answer.connection()));
         return answers;
     }
 
-    private Answer askOne(Endpoint endpoint) {
+    private EndpointResult queryStatus(Endpoint endpoint) {
         EtcdConnection connection = connections.get(endpoint);
         if (connection == null) {
             throw new IllegalStateException(endpoint + " was not connected");
         }
         try {
-            return new Answer.Status(connection, connection.maintenance().status());
+            return new EndpointResult.Status(
+                    connection, connection.maintenance().status());
         } catch (EtcdException e) {
-            return new Answer.Failure(e);
+            return new EndpointResult.Failure(e);
         }
     }
 
     private void discover(List<MemberView> views) throws EtcdException {
         List<Endpoint> unknown = views.stream()
                 .filter(view -> view.observation() instanceof Observation.Unreachable)
-                .flatMap(view -> Answers.endpoints(view.member()).stream())
+                .flatMap(view -> StatusResponses.endpoints(view.member()).stream())
                 .filter(endpoint -> !named.contains(endpoint))
                 .distinct()
                 .toList();
-        Answers answers = ask(unknown);
+        StatusResponses answers = queryStatuses(unknown);
         views.replaceAll(view -> {
             if (view.observation() instanceof Observation.Seen) {
                 return view;
@@ -153,13 +155,13 @@ public final class ClusterSurvey implements AutoCloseable {
 
     private MemberView caughtUp(MemberView view, long revision) {
         MemberView newest = view;
-        long deadline = System.nanoTime() + CATCH_UP.toNanos();
+        long deadline = System.nanoTime() + CATCH_UP_TIMEOUT.toNanos();
         while (newest.observation() instanceof Observation.Seen(MemberStatus status)
                 && status.leader() != 0
                 && status.revision() < revision
                 && System.nanoTime() < deadline) {
             try {
-                TimeUnit.NANOSECONDS.sleep(ASK_AGAIN.toNanos());
+                TimeUnit.NANOSECONDS.sleep(POLL_INTERVAL.toNanos());
                 EtcdConnection connection = byMember.get(view.member().id());
                 if (connection == null) {
                     return newest;

@@ -26,7 +26,7 @@ public final class CorruptAlarm {
      *
      * @param compares whether the members will be compared
      */
-    public static Optional<String> objection(ClusterView cluster, boolean compares) {
+    public static Optional<String> rejectionReason(ClusterView cluster, boolean compares) {
         if (!isRaised(cluster)) {
             return Optional.empty();
         }
@@ -41,7 +41,7 @@ public final class CorruptAlarm {
     }
 
     /** Returns why the alarm prevents publishing, given the result of the comparison. */
-    public static Optional<String> objection(ClusterView cluster, EtcdMember source, CrossMemberResult result) {
+    public static Optional<String> rejectionReason(ClusterView cluster, EtcdMember source, CrossMemberResult result) {
         // The source counts as agreeing with its snapshot.
         long agreeing = 1
                 + result.members().stream()

@@ -65,7 +65,7 @@ public final class CrossMemberCheck {
         if (own.isPresent() && own.get().hash() == answer.hash()) {
             return verdict(member, hashed, Verdict.EQUAL, "");
         }
-        boolean comparable = compacted == NEVER || snapshot.hasLiveKeys() || hashesTombstonesAsWeDo(hashed.status());
+        boolean comparable = compacted == NEVER || snapshot.hasLiveKeys() || skipsCompactedTombstones(hashed.status());
         if (own.isPresent() && comparable) {
             return verdict(
                     member,
@@ -85,7 +85,7 @@ public final class CrossMemberCheck {
                 && source.isPresent()
                 && source.get().answer().compacted().equals(hashed.answer().compacted())
                 && source.get().answer().revision() == hashed.answer().revision()
-                && hashesTombstonesAsWeDo(source.get().status()) == hashesTombstonesAsWeDo(hashed.status());
+                && skipsCompactedTombstones(source.get().status()) == skipsCompactedTombstones(hashed.status());
         if (!sameTerms) {
             return verdict(member, hashed, Verdict.UNKNOWN, reason);
         }
@@ -132,7 +132,7 @@ public final class CrossMemberCheck {
      * Since 3.4.34, 3.5.16 and 3.6, a tombstone at the compact revision is not hashed (etcd changelogs, "HashKV").
      * Older servers hash it if a compaction is unfinished and no key is live, which causes a harmless mismatch.
      */
-    private static boolean hashesTombstonesAsWeDo(MemberStatus status) {
+    private static boolean skipsCompactedTombstones(MemberStatus status) {
         String[] parts = status.version().split("[.-]", -1);
         if (parts.length < 3) {
             return false;

@@ -14,9 +14,9 @@ import java.util.concurrent.TimeUnit;
 /** Requests every member's HashKV at one revision. Each member reads its whole database. */
 public final class HashSurvey {
     /** How long a follower may take to reach the snapshot's revision. */
-    private static final Duration CATCH_UP = Duration.ofSeconds(5);
+    private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(5);
 
-    private static final Duration ASK_AGAIN = Duration.ofMillis(100);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     private final ClusterSurvey connections;
     private final Duration timeout;
@@ -28,12 +28,12 @@ public final class HashSurvey {
     }
 
     /** Returns a result for each member, including learners and unreachable ones. */
-    public List<MemberHash> ask(ClusterView cluster, long revision) {
-        return InParallel.map(cluster.members(), view -> askOne(view, revision)).values().stream()
+    public List<MemberHash> queryHashes(ClusterView cluster, long revision) {
+        return InParallel.map(cluster.members(), view -> queryHash(view, revision)).values().stream()
                 .toList();
     }
 
-    private MemberHash askOne(MemberView view, long revision) {
+    private MemberHash queryHash(MemberView view, long revision) {
         Reply reply = switch (view.observation()) {
             case Observation.Unreachable(String reason) -> new Reply.Silent(reason);
             case Observation.Seen(MemberStatus status) ->
@@ -49,7 +49,7 @@ public final class HashSurvey {
         if (connection.isEmpty()) {
             return new Reply.Silent("no connection to it");
         }
-        long deadline = System.nanoTime() + CATCH_UP.toNanos();
+        long deadline = System.nanoTime() + CATCH_UP_TIMEOUT.toNanos();
         while (true) {
             try {
                 return new Reply.Hashed(status, connection.get().maintenance().hashKv(revision, timeout));
@@ -64,7 +64,7 @@ public final class HashSurvey {
 
     private static boolean pause() {
         try {
-            TimeUnit.NANOSECONDS.sleep(ASK_AGAIN.toNanos());
+            TimeUnit.NANOSECONDS.sleep(POLL_INTERVAL.toNanos());
             return true;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

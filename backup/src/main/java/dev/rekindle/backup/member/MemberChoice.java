@@ -40,8 +40,8 @@ public record MemberChoice(Optional<Candidate> chosen, List<Rejection> rejected)
             switch (view.observation()) {
                 case Observation.Unreachable(String reason) -> rejected.add(new Rejection(view.member(), reason));
                 case Observation.Seen(MemberStatus status) -> {
-                    Optional<String> objection = objection(cluster, suspects, view, status);
-                    objection.ifPresentOrElse(
+                    Optional<String> rejectionReason = rejectionReason(cluster, suspects, view, status);
+                    rejectionReason.ifPresentOrElse(
                             reason -> rejected.add(new Rejection(view.member(), reason)),
                             () -> candidates.add(new Candidate(view.member(), status)));
                 }
@@ -74,7 +74,7 @@ public record MemberChoice(Optional<Candidate> chosen, List<Rejection> rejected)
                 .orElse("no member is known");
     }
 
-    private static Optional<String> objection(
+    private static Optional<String> rejectionReason(
             ClusterView cluster, Map<Long, String> suspects, MemberView view, MemberStatus status) {
         long id = view.member().id();
         if (suspects.containsKey(id)) {

@@ -3,7 +3,7 @@ package dev.rekindle.backup.member;
 import dev.rekindle.backup.etcd.EtcdException;
 import dev.rekindle.backup.etcd.EtcdMember;
 import dev.rekindle.backup.etcd.MemberList;
-import dev.rekindle.backup.member.Answers.Answer;
+import dev.rekindle.backup.member.StatusResponses.EndpointResult;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -13,16 +13,16 @@ final class NoQuorum {
     private NoQuorum() {}
 
     /** Adds the survivors to a failure caused by lost quorum. Returns other failures unchanged. */
-    static EtcdException told(EtcdException failure, Answers answers, MemberList list) {
-        List<Answer.Status> survivors = answers.statuses().stream()
-                .sorted(Comparator.comparingLong(
-                                (Answer.Status answer) -> answer.status().revision())
+    static EtcdException explain(EtcdException failure, StatusResponses answers, MemberList list) {
+        List<EndpointResult.Status> survivors = answers.statuses().stream()
+                .sorted(Comparator.comparingLong((EndpointResult.Status answer) ->
+                                answer.status().revision())
                         .reversed())
                 .toList();
         // A learner rejects the call before it checks for a leader.
         boolean onlyLearners = failure.kind() == EtcdException.Kind.LEARNER
                 && survivors.stream().allMatch(answer -> answer.status().leader() == 0);
-        if (!(isWhy(failure) || onlyLearners) || survivors.isEmpty()) {
+        if (!(mayHaveCaused(failure) || onlyLearners) || survivors.isEmpty()) {
             return failure;
         }
         String revisions = survivors.stream()
@@ -34,11 +34,11 @@ final class NoQuorum {
     }
 
     /** Returns whether lost quorum may have caused the failure. */
-    static boolean isWhy(EtcdException failure) {
+    static boolean mayHaveCaused(EtcdException failure) {
         return failure.kind() == EtcdException.Kind.NO_LEADER || failure.kind() == EtcdException.Kind.TIMEOUT;
     }
 
-    private static String name(Answer.Status answer, MemberList list) {
+    private static String name(EndpointResult.Status answer, MemberList list) {
         return "member "
                 + list.members().stream()
                         .filter(member -> member.id() == answer.status().memberId())

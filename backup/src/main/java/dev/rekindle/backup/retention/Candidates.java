@@ -10,13 +10,13 @@ import java.util.Set;
  * The backups that one retention pass marked for deletion by the next. They are identified by manifest, because an
  * interrupted deletion leaves only that.
  */
-public record Candidates(Instant plannedAt, Set<Mark> marks) {
+public record Candidates(Instant plannedAt, Set<ManifestVersion> marks) {
 
     /** There was no previous pass. */
     public static final Candidates NONE = new Candidates(Instant.EPOCH, Set.of());
 
     /** One version of a manifest. Another version at the same key is a different backup. */
-    public record Mark(ObjectKey manifest, ObjectVersion version) {}
+    public record ManifestVersion(ObjectKey manifest, ObjectVersion version) {}
 
     public Candidates {
         marks = Set.copyOf(marks);
@@ -25,7 +25,7 @@ public record Candidates(Instant plannedAt, Set<Mark> marks) {
     /** Returns whether the pass marked this backup. */
     public boolean contains(CatalogueEntry entry) {
         return entry.manifest()
-                .map(manifest -> marks.contains(new Mark(manifest.key(), manifest.version())))
+                .map(manifest -> marks.contains(new ManifestVersion(manifest.key(), manifest.version())))
                 .orElse(false);
     }
 }

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.rekindle.backup.retention.Candidates.Mark;
+import dev.rekindle.backup.retention.Candidates.ManifestVersion;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectVersion;
 import java.io.IOException;
@@ -44,9 +44,9 @@ public final class CandidatesFile {
             if (json.path("format").asInt() != FORMAT) {
                 throw new IOException(file + " is not a list of candidates of this version; delete it to start over");
             }
-            Set<Mark> marks = new HashSet<>();
+            Set<ManifestVersion> marks = new HashSet<>();
             json.path("candidates")
-                    .forEach(each -> marks.add(new Mark(
+                    .forEach(each -> marks.add(new ManifestVersion(
                             new ObjectKey(each.path("manifest").asText()),
                             new ObjectVersion(each.path("version").asText()))));
             return new Candidates(Instant.parse(json.path("plannedAt").asText()), marks);
@@ -64,7 +64,7 @@ public final class CandidatesFile {
                 .put("plannedAt", candidates.plannedAt().toString());
         ArrayNode list = json.putArray("candidates");
         candidates.marks().stream()
-                .sorted(Comparator.comparing(Mark::manifest))
+                .sorted(Comparator.comparing(ManifestVersion::manifest))
                 .forEach(mark -> list.addObject()
                         .put("manifest", mark.manifest().value())
                         .put("version", mark.version().value()));

@@ -52,20 +52,22 @@ public final class CopiedBackups {
             for (CatalogueEntry entry : unknown) {
                 read.put(
                         entry.key(),
-                        isDescribed(store, entry) ? entry : entry.suspect("its SHA-256 does not match its manifest"));
+                        matchesManifest(store, entry)
+                                ? entry
+                                : entry.suspect("its SHA-256 does not match its manifest"));
             }
         }
     }
 
     private static Stream<CatalogueEntry> reliedOn(RetentionPlan plan) {
         List<CatalogueEntry> going =
-                plan.deletions().stream().map(RetentionPlan.Decided::entry).toList();
+                plan.deletions().stream().map(RetentionPlan.PlannedEntry::entry).toList();
         return going.stream()
                 .flatMap(entry -> Stream.concat(
-                        Stream.of(entry), plan.mainstays().getOrDefault(entry.directory(), List.of()).stream()));
+                        Stream.of(entry), plan.requiredBackups().getOrDefault(entry.directory(), List.of()).stream()));
     }
 
-    private static boolean isDescribed(ObjectStore store, CatalogueEntry entry) throws IOException {
+    private static boolean matchesManifest(ObjectStore store, CatalogueEntry entry) throws IOException {
         StoredObject object = entry.object().orElseThrow();
         var digest = new Sha256();
         ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);

@@ -3,10 +3,10 @@ package dev.rekindle.backup.retention;
 import dev.rekindle.backup.BackupKeys;
 import dev.rekindle.backup.catalogue.BackupState;
 import dev.rekindle.backup.catalogue.CatalogueEntry;
+import dev.rekindle.backup.lineage.AlternatingClusters;
+import dev.rekindle.backup.lineage.BackupSummary;
 import dev.rekindle.backup.lineage.RestoredClusters;
-import dev.rekindle.backup.lineage.Setback;
-import dev.rekindle.backup.lineage.Taken;
-import dev.rekindle.backup.lineage.TwoClusters;
+import dev.rekindle.backup.lineage.RevisionRegression;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.StoredObject;
 import java.time.Duration;
@@ -20,7 +20,7 @@ import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
 /**
- * Applies a policy to the backups of one directory. {@link Removals} then applies confirmation and the per-run limit.
+ * Applies a policy to the backups of one directory. {@link DeletionBatch} then applies confirmation and the per-run limit.
  */
 final class DirectoryPlan {
     private final RetentionPolicy policy;
@@ -28,15 +28,15 @@ final class DirectoryPlan {
     private final List<CatalogueEntry> newestFirst;
     private final List<CatalogueEntry> verified;
     private final Map<ObjectKey, List<String>> keep = new HashMap<>();
-    private final Wanted wanted;
-    private final Wanted hadNothingBeenLost;
-    private final Optional<String> frozen;
-    private final List<Taken> taken;
-    private final Optional<TwoClusters> twoClusters;
+    private final RuleEvaluation evaluation;
+    private final RuleEvaluation evaluationWithLost;
+    private final Optional<String> blockedReason;
+    private final List<BackupSummary> summaries;
+    private final Optional<AlternatingClusters> twoClusters;
 
     sealed interface Verdict {
         /** The entry is not deleted. */
-        record Stays(Decision decision) implements Verdict {}
+        record Retained(Decision decision) implements Verdict {}
 
         /** The entry may be deleted. */
         record Removable(String reason) implements Verdict {}
@@ -57,14 +57,14 @@ final class DirectoryPlan {
         this.now = now;
         this.newestFirst = newestFirst;
         this.verified = newestFirst.stream().filter(CatalogueEntry::verified).toList();
-        this.wanted = Wanted.of(policy, verified, now);
+        this.evaluation = RuleEvaluation.of(policy, verified, now);
         List<CatalogueEntry> everVerified =
-                newestFirst.stream().filter(DirectoryPlan::isOrWas).toList();
-        this.hadNothingBeenLost =
-                everVerified.size() == verified.size() ? wanted : Wanted.of(policy, everVerified, now);
-        this.frozen = skew.or(this::datedInTheFuture).or(this::newestUnverified);
-        this.taken = restored.served(CatalogueEntry.taken(verified));
-        this.twoClusters = TwoClusters.among(restored.founded(taken));
+                newestFirst.stream().filter(DirectoryPlan::isOrWasVerified).toList();
+        this.evaluationWithLost =
+                everVerified.size() == verified.size() ? evaluation : RuleEvaluation.of(policy, everVerified, now);
+        this.blockedReason = skew.or(this::datedInTheFuture).or(this::newestUnverified);
+        this.summaries = restored.withoutRolledBack(CatalogueEntry.summarize(verified));
+        this.twoClusters = AlternatingClusters.find(restored.withoutRestored(summaries));
         keepVerified();
     }
 
@@ -72,12 +72,12 @@ final class DirectoryPlan {
         if (entry.verified()) {
             List<String> reasons = keep.getOrDefault(entry.key(), List.of());
             return reasons.isEmpty()
-                    ? guarded(entry, wanted.objection(entry))
-                    : new Verdict.Stays(new Decision.Keep(reasons));
+                    ? guarded(entry, evaluation.deletionReason(entry))
+                    : new Verdict.Retained(new Decision.Keep(reasons));
         }
         return switch (entry.state()) {
             case BackupState.ManifestWithoutObject _ ->
-                hadNothingBeenLost.reasons(entry).isEmpty()
+                evaluationWithLost.reasons(entry).isEmpty()
                         ? guarded(
                                 entry,
                                 "left by an interrupted deletion: its object is missing, and no rule would keep it")
@@ -85,10 +85,10 @@ final class DirectoryPlan {
                                 "its object is missing, although this policy would have kept it: find out who deleted it; the"
                                         + " manifest is kept as evidence");
             case BackupState.OfADrill _ ->
-                new Verdict.Stays(new Decision.Keep(List.of(
+                new Verdict.Retained(new Decision.Keep(List.of(
                         "belongs to a drill: never deleted; delete its directory manually after the drill has ended")));
             case BackupState.Foreign _ ->
-                new Verdict.Stays(new Decision.Keep(List.of("not named as a backup: never deleted")));
+                new Verdict.Retained(new Decision.Keep(List.of("not named as a backup: never deleted")));
             case BackupState.Complete _,
                     BackupState.Suspect _,
                     BackupState.ObjectWithoutManifest _,
@@ -101,7 +101,7 @@ final class DirectoryPlan {
     }
 
     /** Returns the newest kept backups, which must still exist before anything is deleted. */
-    List<CatalogueEntry> mainstays() {
+    List<CatalogueEntry> requiredBackups() {
         return verified.stream()
                 .filter(entry -> keep.containsKey(entry.key()))
                 .limit(policy.guards().minVerified())
@@ -111,7 +111,7 @@ final class DirectoryPlan {
     /** Returns warnings about the whole directory. */
     List<String> notes() {
         var notes = new ArrayList<String>();
-        frozen.ifPresent(notes::add);
+        blockedReason.ifPresent(notes::add);
         twoClusters.ifPresent(both -> notes.add(both.explanation()
                 + ", so the last backup before each switch is kept; give each cluster its own directory. Ignore this if"
                 + " one cluster was restored and then recreated"));
@@ -128,19 +128,20 @@ final class DirectoryPlan {
     }
 
     private Verdict guarded(CatalogueEntry entry, String reason) {
-        if (frozen.isPresent()) {
-            return hold(frozen.get());
+        if (blockedReason.isPresent()) {
+            return hold(blockedReason.get());
         }
         Duration minAge = policy.guards().minAge();
         if (latestTime(entry).isAfter(now.minus(minAge))) {
-            return new Verdict.Stays(new Decision.Hold("younger than " + Wanted.spelled(minAge) + "; " + reason, true));
+            return new Verdict.Retained(
+                    new Decision.Hold("younger than " + RuleEvaluation.formatDuration(minAge) + "; " + reason, true));
         }
         return new Verdict.Removable(reason);
     }
 
     private void keepVerified() {
         for (CatalogueEntry entry : verified) {
-            wanted.reasons(entry).forEach(reason -> keepBecause(entry.key(), reason));
+            evaluation.reasons(entry).forEach(reason -> keepBecause(entry.key(), reason));
         }
         verified.stream().findFirst().ifPresent(newest -> keepBecause(newest.key(), "the newest verified backup"));
         int minimum = policy.guards().minVerified();
@@ -152,21 +153,21 @@ final class DirectoryPlan {
                 .limit(Math.max(0, missing))
                 .forEach(entry ->
                         keepBecause(entry.key(), "one of the " + minimum + " verified backups that are always kept"));
-        keepBefore(taken);
+        keepBeforeRegressions(summaries);
         if (twoClusters.isPresent()) {
-            TwoClusters.lastOfEachTurn(taken)
+            AlternatingClusters.lastBeforeEachSwitch(summaries)
                     .forEach(last -> keepBecause(
                             new ObjectKey(last.name()),
                             "the last backup of cluster " + last.clusterId() + " before a switch to another cluster"));
-            taken.stream()
-                    .collect(Collectors.groupingBy(Taken::clusterId))
+            summaries.stream()
+                    .collect(Collectors.groupingBy(BackupSummary::clusterId))
                     .values()
-                    .forEach(this::keepBefore);
+                    .forEach(this::keepBeforeRegressions);
         }
     }
 
-    private void keepBefore(List<Taken> backups) {
-        Setback.lastBefore(backups)
+    private void keepBeforeRegressions(List<BackupSummary> backups) {
+        RevisionRegression.lastBefore(backups)
                 .forEach(before -> keepBecause(
                         new ObjectKey(before.name()),
                         "the last backup before etcd restarted empty or was restored to an earlier state"));
@@ -220,11 +221,11 @@ final class DirectoryPlan {
         };
     }
 
-    private static boolean isOrWas(CatalogueEntry entry) {
+    private static boolean isOrWasVerified(CatalogueEntry entry) {
         return entry.verified() || entry.state() instanceof BackupState.ManifestWithoutObject;
     }
 
     private static Verdict hold(String reason) {
-        return new Verdict.Stays(new Decision.Hold(reason));
+        return new Verdict.Retained(new Decision.Hold(reason));
     }
 }

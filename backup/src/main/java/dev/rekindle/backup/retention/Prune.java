@@ -7,7 +7,7 @@ import dev.rekindle.backup.catalogue.ManifestReader;
 import dev.rekindle.backup.catalogue.ManifestReader.Reading;
 import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.backup.retention.PruneReport.Pruned;
-import dev.rekindle.backup.retention.RetentionPlan.Decided;
+import dev.rekindle.backup.retention.RetentionPlan.PlannedEntry;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.ObjectStoreException;
@@ -55,7 +55,7 @@ public final class Prune {
     public PruneReport run(RetentionPlan plan) throws ObjectStoreException {
         var pruned = new ArrayList<Pruned>();
         var doubts = new HashMap<String, Optional<String>>();
-        for (Decided decided : plan.deletions()) {
+        for (PlannedEntry decided : plan.deletions()) {
             var result = new Pruned(decided.entry(), outcome(decided.entry(), plan, doubts));
             pruned.add(result);
             listener.accept(result);
@@ -68,7 +68,7 @@ public final class Prune {
         try {
             String directory = entry.directory();
             if (!doubts.containsKey(directory)) {
-                doubts.put(directory, missing(plan.mainstays().getOrDefault(directory, List.of())));
+                doubts.put(directory, missing(plan.requiredBackups().getOrDefault(directory, List.of())));
             }
             Optional<String> doubt = Objects.requireNonNull(doubts.get(directory));
             Optional<String> change = doubt.isPresent() ? doubt : change(entry);

@@ -32,22 +32,22 @@ import java.util.stream.Collectors;
  *
  * @param decisions newest first
  * @param candidates all deletable backups, for the next pass
- * @param mainstays the newest verified backups of each directory, which must exist before any deletion
+ * @param requiredBackups the newest verified backups of each directory, which must exist before any deletion
  * @param notes warnings for the user, such as why nothing is deleted
  */
 public record RetentionPlan(
         Instant plannedAt,
-        List<Decided> decisions,
+        List<PlannedEntry> decisions,
         Candidates candidates,
-        Map<String, List<CatalogueEntry>> mainstays,
+        Map<String, List<CatalogueEntry>> requiredBackups,
         List<String> notes) {
 
     /** An entry and its decision. */
-    public record Decided(CatalogueEntry entry, Decision decision) {}
+    public record PlannedEntry(CatalogueEntry entry, Decision decision) {}
 
     public RetentionPlan {
         decisions = List.copyOf(decisions);
-        mainstays = Map.copyOf(mainstays);
+        requiredBackups = Map.copyOf(requiredBackups);
         notes = List.copyOf(notes);
     }
 
@@ -61,7 +61,7 @@ public record RetentionPlan(
             Collection<CatalogueEntry> entries,
             Instant now,
             Optional<Duration> storeClockSkew,
-            Passes passes) {
+            DeletionConfirmation passes) {
         return of(policy, entries, now, storeClockSkew, passes, RestoredClusters.NONE_KNOWN);
     }
 
@@ -77,7 +77,7 @@ public record RetentionPlan(
             Collection<CatalogueEntry> entries,
             Instant now,
             Optional<Duration> storeClockSkew,
-            Passes passes,
+            DeletionConfirmation passes,
             RestoredClusters restored) {
         Optional<String> skew = skew(policy, storeClockSkew);
         List<CatalogueEntry> newestFirst =
@@ -87,38 +87,38 @@ public record RetentionPlan(
                 .collect(Collectors.groupingBy(CatalogueEntry::directory))
                 .forEach((name, inside) ->
                         directories.put(name, new DirectoryPlan(policy, inside, now, skew, restored)));
-        List<Judged> judged = newestFirst.stream()
-                .map(entry -> new Judged(
+        List<EvaluatedEntry> judged = newestFirst.stream()
+                .map(entry -> new EvaluatedEntry(
                         entry,
                         Objects.requireNonNull(directories.get(entry.directory()))
                                 .verdict(entry)))
                 .toList();
-        var removals = Removals.of(judged, now, passes, policy.guards());
-        var mainstays = new HashMap<String, List<CatalogueEntry>>();
+        var removals = DeletionBatch.of(judged, now, passes, policy.guards());
+        var requiredBackups = new HashMap<String, List<CatalogueEntry>>();
         var notes = new LinkedHashSet<String>();
         directories.forEach((name, plan) -> {
-            mainstays.put(name, plan.mainstays());
+            requiredBackups.put(name, plan.requiredBackups());
             notes.addAll(plan.notes());
         });
         return new RetentionPlan(
                 now,
                 judged.stream()
-                        .map(each -> new Decided(each.entry(), removals.decision(each)))
+                        .map(each -> new PlannedEntry(each.entry(), removals.decision(each)))
                         .toList(),
                 removals.candidates(),
-                mainstays,
+                requiredBackups,
                 List.copyOf(notes));
     }
 
     /** Returns the deletions of this run, oldest first. */
-    public List<Decided> deletions() {
+    public List<PlannedEntry> deletions() {
         return decisions.reversed().stream()
                 .filter(decided -> decided.decision() instanceof Decision.Delete)
                 .toList();
     }
 
     /** An entry and the verdict of its directory's plan. */
-    record Judged(CatalogueEntry entry, Verdict verdict) {}
+    record EvaluatedEntry(CatalogueEntry entry, Verdict verdict) {}
 
     private static Optional<String> skew(RetentionPolicy policy, Optional<Duration> storeClockSkew) {
         Duration limit = policy.guards().clockSkewLimit();

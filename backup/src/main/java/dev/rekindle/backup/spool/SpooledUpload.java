@@ -27,12 +27,12 @@ public final class SpooledUpload implements Upload {
     private static final int BUFFERS = 16;
     private static final int BUFFER_BYTES = 256 << 10;
     private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(2);
-    private static final Duration TELL = Duration.ofMillis(200);
+    private static final Duration PROGRESS_INTERVAL = Duration.ofMillis(200);
 
     private final Upload store;
     private final Spool spool;
     private final Progress progress;
-    private final Patience patience;
+    private final SlowStoreDetector detector;
     private final BlockingQueue<ByteBuffer> free = new ArrayBlockingQueue<>(BUFFERS);
     private final BlockingQueue<Piece> pieces = new LinkedBlockingQueue<>();
     private final AtomicReference<Optional<Exception>> failure = new AtomicReference<>(Optional.empty());
@@ -40,7 +40,7 @@ public final class SpooledUpload implements Upload {
     private boolean fileFailed;
     private volatile Optional<SpoolFile> file = Optional.empty();
     private final AtomicLong sent = new AtomicLong();
-    private long taken;
+    private long accepted;
 
     /** Receives upload progress on the thread that waits in {@link #complete()}. */
     @FunctionalInterface
@@ -66,7 +66,7 @@ public final class SpooledUpload implements Upload {
         this.store = store;
         this.spool = spool;
         this.progress = progress;
-        this.patience = new Patience(GRACE_NANOS, spool.floor());
+        this.detector = new SlowStoreDetector(GRACE_NANOS, spool.floor());
         for (int i = 0; i < BUFFERS; i++) {
             free.add(ByteBuffer.allocate(BUFFER_BYTES));
         }
@@ -109,12 +109,12 @@ public final class SpooledUpload implements Upload {
 
     private void toMemory(ByteBuffer piece) throws InterruptedException, ObjectStoreException {
         Optional<ByteBuffer> buffer = freeBuffer(piece.remaining());
-        if (buffer.isEmpty() && begin()) {
+        if (buffer.isEmpty() && startSpooling()) {
             toDisk(file.orElseThrow(), piece);
             return;
         }
         ByteBuffer target = buffer.isPresent() ? buffer.get() : free.take();
-        taken += piece.remaining();
+        accepted += piece.remaining();
         pieces.add(new Piece.InMemory(target.clear().put(piece).flip()));
     }
 
@@ -124,13 +124,13 @@ public final class SpooledUpload implements Upload {
             return Optional.of(free.take());
         }
         long before = System.nanoTime();
-        ByteBuffer buffer = free.poll(patience.left(), TimeUnit.NANOSECONDS);
-        patience.waited(System.nanoTime() - before, buffer == null ? 0 : bytes);
+        ByteBuffer buffer = free.poll(detector.left(), TimeUnit.NANOSECONDS);
+        detector.waited(System.nanoTime() - before, buffer == null ? 0 : bytes);
         return Optional.ofNullable(buffer);
     }
 
     /** Starts spooling. Returns false if the file cannot be created. */
-    private boolean begin() {
+    private boolean startSpooling() {
         try {
             file = Optional.of(SpoolFile.in(spool.directory()));
             return true;
@@ -151,7 +151,7 @@ public final class SpooledUpload implements Upload {
             toMemory(piece);
             return;
         }
-        taken += length;
+        accepted += length;
         pieces.add(new Piece.OnDisk(spooled, length));
     }
 
@@ -184,8 +184,8 @@ public final class SpooledUpload implements Upload {
     public StoredObject complete() throws ObjectStoreException {
         pieces.add(new Piece.End());
         try {
-            while (!sender.join(TELL)) {
-                progress.sent(sent.get(), taken);
+            while (!sender.join(PROGRESS_INTERVAL)) {
+                progress.sent(sent.get(), accepted);
             }
         } catch (InterruptedException e) {
             throw interrupted(e);
@@ -244,13 +244,13 @@ public final class SpooledUpload implements Upload {
             try {
                 switch (pieces.take()) {
                     case Piece.InMemory(ByteBuffer bytes) -> {
-                        hand(bytes);
+                        writeToStore(bytes);
                         free.add(bytes);
                     }
                     case Piece.OnDisk(SpoolFile spooled, int length) -> {
                         if (failure.get().isEmpty()) {
                             spooled.read(fromDisk.clear().limit(length));
-                            hand(fromDisk.flip());
+                            writeToStore(fromDisk.flip());
                         }
                     }
                     case Piece.Mark(CountDownLatch reached) -> reached.countDown();
@@ -263,7 +263,7 @@ public final class SpooledUpload implements Upload {
     }
 
     /** Writes to the store. Discards the bytes after a failure, so that the writer never blocks forever. */
-    private void hand(ByteBuffer bytes) {
+    private void writeToStore(ByteBuffer bytes) {
         if (failure.get().isPresent()) {
             return;
         }

@@ -33,8 +33,8 @@ final class CronFields {
             "DECEMBER");
     private static final List<String> WEEKDAYS =
             List.of("SUNDAY", "MONDAY", "TUESDAY", "WEDNESDAY", "THURSDAY", "FRIDAY", "SATURDAY");
-    private static final int[] LEAST = {0, 0, 1, 1, 0};
-    private static final int[] MOST = {59, 23, 31, 12, 7};
+    private static final int[] MIN = {0, 0, 1, 1, 0};
+    private static final int[] MAX = {59, 23, 31, 12, 7};
 
     private static final Pattern WORD = Pattern.compile("(-?)([A-Za-z]{3,9})");
     private static final Pattern ITEM =
@@ -54,7 +54,7 @@ final class CronFields {
     static String plain(String schedule) {
         List<String> fields = List.of(schedule.strip().split("\\s+"));
         if (fields.size() != COUNT) {
-            throw new IllegalArgumentException(ofWrongCount(fields));
+            throw new IllegalArgumentException(wrongFieldCount(fields));
         }
         List<String> plain = new ArrayList<>();
         for (int i = 0; i < COUNT; i++) {
@@ -72,9 +72,9 @@ final class CronFields {
                     default -> field;
                 };
         for (String item : numbers.split(",", -1)) {
-            if (!isItem(item, LEAST[index], MOST[index])) {
-                throw new IllegalArgumentException(NAMES.get(index) + " '" + field + "' is not from " + LEAST[index]
-                        + " to " + MOST[index] + ", a range such as 1-5, a list such as 1,3 or a step such as */2");
+            if (!isItem(item, MIN[index], MAX[index])) {
+                throw new IllegalArgumentException(NAMES.get(index) + " '" + field + "' is not from " + MIN[index]
+                        + " to " + MAX[index] + ", a range such as 1-5, a list such as 1,3 or a step such as */2");
             }
         }
         return numbers;
@@ -106,13 +106,13 @@ final class CronFields {
         return least <= low && low <= high && high <= most && step >= 1 && step <= most;
     }
 
-    private static String ofWrongCount(List<String> fields) {
+    private static String wrongFieldCount(List<String> fields) {
         String count = "it has " + fields.size() + (fields.size() == 1 ? " field" : " fields") + ", but cron has five";
         if (fields.size() == COUNT + 1 || fields.size() == COUNT + 2) {
-            String meant = meant(fields);
+            String suggestion = suggestion(fields);
             try {
-                plain(meant);
-                return count + "; write '" + meant + "'";
+                plain(suggestion);
+                return count + "; write '" + suggestion + "'";
             } catch (IllegalArgumentException _) {
                 return count + "; leave out seconds and years";
             }
@@ -124,7 +124,7 @@ final class CronFields {
      * Drops the seconds field of Quartz and Spring, and the year field of Quartz and Amazon. Dialects that use {@code
      * ?} number Sunday as 1.
      */
-    private static String meant(List<String> fields) {
+    private static String suggestion(List<String> fields) {
         boolean yearLast = fields.size() == COUNT + 1
                 && (YEAR.matcher(fields.getLast()).matches()
                         || fields.get(2).equals("?")

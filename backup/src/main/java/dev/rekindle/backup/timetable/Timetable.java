@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  * 20m} runs at minutes 0, 20 and 40.
  */
 public final class Timetable {
-    private static final Map<String, String> WORDS = Map.of(
+    private static final Map<String, String> MACROS = Map.of(
             "@yearly", "0 0 1 1 *",
             "@annually", "0 0 1 1 *",
             "@monthly", "0 0 1 * *",
@@ -29,13 +29,13 @@ public final class Timetable {
     private static final Pattern ZONED = Pattern.compile("(?:CRON_)?TZ=(\\S+)\\s+(.*)");
 
     private static final Pattern INTERVAL = Pattern.compile("@every\\s+(\\S+)");
-    private static final Duration SHORTEST_INTERVAL = Duration.ofMinutes(1);
-    private static final Duration SHORTEST_LOOK_BACK = Duration.ofHours(1);
+    private static final Duration MIN_INTERVAL = Duration.ofMinutes(1);
+    private static final Duration MIN_LOOKBACK = Duration.ofHours(1);
 
-    private final Moments moments;
+    private final RunTimes runTimes;
 
-    private Timetable(Moments moments) {
-        this.moments = moments;
+    private Timetable(RunTimes runTimes) {
+        this.runTimes = runTimes;
     }
 
     /**
@@ -45,9 +45,9 @@ public final class Timetable {
      * @throws IllegalArgumentException if it is invalid or never runs; the message starts with {@code schedule}
      */
     public static Timetable of(String schedule, ZoneId timeZone) {
-        Optional<Moments> found;
+        Optional<RunTimes> found;
         try {
-            found = moments(schedule.strip(), timeZone);
+            found = runTimes(schedule.strip(), timeZone);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("schedule '" + schedule + "' is invalid: " + e.getMessage(), e);
         }
@@ -55,21 +55,21 @@ public final class Timetable {
                 "schedule '" + schedule + "' never runs: there is no such day in any year")));
     }
 
-    private static Optional<Moments> moments(String schedule, ZoneId timeZone) {
+    private static Optional<RunTimes> runTimes(String schedule, ZoneId timeZone) {
         Matcher zoned = ZONED.matcher(schedule);
         if (zoned.matches()) {
-            return moments(zoned.group(2), zone(zoned.group(1)));
+            return runTimes(zoned.group(2), zone(zoned.group(1)));
         }
         Matcher interval = INTERVAL.matcher(schedule);
         if (interval.matches()) {
-            return Optional.of(every(TimeText.parse(interval.group(1))));
+            return Optional.of(every(DurationParser.parse(interval.group(1))));
         }
-        if (schedule.startsWith("@") && !WORDS.containsKey(schedule)) {
+        if (schedule.startsWith("@") && !MACROS.containsKey(schedule)) {
             throw new IllegalArgumentException("use @every 20m, @hourly, @daily, @weekly, @monthly or @yearly");
         }
-        CronMoments cron =
-                CronMoments.of(CronFields.plain(WORDS.getOrDefault(schedule, schedule)), timeZone.getRules());
-        return cron.everComes() ? Optional.of(cron) : Optional.empty();
+        CronRunTimes cron =
+                CronRunTimes.of(CronFields.plain(MACROS.getOrDefault(schedule, schedule)), timeZone.getRules());
+        return cron.everRuns() ? Optional.of(cron) : Optional.empty();
     }
 
     private static ZoneId zone(String name) {
@@ -80,8 +80,8 @@ public final class Timetable {
         }
     }
 
-    private static Moments every(Duration interval) {
-        if (interval.compareTo(SHORTEST_INTERVAL) < 0) {
+    private static RunTimes every(Duration interval) {
+        if (interval.compareTo(MIN_INTERVAL) < 0) {
             throw new IllegalArgumentException("an interval must be at least one minute");
         }
         long seconds = interval.toSeconds();
@@ -91,13 +91,13 @@ public final class Timetable {
 
     /** Returns the next run time, or empty if there is none in the coming years. */
     public Optional<Instant> next(Instant after) {
-        return moments.next(after);
+        return runTimes.next(after);
     }
 
     /** Returns the latest run time in the interval ({@code after}, {@code upTo}]. */
     public Optional<Instant> newest(Instant after, Instant upTo) {
         Optional<Instant> found = Optional.empty();
-        Duration back = SHORTEST_LOOK_BACK;
+        Duration back = MIN_LOOKBACK;
         while (found.isEmpty()) {
             Instant start = upTo.minus(back);
             boolean whole = !start.isAfter(after);

@@ -309,7 +309,7 @@ class BackupCopyTest {
     @Test
     void copiesOnlyTheManifestThatWasRecorded() throws IOException {
         TestKey copier = TestKey.in(directory, "copier");
-        var vouching = new CopySignature.Vouch(copier.signer());
+        var vouching = new CopySignature.SignUnchecked(copier.signer());
         ObjectVersion recorded = from.head(source.manifest()).orElseThrow().version();
         Path manifest = from.path(source.manifest());
         String original = Files.readString(manifest);

@@ -60,7 +60,7 @@ final class EncodedObject {
                 encoded.write(rest.slice(rest.position(), Math.min(100_000, rest.remaining())));
                 rest.position(rest.position() + Math.min(100_000, rest.remaining()));
             }
-            EncodedUpload.Form form = encoded.finish(plain.length, sha256(plain));
+            EncodedUpload.StoredForm form = encoded.finish(plain.length, sha256(plain));
             return new EncodedObject(upload.bytes().toByteArray(), manifest(upload.key(), form));
         }
     }
@@ -117,7 +117,7 @@ final class EncodedObject {
         }
     }
 
-    private static Manifest manifest(ObjectKey key, EncodedUpload.Form form) {
+    private static Manifest manifest(ObjectKey key, EncodedUpload.StoredForm form) {
         return new Manifest(
                 form.encoding().isPresent() ? Manifest.ENCODED_FORMAT : Manifest.FORMAT,
                 new Manifest.StoredBytes(key.value(), "1", form.size(), form.sha256(), Optional.empty()),

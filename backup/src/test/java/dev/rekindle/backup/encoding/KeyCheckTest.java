@@ -229,7 +229,7 @@ class KeyCheckTest {
     }
 
     private Manifest edited(UnaryOperator<String> edit) {
-        return Edited.of(object.manifest(), edit);
+        return TamperedManifest.of(object.manifest(), edit);
     }
 
     private static Manifest plain() {

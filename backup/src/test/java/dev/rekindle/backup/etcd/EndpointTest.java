@@ -19,6 +19,6 @@ class EndpointTest {
 
         assertThat(endpoint).hasToString(printed);
         assertThat(Endpoint.parse(printed, Endpoint.Scheme.HTTP)).isEqualTo(endpoint);
-        assertThat(endpoint.certifiedName()).isEqualTo(certified);
+        assertThat(endpoint.tlsName()).isEqualTo(certified);
     }
 }

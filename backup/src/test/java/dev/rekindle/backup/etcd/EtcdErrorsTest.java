@@ -8,7 +8,7 @@ import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.LoopbackPort;
-import dev.rekindle.testing.TestAuthority.PemPair;
+import dev.rekindle.testing.TestCa.PemPair;
 import dev.rekindle.testing.TestCertificates;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -76,17 +76,17 @@ class EtcdErrorsTest {
         try (EtcdProcess etcd =
                 EtcdProcess.of(EtcdVersion.V3_6).tls(certificates).start()) {
             String url = etcd.clientUrl();
-            TlsFiles good = files(certificates.authority(), certificates.client());
+            TlsFiles good = files(certificates.ca(), certificates.client());
 
             assertThat(status(url, PLAIN.withTls(good)).version()).isEqualTo(EtcdVersion.V3_6.full());
             assertFailure(
                     url,
-                    PLAIN.withTls(files(certificates.strangeAuthority(), certificates.client())),
+                    PLAIN.withTls(files(certificates.untrustedCa(), certificates.client())),
                     EtcdException.Kind.TLS,
                     "not signed by a trusted CA");
-            assertClientRefused(url, TlsFiles.trusting(certificates.authority()));
-            assertClientRefused(url, files(certificates.authority(), certificates.strangeClient()));
-            assertClientRefused(url, files(certificates.authority(), certificates.expiredClient()));
+            assertClientRefused(url, TlsFiles.trusting(certificates.ca()));
+            assertClientRefused(url, files(certificates.ca(), certificates.untrustedClient()));
+            assertClientRefused(url, files(certificates.ca(), certificates.expiredClient()));
             assertFailure(
                     url, PLAIN.withTls(named(good, "etcd.example")), EtcdException.Kind.TLS, "not valid for this name");
             assertFailure(url.replace("https:", "http:"), PLAIN, EtcdException.Kind.UNREACHABLE, "https://");
@@ -103,7 +103,7 @@ class EtcdErrorsTest {
 
             assertFailure(
                     etcd.clientUrl(),
-                    PLAIN.withTls(files(certificates.authority(), certificates.client())),
+                    PLAIN.withTls(files(certificates.ca(), certificates.client())),
                     EtcdException.Kind.TLS,
                     "has expired");
         }
@@ -191,7 +191,7 @@ class EtcdErrorsTest {
                 etcd.etcdctl().run(step.split(" ", -1)).orFail();
             }
 
-            ConnectionOptions options = PLAIN.withTls(files(certificates.authority(), certificates.client()));
+            ConnectionOptions options = PLAIN.withTls(files(certificates.ca(), certificates.client()));
             try (EtcdConnection connection = open(etcd.clientUrl(), options);
                     SnapshotStream stream = connection.snapshot(StreamLimits.DEFAULTS)) {
                 assertThat(stream.totalBytes()).isPositive();

@@ -101,7 +101,7 @@ class SnapshotMessageTest {
 
     private static byte[] blob(SnapshotMessage message) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(message.length());
-        message.take(bytes);
+        message.readInto(bytes);
         message.close();
         return bytes.array();
     }

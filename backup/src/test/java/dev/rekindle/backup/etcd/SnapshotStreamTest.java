@@ -143,7 +143,7 @@ class SnapshotStreamTest {
                 assertThatThrownBy(() -> readAll(connection.snapshot(QUICK)))
                         .isInstanceOfSatisfying(
                                 EtcdException.class, e -> assertThat(e.kind()).isEqualTo(EtcdException.Kind.STALLED));
-                assertThat(proxy.struck()).isEqualTo(1);
+                assertThat(proxy.injectedFaults()).isEqualTo(1);
             }
         }
     }
@@ -160,7 +160,7 @@ class SnapshotStreamTest {
                         .isInstanceOfSatisfying(
                                 EtcdException.class,
                                 e -> assertThat(e.kind()).isEqualTo(EtcdException.Kind.UNREACHABLE));
-                assertThat(proxy.struck()).isEqualTo(1);
+                assertThat(proxy.injectedFaults()).isEqualTo(1);
             }
         }
     }
@@ -220,7 +220,7 @@ class SnapshotStreamTest {
     }
 
     private static TcpFaultProxy before(EtcdProcess etcd) {
-        return TcpFaultProxy.before(etcd.plan().clientPort().number());
+        return TcpFaultProxy.inFrontOf(etcd.plan().clientPort().number());
     }
 
     private static EtcdConnection open(TcpFaultProxy proxy) throws EtcdException {

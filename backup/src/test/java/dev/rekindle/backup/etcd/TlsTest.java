@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rekindle.testing.TestAuthority;
-import dev.rekindle.testing.TestAuthority.PemPair;
-import dev.rekindle.testing.TestAuthority.Subject;
-import dev.rekindle.testing.TestAuthority.Validity;
+import dev.rekindle.testing.TestCa;
+import dev.rekindle.testing.TestCa.PemPair;
+import dev.rekindle.testing.TestCa.Subject;
+import dev.rekindle.testing.TestCa.Validity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +28,7 @@ class TlsTest {
     @TempDir
     private Path directory = Path.of("");
 
-    private final TestAuthority authority = TestAuthority.create("etcd-ca");
+    private final TestCa authority = TestCa.create("etcd-ca");
     private Path trusted = Path.of("");
     private PemPair client = new PemPair(trusted, trusted);
 
@@ -67,13 +67,13 @@ class TlsTest {
     /** A member may use a separate client CA, so this hint appears only after a rejection. */
     @Test
     void hintsAtClientCertificateOfAnotherCa() {
-        Path strange = TestAuthority.create("other-ca").write(directory.resolve("."));
+        Path strange = TestCa.create("other-ca").write(directory.resolve("."));
 
-        assertThat(Tls.doubt(files(strange, client.certificate(), client.key())))
+        assertThat(Tls.caHint(files(strange, client.certificate(), client.key())))
                 .hasValueSatisfying(doubt -> assertThat(doubt).contains("etcd-ca", "other-ca"));
-        assertThat(Tls.doubt(files(trusted, client.certificate(), client.key())))
+        assertThat(Tls.caHint(files(trusted, client.certificate(), client.key())))
                 .isEmpty();
-        assertThat(Tls.doubt(TlsFiles.trusting(client.certificate())))
+        assertThat(Tls.caHint(TlsFiles.trusting(client.certificate())))
                 .hasValueSatisfying(doubt -> assertThat(doubt).endsWith("CN=client, which is not a CA"));
     }
 
@@ -84,12 +84,13 @@ class TlsTest {
         };
         Optional<List<X509Certificate>> trust = Optional.of(List.of(authority.certificate()));
 
-        UnderscoredName.of("etcd_1", trust).checkServerTrusted(member, "UNKNOWN");
-        UnderscoredName.of("a.my_net", trust).checkServerTrusted(member, "UNKNOWN");
-        assertThatThrownBy(() -> UnderscoredName.of("etcd_2", trust).checkServerTrusted(member, "UNKNOWN"))
+        UnderscoreHostTrustManager.of("etcd_1", trust).checkServerTrusted(member, "UNKNOWN");
+        UnderscoreHostTrustManager.of("a.my_net", trust).checkServerTrusted(member, "UNKNOWN");
+        assertThatThrownBy(() -> UnderscoreHostTrustManager.of("etcd_2", trust).checkServerTrusted(member, "UNKNOWN"))
                 .isInstanceOf(CertificateException.class)
                 .hasMessageContaining("not etcd_2");
-        assertThatThrownBy(() -> UnderscoredName.of("etcd_1", Optional.empty()).checkServerTrusted(member, "UNKNOWN"))
+        assertThatThrownBy(() -> UnderscoreHostTrustManager.of("etcd_1", Optional.empty())
+                        .checkServerTrusted(member, "UNKNOWN"))
                 .isInstanceOf(CertificateException.class);
     }
 

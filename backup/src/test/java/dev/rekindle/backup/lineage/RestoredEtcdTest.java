@@ -31,10 +31,10 @@ class RestoredEtcdTest {
         "two clusters of which one was restored,    a10 b10 a20 b20 c1020 b30,         true",
     })
     void reportsAmbiguityOnlyIfNewestIsDoubtful(String name, String backups, boolean inDoubt) {
-        List<Taken> newestFirst = newestFirst(backups);
+        List<BackupSummary> newestFirst = newestFirst(backups);
 
-        assertThat(TwoClusters.ofNewest(newestFirst).isPresent()
-                        || Setback.among(newestFirst).isPresent())
+        assertThat(AlternatingClusters.ofNewest(newestFirst).isPresent()
+                        || RevisionRegression.find(newestFirst).isPresent())
                 .as(name)
                 .isEqualTo(inDoubt);
     }
@@ -43,15 +43,17 @@ class RestoredEtcdTest {
     @ParameterizedTest
     @CsvSource({"a10 b1010 b1020 a15 a16 a3, a16", "a10 a20 b12, a20", "a10 b1010 c1005 c1008 a1, c1008"})
     void reportsLastBackupBeforeRegressionInsteadOfHighest(String backups, String before) {
-        assertThat(Setback.among(newestFirst(backups)).map(Setback::before).map(Taken::name))
+        assertThat(RevisionRegression.find(newestFirst(backups))
+                        .map(RevisionRegression::before)
+                        .map(BackupSummary::name))
                 .isEqualTo(Optional.of(before));
     }
 
-    private static List<Taken> newestFirst(String backups) {
-        var taken = new ArrayList<Taken>();
+    private static List<BackupSummary> newestFirst(String backups) {
+        var taken = new ArrayList<BackupSummary>();
         for (String backup : backups.trim().split(" +", -1)) {
             Instant began = BEGINNING.plus(Duration.ofHours(taken.size()));
-            taken.add(new Taken(
+            taken.add(new BackupSummary(
                     backup, backup.substring(0, 1), Long.parseLong(backup.substring(1)), began, began.plusSeconds(9)));
         }
         return taken.reversed();

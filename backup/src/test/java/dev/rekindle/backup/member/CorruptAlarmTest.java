@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The alarm with member id 0, as {@code ClusterBackupTest} gets it from a real etcd. */
 class CorruptAlarmTest {
-    private static final EtcdAlarm OF_NOBODY = MemberChoiceTest.OF_NOBODY;
+    private static final EtcdAlarm OF_NOBODY = MemberChoiceTest.WITHOUT_MEMBER_ID;
     private static final EtcdMember SOURCE = MemberChoiceTest.member(1, Role.VOTER);
 
     /** One letter for each member's verdict, the source's first. */
@@ -41,16 +41,16 @@ class CorruptAlarmTest {
         CrossMemberResult result = result(verdicts);
 
         Optional<String> objection =
-                CorruptAlarm.objection(cluster(result.members().size(), 0, OF_NOBODY), SOURCE, result);
+                CorruptAlarm.rejectionReason(cluster(result.members().size(), 0, OF_NOBODY), SOURCE, result);
 
         assertThat(objection.isEmpty()).isEqualTo(permitted);
-        assertThat(CorruptAlarm.objection(cluster(result.members().size(), 0), SOURCE, result))
+        assertThat(CorruptAlarm.rejectionReason(cluster(result.members().size(), 0), SOURCE, result))
                 .isEmpty();
     }
 
     @Test
     void reportsDisagreeingMembers() {
-        assertThat(CorruptAlarm.objection(cluster(3, 0, OF_NOBODY), SOURCE, result("E U U")))
+        assertThat(CorruptAlarm.rejectionReason(cluster(3, 0, OF_NOBODY), SOURCE, result("E U U")))
                 .contains(
                         "etcd has raised the alarm CORRUPT and cannot identify the damaged member;"
                                 + " a backup needs more than half of the members to agree, and 1 of 3 do"
@@ -59,18 +59,18 @@ class CorruptAlarmTest {
 
     @Test
     void ignoresLearners() {
-        assertThat(CorruptAlarm.objection(cluster(3, 2, OF_NOBODY), SOURCE, result("E E U U U")))
+        assertThat(CorruptAlarm.rejectionReason(cluster(3, 2, OF_NOBODY), SOURCE, result("E E U U U")))
                 .isEmpty();
-        assertThat(CorruptAlarm.objection(cluster(1, 1, OF_NOBODY), true))
+        assertThat(CorruptAlarm.rejectionReason(cluster(1, 1, OF_NOBODY), true))
                 .hasValueSatisfying(objection -> assertThat(objection).contains("only one member"));
     }
 
     @Test
     void rejectsSkippedOrImpossibleComparison() {
-        assertThat(CorruptAlarm.objection(cluster(3, 0, OF_NOBODY), true)).isEmpty();
-        assertThat(CorruptAlarm.objection(cluster(3, 0, OF_NOBODY), false))
+        assertThat(CorruptAlarm.rejectionReason(cluster(3, 0, OF_NOBODY), true)).isEmpty();
+        assertThat(CorruptAlarm.rejectionReason(cluster(3, 0, OF_NOBODY), false))
                 .hasValueSatisfying(objection -> assertThat(objection).contains("do not skip their comparison"));
-        assertThat(CorruptAlarm.objection(cluster(1, 0, OF_NOBODY), true))
+        assertThat(CorruptAlarm.rejectionReason(cluster(1, 0, OF_NOBODY), true))
                 .hasValueSatisfying(objection -> assertThat(objection).contains("only one member", "alarm disarm"));
     }
 
@@ -79,8 +79,8 @@ class CorruptAlarmTest {
         var alarms =
                 new EtcdAlarm[] {new EtcdAlarm(2, EtcdAlarm.Type.CORRUPT), new EtcdAlarm(0, EtcdAlarm.Type.NOSPACE)};
 
-        assertThat(CorruptAlarm.objection(cluster(3, 0, alarms), false)).isEmpty();
-        assertThat(CorruptAlarm.objection(cluster(1, 0), false)).isEmpty();
+        assertThat(CorruptAlarm.rejectionReason(cluster(3, 0, alarms), false)).isEmpty();
+        assertThat(CorruptAlarm.rejectionReason(cluster(1, 0), false)).isEmpty();
     }
 
     private static ClusterView cluster(int voters, int learners, EtcdAlarm... alarms) {

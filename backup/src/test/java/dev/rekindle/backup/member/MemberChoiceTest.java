@@ -29,7 +29,7 @@ class MemberChoiceTest {
      * {@code "alarms":[{"memberID":"10245748394167183613","alarm":"CORRUPT"}]}. {@code ClusterBackupTest} confirms both
      * on real clusters.
      */
-    static final EtcdAlarm OF_NOBODY = new EtcdAlarm(0, EtcdAlarm.Type.CORRUPT);
+    static final EtcdAlarm WITHOUT_MEMBER_ID = new EtcdAlarm(0, EtcdAlarm.Type.CORRUPT);
 
     @Test
     void prefersAFollowerToTheLeader() {
@@ -94,7 +94,7 @@ class MemberChoiceTest {
     /** {@link CorruptAlarm} decides whether a backup is allowed at all. */
     @Test
     void ignoresCorruptAlarmWithoutMemberId() {
-        MemberChoice choice = MemberChoice.of(cluster(List.of(OF_NOBODY)), Map.of());
+        MemberChoice choice = MemberChoice.of(cluster(List.of(WITHOUT_MEMBER_ID)), Map.of());
 
         assertThat(chosen(choice)).hasValue(2L);
         assertThat(choice.rejected()).isEmpty();
@@ -116,7 +116,7 @@ class MemberChoiceTest {
         for (long seed = 0; seed < 20_000; seed++) {
             var random = new Random(seed);
             var members = new ArrayList<MemberView>();
-            var alarms = new ArrayList<>(random.nextBoolean() ? List.of(OF_NOBODY) : List.of());
+            var alarms = new ArrayList<>(random.nextBoolean() ? List.of(WITHOUT_MEMBER_ID) : List.of());
             var fit = new ArrayList<Long>();
             var unfit = new ArrayList<Long>();
             int count = 1 + random.nextInt(7);

@@ -3,7 +3,7 @@ package dev.rekindle.backup.retention;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rekindle.backup.retention.Candidates.Mark;
+import dev.rekindle.backup.retention.Candidates.ManifestVersion;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectVersion;
 import java.io.IOException;
@@ -20,8 +20,8 @@ class CandidatesFileTest {
     private static final Candidates TWO = new Candidates(
             Instant.parse("2026-11-26T12:00:00.123Z"),
             Set.of(
-                    new Mark(new ObjectKey("ns/a.manifest.json"), new ObjectVersion("v/1+=\"")),
-                    new Mark(new ObjectKey("ns/ü.manifest.json"), new ObjectVersion("2"))));
+                    new ManifestVersion(new ObjectKey("ns/a.manifest.json"), new ObjectVersion("v/1+=\"")),
+                    new ManifestVersion(new ObjectKey("ns/ü.manifest.json"), new ObjectVersion("2"))));
 
     @TempDir
     private Path directory;

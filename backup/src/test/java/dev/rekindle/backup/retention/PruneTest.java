@@ -105,8 +105,8 @@ class PruneTest {
             assertThat(read().entries().getLast().state())
                     .as("after %d deletes the catalogue names what is left", done)
                     .isInstanceOf(ManifestWithoutObject.class);
-            RetentionPlan second =
-                    RetentionPlan.of(NEWEST, read().entries(), now, Optional.empty(), new Passes.Second(before));
+            RetentionPlan second = RetentionPlan.of(
+                    NEWEST, read().entries(), now, Optional.empty(), new DeletionConfirmation.TwoPasses(before));
             assertThat(second.deletions()).hasSize(2);
             new Prune(store, pruned -> {}).run(second);
             assertThat(keys()).containsExactlyInAnyOrder(newest.object(), newest.manifest(), newest.signature());
@@ -272,7 +272,7 @@ class PruneTest {
     }
 
     private RetentionPlan plan() throws IOException {
-        return RetentionPlan.of(NEWEST, read().entries(), now, Optional.empty(), new Passes.Only());
+        return RetentionPlan.of(NEWEST, read().entries(), now, Optional.empty(), new DeletionConfirmation.SinglePass());
     }
 
     private Catalogue read() throws IOException {

@@ -61,11 +61,11 @@ class RetentionOfRestoredEtcdTest {
                     "ns/main/" + backup,
                     NOW.minus(Duration.ofDays(20 - entries.size()))));
         }
-        return RetentionPlan.of(LAST, entries, NOW, Optional.empty(), new Passes.Only(), restored);
+        return RetentionPlan.of(LAST, entries, NOW, Optional.empty(), new DeletionConfirmation.SinglePass(), restored);
     }
 
     private static String left(RetentionPlan plan) {
-        List<RetentionPlan.Decided> oldestFirst = plan.decisions().reversed();
+        List<RetentionPlan.PlannedEntry> oldestFirst = plan.decisions().reversed();
         return oldestFirst.stream()
                 .filter(decided -> decided.decision() instanceof Decision.Keep)
                 .map(decided -> decided.entry().key().value().replaceAll("ns/main/|\\.db", ""))

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rekindle.backup.catalogue.BackupState;
 import dev.rekindle.backup.catalogue.CatalogueEntry;
-import dev.rekindle.backup.retention.RetentionPlan.Decided;
+import dev.rekindle.backup.retention.RetentionPlan.PlannedEntry;
 import dev.rekindle.backup.retention.RetentionPolicy.Guards;
 import dev.rekindle.backup.retention.RetentionPolicy.Keep;
 import dev.rekindle.backup.retention.RetentionPolicy.Limits;
@@ -53,7 +53,8 @@ class RetentionPlanTest {
             nothing                 | 01-01T00:00 11-25T02:00                                     | 01-01T00:00 11-25T02:00
             """)
     void keepsBackupsByAnyRuleOrWithinAllLimits(String rules, String there, String stays) {
-        RetentionPlan plan = RetentionPlan.of(policy(rules), backups(there), NOW, Optional.empty(), new Passes.Only());
+        RetentionPlan plan = RetentionPlan.of(
+                policy(rules), backups(there), NOW, Optional.empty(), new DeletionConfirmation.SinglePass());
 
         assertThat(kept(plan)).isEqualTo(times(stays));
     }
@@ -101,7 +102,7 @@ class RetentionPlanTest {
         for (List<CatalogueEntry> order : List.of(List.of(a, b), List.of(b, a))) {
             RetentionPlan plan = onePass(NOTHING_YET.with(Keep.last(1)), order);
 
-            assertThat(plan.deletions()).extracting(Decided::entry).containsExactly(a);
+            assertThat(plan.deletions()).extracting(PlannedEntry::entry).containsExactly(a);
         }
     }
 
@@ -186,7 +187,7 @@ class RetentionPlanTest {
                 backups("11-20T02:00 11-21T02:00 11-22T02:00"),
                 NOW,
                 Optional.of(skew),
-                new Passes.Only());
+                new DeletionConfirmation.SinglePass());
 
         assertThat(plan.deletions()).hasSize(deletions);
     }
@@ -211,7 +212,7 @@ class RetentionPlanTest {
 
         RetentionPlan plan = onePass(guarded, List.of(newest, began, copied, ripe));
 
-        assertThat(plan.deletions()).extracting(Decided::entry).containsExactly(ripe);
+        assertThat(plan.deletions()).extracting(PlannedEntry::entry).containsExactly(ripe);
         assertThat(decision(plan, copied).explanation()).contains("younger than 24 h");
     }
 
@@ -245,14 +246,18 @@ class RetentionPlanTest {
     void secondPassDeletesOnlyCandidatesOfFirst() {
         var policy = NOTHING_YET.with(Keep.last(1));
         RetentionPlan first = RetentionPlan.of(
-                policy, backups("11-20T02:00 11-21T02:00"), NOW, Optional.empty(), new Passes.Second(Candidates.NONE));
+                policy,
+                backups("11-20T02:00 11-21T02:00"),
+                NOW,
+                Optional.empty(),
+                new DeletionConfirmation.TwoPasses(Candidates.NONE));
 
         RetentionPlan second = RetentionPlan.of(
                 policy,
                 backups("11-20T02:00 11-21T02:00 11-22T02:00"),
                 NOW,
                 Optional.empty(),
-                new Passes.Second(first.candidates()));
+                new DeletionConfirmation.TwoPasses(first.candidates()));
 
         assertThat(first.deletions()).isEmpty();
         assertThat(first.decisions().getLast().decision()).isEqualTo(new Decision.Candidate("no rule keeps it"));
@@ -268,7 +273,11 @@ class RetentionPlanTest {
         Candidates ofTheFuture = onePass(policy, backups).candidates();
 
         RetentionPlan plan = RetentionPlan.of(
-                policy, backups, NOW.minusSeconds(1), Optional.empty(), new Passes.Second(ofTheFuture));
+                policy,
+                backups,
+                NOW.minusSeconds(1),
+                Optional.empty(),
+                new DeletionConfirmation.TwoPasses(ofTheFuture));
 
         assertThat(plan.deletions()).isEmpty();
     }
@@ -281,9 +290,13 @@ class RetentionPlanTest {
         CatalogueEntry rest = Entries.withoutItsObject(backups.getFirst());
 
         RetentionPlan plan = RetentionPlan.of(
-                policy, List.of(rest, backups.getLast()), NOW, Optional.empty(), new Passes.Second(before));
+                policy,
+                List.of(rest, backups.getLast()),
+                NOW,
+                Optional.empty(),
+                new DeletionConfirmation.TwoPasses(before));
 
-        assertThat(plan.deletions()).extracting(Decided::entry).containsExactly(rest);
+        assertThat(plan.deletions()).extracting(PlannedEntry::entry).containsExactly(rest);
     }
 
     @Test
@@ -294,7 +307,7 @@ class RetentionPlanTest {
 
         RetentionPlan plan = onePass(policy, List.of(rest, backups.get(1), backups.get(2)));
 
-        assertThat(plan.deletions()).extracting(Decided::entry).containsExactly(rest);
+        assertThat(plan.deletions()).extracting(PlannedEntry::entry).containsExactly(rest);
     }
 
     @Test
@@ -379,7 +392,7 @@ class RetentionPlanTest {
 
         RetentionPlan plan = onePass(NOTHING_YET.with(Keep.last(1)), entries);
 
-        entries.removeAll(plan.deletions().stream().map(Decided::entry).toList());
+        entries.removeAll(plan.deletions().stream().map(PlannedEntry::entry).toList());
         assertThat(entries)
                 .extracting(entry -> entry.key().value())
                 .containsExactly(Arrays.stream(stays.split(" ", -1))
@@ -395,7 +408,7 @@ class RetentionPlanTest {
 
         RetentionPlan plan = onePass(NOTHING_YET.with(Keep.last(1)), List.of(older, newest));
 
-        assertThat(plan.deletions()).extracting(Decided::entry).containsExactly(older);
+        assertThat(plan.deletions()).extracting(PlannedEntry::entry).containsExactly(older);
     }
 
     @Test
@@ -422,13 +435,13 @@ class RetentionPlanTest {
     }
 
     private static RetentionPlan onePass(RetentionPolicy policy, List<CatalogueEntry> entries) {
-        return RetentionPlan.of(policy, entries, NOW, Optional.empty(), new Passes.Only());
+        return RetentionPlan.of(policy, entries, NOW, Optional.empty(), new DeletionConfirmation.SinglePass());
     }
 
     private static Decision decision(RetentionPlan plan, CatalogueEntry entry) {
         return plan.decisions().stream()
                 .filter(decided -> decided.entry().equals(entry))
-                .map(Decided::decision)
+                .map(PlannedEntry::decision)
                 .findFirst()
                 .orElseThrow();
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rekindle.backup.BackupKeys;
 import dev.rekindle.backup.catalogue.BackupState;
 import dev.rekindle.backup.catalogue.CatalogueEntry;
-import dev.rekindle.backup.retention.RetentionPlan.Decided;
+import dev.rekindle.backup.retention.RetentionPlan.PlannedEntry;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.StoredObject;
 import java.time.Duration;
@@ -29,7 +29,7 @@ class RetentionPropertyTest {
         int candidates = 0;
         int frozen = 0;
         for (long seed = 0; seed < HISTORIES; seed++) {
-            History history = History.of(seed);
+            RetentionScenario history = RetentionScenario.of(seed);
             RetentionPlan plan = history.plan();
             check(seed, history, plan);
             deletions += plan.deletions().size();
@@ -45,7 +45,7 @@ class RetentionPropertyTest {
     @Test
     void isIdempotentAndOrderIndependent() {
         for (long seed = 0; seed < HISTORIES; seed += 4) {
-            History history = History.of(seed);
+            RetentionScenario history = RetentionScenario.of(seed);
             RetentionPlan first = history.planAll(history.entries());
             var shuffled = new ArrayList<>(history.entries());
             Collections.shuffle(shuffled, new Random(seed));
@@ -60,14 +60,14 @@ class RetentionPropertyTest {
     @Test
     void ignoresDirectoryWithSimilarName() {
         for (long seed = 0; seed < HISTORIES; seed += 8) {
-            History history = History.of(seed);
+            RetentionScenario history = RetentionScenario.of(seed);
             RetentionPlan together = history.planAll(history.entries());
-            for (String directory : History.DIRECTORIES) {
+            for (String directory : RetentionScenario.DIRECTORIES) {
                 List<CatalogueEntry> alone = history.entries().stream()
                         .filter(entry -> entry.directory().equals(directory))
                         .toList();
 
-                List<Decided> among = together.decisions().stream()
+                List<PlannedEntry> among = together.decisions().stream()
                         .filter(decided -> decided.entry().directory().equals(directory))
                         .toList();
                 require(
@@ -78,14 +78,14 @@ class RetentionPropertyTest {
         }
     }
 
-    private static void check(long seed, History history, RetentionPlan plan) {
+    private static void check(long seed, RetentionScenario history, RetentionPlan plan) {
         Set<ObjectKey> removed = new HashSet<>();
-        for (Decided decided : plan.deletions()) {
+        for (PlannedEntry decided : plan.deletions()) {
             removed.add(decided.entry().key());
         }
         require(plan.decisions().size() == history.entries().size(), seed, "an entry has no decision");
         require(removed.size() <= history.policy().guards().maxDeletesPerRun(), seed, "more than a run may");
-        for (Decided decided : plan.decisions()) {
+        for (PlannedEntry decided : plan.decisions()) {
             CatalogueEntry entry = decided.entry();
             switch (decided.decision()) {
                 case Decision.Keep _, Decision.Hold _ -> {}
@@ -96,12 +96,12 @@ class RetentionPropertyTest {
                 }
             }
         }
-        for (String directory : History.DIRECTORIES) {
+        for (String directory : RetentionScenario.DIRECTORIES) {
             checkLeft(seed, history, removed, directory);
         }
     }
 
-    private static void checkRemovable(long seed, History history, CatalogueEntry entry) {
+    private static void checkRemovable(long seed, RetentionScenario history, CatalogueEntry entry) {
         Instant ripe = history.now().minus(history.policy().guards().minAge());
         Duration limit = history.policy().guards().clockSkewLimit();
         List<CatalogueEntry> beside = history.entries().stream()
@@ -139,7 +139,8 @@ class RetentionPropertyTest {
         require(!isOneOfTheLast(history, beside, entry), seed, "one of the last to keep: " + entry);
     }
 
-    private static boolean isOneOfTheLast(History history, List<CatalogueEntry> beside, CatalogueEntry entry) {
+    private static boolean isOneOfTheLast(
+            RetentionScenario history, List<CatalogueEntry> beside, CatalogueEntry entry) {
         long newer = beside.stream()
                 .filter(CatalogueEntry::verified)
                 .filter(other -> CatalogueEntry.NEWEST_FIRST.compare(other, entry) < 0)
@@ -147,7 +148,7 @@ class RetentionPropertyTest {
         return entry.verified() && newer < history.policy().keep().last();
     }
 
-    private static void checkLeft(long seed, History history, Set<ObjectKey> removed, String directory) {
+    private static void checkLeft(long seed, RetentionScenario history, Set<ObjectKey> removed, String directory) {
         List<CatalogueEntry> before = history.entries().stream()
                 .filter(entry -> entry.directory().equals(directory) && entry.verified())
                 .toList();
@@ -159,10 +160,10 @@ class RetentionPropertyTest {
                 "only " + left + " verified backups left in '" + directory + "'");
     }
 
-    private static boolean wasCandidate(History history, CatalogueEntry entry) {
+    private static boolean wasCandidate(RetentionScenario history, CatalogueEntry entry) {
         return switch (history.passes()) {
-            case Passes.Only() -> true;
-            case Passes.Second(Candidates previous) ->
+            case DeletionConfirmation.SinglePass() -> true;
+            case DeletionConfirmation.TwoPasses(Candidates previous) ->
                 !previous.plannedAt().isAfter(history.now()) && previous.contains(entry);
         };
     }
@@ -177,14 +178,14 @@ class RetentionPropertyTest {
     private static List<CatalogueEntry> remaining(RetentionPlan plan) {
         return plan.decisions().stream()
                 .filter(decided -> !(decided.decision() instanceof Decision.Delete))
-                .map(Decided::entry)
+                .map(PlannedEntry::entry)
                 .toList();
     }
 
     private static List<CatalogueEntry> kept(RetentionPlan plan) {
         return plan.decisions().stream()
                 .filter(decided -> decided.decision() instanceof Decision.Keep)
-                .map(Decided::entry)
+                .map(PlannedEntry::entry)
                 .toList();
     }
 

@@ -70,7 +70,7 @@ class SpooledUploadTest {
 
     @Test
     void acceptsAllBytesWhileStoreIsStalled() throws IOException {
-        var held = new HeldUpload(store.create(KEY, Metadata.NONE, CONTENT.length), MIB);
+        var held = new BlockingUpload(store.create(KEY, Metadata.NONE, CONTENT.length), MIB);
         try (var upload = spooling(held, GIGABYTE_A_SECOND)) {
             write(upload, CONTENT);
 
@@ -85,7 +85,7 @@ class SpooledUploadTest {
     @Test
     void reportsUploadProgress() throws IOException {
         List<Long> sent = new ArrayList<>();
-        var held = new HeldUpload(store.create(KEY, Metadata.NONE, CONTENT.length), MIB);
+        var held = new BlockingUpload(store.create(KEY, Metadata.NONE, CONTENT.length), MIB);
         try (var upload = new SpooledUpload(held, new Spool(spoolDirectory, GIGABYTE_A_SECOND), (bytes, total) -> {
             assertThat(total).isEqualTo(CONTENT.length);
             sent.add(bytes);
@@ -100,7 +100,7 @@ class SpooledUploadTest {
     @Test
     void waitsForTheStoreWhenTheDiskIsFull() throws Exception {
         try (var mount = PrivateMount.tmpfs(spoolDirectory, 4L * MIB)) {
-            var held = new HeldUpload(store.create(KEY, Metadata.NONE, CONTENT.length), MIB);
+            var held = new BlockingUpload(store.create(KEY, Metadata.NONE, CONTENT.length), MIB);
             try (var upload =
                     new SpooledUpload(held, new Spool(mount.view(), GIGABYTE_A_SECOND), (sent, total) -> {})) {
                 var writer = Thread.ofVirtual().start(() -> writeUnchecked(upload));
@@ -118,7 +118,7 @@ class SpooledUploadTest {
     void waitsForTheStoreWhenTheDirectoryIsGone() throws Exception {
         var spool = new Spool(Files.createDirectory(directory.resolve("gone")), GIGABYTE_A_SECOND);
         Files.delete(spool.directory());
-        var held = new HeldUpload(store.create(KEY, Metadata.NONE, CONTENT.length), MIB);
+        var held = new BlockingUpload(store.create(KEY, Metadata.NONE, CONTENT.length), MIB);
         try (var upload = new SpooledUpload(held, spool, (sent, total) -> {})) {
             var writer = Thread.ofVirtual().start(() -> writeUnchecked(upload));
             assertThat(writer.join(Duration.ofSeconds(4))).isFalse();
@@ -132,7 +132,7 @@ class SpooledUploadTest {
 
     @Test
     void propagatesStoreFailureAndPublishesNothing() throws IOException {
-        var held = new HeldUpload(store.create(KEY, Metadata.NONE, CONTENT.length), MIB);
+        var held = new BlockingUpload(store.create(KEY, Metadata.NONE, CONTENT.length), MIB);
         try (var upload = spooling(held, GIGABYTE_A_SECOND)) {
             write(upload, CONTENT);
             held.breakDown();
@@ -146,8 +146,8 @@ class SpooledUploadTest {
 
     @Test
     void abortsWhileStoreIsStalled() throws IOException {
-        try (var upload =
-                spooling(new HeldUpload(store.create(KEY, Metadata.NONE, CONTENT.length), MIB), GIGABYTE_A_SECOND)) {
+        try (var upload = spooling(
+                new BlockingUpload(store.create(KEY, Metadata.NONE, CONTENT.length), MIB), GIGABYTE_A_SECOND)) {
             write(upload, CONTENT);
 
             upload.abort();
@@ -157,7 +157,7 @@ class SpooledUploadTest {
 
     @Test
     void exposesStagedFileOnlyWhenComplete() throws IOException {
-        var held = new HeldUpload(store.create(KEY, Metadata.NONE, CONTENT.length), MIB);
+        var held = new BlockingUpload(store.create(KEY, Metadata.NONE, CONTENT.length), MIB);
         try (var upload = spooling(held, GIGABYTE_A_SECOND)) {
             write(upload, CONTENT);
             held.release();

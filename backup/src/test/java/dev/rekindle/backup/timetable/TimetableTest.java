@@ -3,7 +3,7 @@ package dev.rekindle.backup.timetable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dev.rekindle.testing.PlainCron;
+import dev.rekindle.testing.ReferenceCron;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -47,7 +47,7 @@ class TimetableTest {
         Instant end = start.plus(Duration.ofHours(40));
         int moments = 0;
         for (int i = 0; i < SCHEDULES; i++) {
-            PlainCron cron = PlainCron.any(random);
+            ReferenceCron cron = ReferenceCron.any(random);
             Timetable timetable = Timetable.of(cron.toString(), ZoneId.of(zone));
 
             List<Instant> found = moments(timetable, start, end);
@@ -71,7 +71,7 @@ class TimetableTest {
         return found;
     }
 
-    private static List<Instant> expected(PlainCron cron, String zone, Instant start, Instant end) {
+    private static List<Instant> expected(ReferenceCron cron, String zone, Instant start, Instant end) {
         ZoneId id = ZoneId.of(zone);
         var moments = new TreeSet<Instant>();
         if (cron.everyHour()) {

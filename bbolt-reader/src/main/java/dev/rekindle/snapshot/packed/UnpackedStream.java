@@ -33,8 +33,8 @@ public final class UnpackedStream extends InputStream {
     private final InputStream unpacked;
     private final byte[] one = new byte[1];
     private InputStream head = InputStream.nullInputStream();
-    private long most;
-    private long passed;
+    private long maxBytes;
+    private long bytesRead;
     private boolean ended;
 
     private UnpackedStream(FileKind kind, InputStream packed, InputStream unpacked) {
@@ -55,7 +55,7 @@ public final class UnpackedStream extends InputStream {
             throw new IllegalArgumentException(kind + " cannot be unpacked");
         }
         // GZIPInputStream asks how much is available to find out whether another member follows.
-        var whole = new BufferedInputStream(new Hopeful(packed), BUFFER_BYTES);
+        var whole = new BufferedInputStream(new AvailableUntilEofStream(packed), BUFFER_BYTES);
         try {
             InputStream unpacked = switch (kind) {
                 case ZLIB -> new InflaterInputStream(whole);
@@ -63,14 +63,14 @@ public final class UnpackedStream extends InputStream {
                 default -> new GZIPInputStream(whole, BUFFER_BYTES);
             };
             var stream = new UnpackedStream(kind, whole, unpacked);
-            stream.begin();
+            stream.readHead();
             return stream;
         } catch (ZipException | EOFException e) {
             throw damaged(kind, e);
         }
     }
 
-    private void begin() throws IOException {
+    private void readHead() throws IOException {
         if (unpacked instanceof ZipInputStream zip && nextFile(zip).isEmpty()) {
             throw new PackedFileException("is an empty or incomplete zip archive", "an etcd snapshot", "no file");
         }
@@ -83,7 +83,7 @@ public final class UnpackedStream extends InputStream {
                     "an etcd snapshot",
                     inner.get().toString());
         }
-        most = pages(first) + SPARE;
+        maxBytes = pages(first) + SPARE;
         head = new ByteArrayInputStream(first);
     }
 
@@ -123,11 +123,11 @@ public final class UnpackedStream extends InputStream {
                 end();
                 return -1;
             }
-            passed += count;
-            if (passed > most) {
+            bytesRead += count;
+            if (bytesRead > maxBytes) {
                 throw new PackedFileException(
                         "unpacks to more than its meta pages declare; it is not a snapshot, so reading stopped",
-                        "at most " + most + " bytes",
+                        "at most " + maxBytes + " bytes",
                         "more");
             }
             return count;
@@ -163,10 +163,10 @@ public final class UnpackedStream extends InputStream {
     }
 
     /** Reports available data until the end of the stream is reached. */
-    private static final class Hopeful extends FilterInputStream {
+    private static final class AvailableUntilEofStream extends FilterInputStream {
         private boolean ended;
 
-        Hopeful(InputStream stream) {
+        AvailableUntilEofStream(InputStream stream) {
             super(stream);
         }
 

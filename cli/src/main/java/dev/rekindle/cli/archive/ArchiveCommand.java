@@ -25,7 +25,7 @@ public final class ArchiveCommand {
     public static void addTo(CommandLine root) {
         var archive = new CommandLine(new ArchiveCommand());
         root.addSubcommand(archive);
-        archive.addSubcommand(new ListVerb());
-        archive.addSubcommand(new DeleteVerb());
+        archive.addSubcommand(new ArchiveListCommand());
+        archive.addSubcommand(new ArchiveDeleteCommand());
     }
 }

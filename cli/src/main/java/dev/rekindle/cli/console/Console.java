@@ -50,7 +50,7 @@ public final class Console {
     }
 
     /** Prompts for a password. Returns empty if there is no terminal. */
-    public Optional<String> askPassword(String question) {
+    public Optional<String> promptPassword(String question) {
         return streams.prompt().ask(question);
     }
 
@@ -67,10 +67,10 @@ public final class Console {
      *
      * @throws OutputClosedException if the reader has closed stdout
      */
-    public void answer(Answer answer) throws IOException {
+    public void result(CommandOutput result) throws IOException {
         switch (options.format()) {
-            case TEXT -> answer.writeText(new TextOutput(text));
-            case JSON -> writeJson(answer::writeJson);
+            case TEXT -> result.writeText(new TextOutput(text));
+            case JSON -> writeJson(result::writeJson);
         }
         text.flush();
     }
@@ -80,16 +80,16 @@ public final class Console {
      *
      * @throws OutputClosedException if the reader has closed stdout
      */
-    public void tell(Answer answer) throws IOException {
+    public void event(CommandOutput result) throws IOException {
         switch (options.format()) {
-            case TEXT -> answer.writeText(new TextOutput(text));
-            case JSON -> write(answer::writeJson, new MinimalPrettyPrinter(""));
+            case TEXT -> result.writeText(new TextOutput(text));
+            case JSON -> write(result::writeJson, new MinimalPrettyPrinter(""));
         }
         text.flush();
     }
 
     /** Writes raw bytes to stdout. */
-    public void answerBytes(byte[] bytes) throws IOException {
+    public void rawResult(byte[] bytes) throws IOException {
         out.write(bytes);
         out.flush();
     }
@@ -112,11 +112,11 @@ public final class Console {
      * Prints an error to stderr. With JSON output, also prints it to stdout if nothing was written there yet. Write
      * failures are not thrown.
      */
-    public void complain(String forPeople, JsonAnswer forScripts) {
-        err.print(Printable.show(forPeople));
-        if (options.format() == Format.JSON && !out.touched()) {
+    public void error(String message, JsonContent content) {
+        err.print(Printable.sanitize(message));
+        if (options.format() == Format.JSON && !out.written()) {
             try {
-                writeJson(forScripts);
+                writeJson(content);
             } catch (IOException e) {
                 err.print("error: " + e.getMessage() + "\n");
             }
@@ -124,13 +124,13 @@ public final class Console {
     }
 
     /** Writes one JSON object. */
-    public interface JsonAnswer {
+    public interface JsonContent {
         void writeTo(JsonGenerator json) throws IOException;
     }
 
     /** Prints one line to stderr. An active progress bar is redrawn below it. */
     public void note(String text) {
-        err.print(Printable.show(text) + "\n");
+        err.print(Printable.sanitize(text) + "\n");
     }
 
     /** Starts a progress display that any thread may update. The caller closes it. */
@@ -141,26 +141,26 @@ public final class Console {
                     case TERMINAL -> ProgressStyle.BAR;
                     case PLAIN -> ProgressStyle.LINES;
                 };
-        return new ProgressBar(Printable.show(what), style, err, System::nanoTime).start();
+        return new ProgressBar(Printable.sanitize(what), style, err, System::nanoTime).start();
     }
 
-    private void writeJson(JsonAnswer answer) throws IOException {
+    private void writeJson(JsonContent result) throws IOException {
         var indenter = new DefaultIndenter("  ", "\n");
         var separators = Separators.createDefaultInstance().withObjectFieldValueSpacing(Separators.Spacing.AFTER);
         write(
-                answer,
+                result,
                 new DefaultPrettyPrinter(separators)
                         .withObjectIndenter(indenter)
                         .withArrayIndenter(indenter));
     }
 
-    private void write(JsonAnswer answer, PrettyPrinter printer) throws IOException {
+    private void write(JsonContent result, PrettyPrinter printer) throws IOException {
         try (JsonGenerator json = new JsonFactory()
                 .createGenerator(out)
                 .configure(JsonGenerator.Feature.AUTO_CLOSE_TARGET, false)
                 .configure(StreamWriteFeature.AUTO_CLOSE_CONTENT.mappedFeature(), false)
                 .setPrettyPrinter(printer)) {
-            answer.writeTo(json);
+            result.writeTo(json);
         }
         out.write('\n');
         out.flush();

@@ -15,7 +15,7 @@ public final class OutputClosedException extends IOException {
      * Translates a stdout failure to this exception if the reader is gone. Other failures, such as a full disk, get a
      * prefix.
      */
-    static IOException explain(IOException failure) {
+    static IOException translate(IOException failure) {
         String text = String.valueOf(failure.getMessage()).toLowerCase(Locale.ROOT);
         boolean gone =
                 text.contains("broken pipe") || text.contains("pipe closed") || text.contains("connection reset");

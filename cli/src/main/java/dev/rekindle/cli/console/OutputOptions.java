@@ -40,12 +40,12 @@ public final class OutputOptions {
     }
 
     public Detail detail() {
-        return verbose ? Detail.FULL : Detail.USUAL;
+        return verbose ? Detail.FULL : Detail.DEFAULT;
     }
 
     /** The verbosity of the output. */
     public enum Detail {
-        USUAL,
+        DEFAULT,
         FULL
     }
 

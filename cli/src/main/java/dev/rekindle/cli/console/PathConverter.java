@@ -1,6 +1,6 @@
 package dev.rekindle.cli.console;
 
-import dev.rekindle.objectstore.text.TypedText;
+import dev.rekindle.objectstore.text.UserInput;
 import dev.rekindle.objectstore.url.StoreUrl;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -14,11 +14,11 @@ import picocli.CommandLine.TypeConversionException;
 public final class PathConverter implements ITypeConverter<Path> {
     @Override
     public Path convert(String typed) {
-        String text = TypedText.withoutLineEnd(typed);
+        String text = UserInput.withoutLineEnd(typed);
         if (text.isEmpty()) {
             throw new TypeConversionException("the path is empty; check for an unset variable");
         }
-        if (StoreUrl.isOne(text)) {
+        if (StoreUrl.isStoreUrl(text)) {
             return ofFile(text);
         }
         try {

@@ -14,7 +14,7 @@ import java.util.HexFormat;
  */
 public final class Printable {
     private static final HexFormat HEX = HexFormat.of();
-    private static final int LONGEST_SEQUENCE = 4;
+    private static final int MAX_UTF8_BYTES = 4;
 
     private Printable() {}
 
@@ -34,10 +34,10 @@ public final class Printable {
     }
 
     /** Escapes unprintable characters, except line feeds, in a message that may contain untrusted input. */
-    public static String show(String text) {
+    public static String sanitize(String text) {
         var shown = new StringBuilder(text.length());
         text.codePoints().forEach(point -> {
-            if (point == '\n' || point == ' ' || (point != 0x7f && isShown(point))) {
+            if (point == '\n' || point == ' ' || (point != 0x7f && isPrintable(point))) {
                 shown.appendCodePoint(point);
             } else {
                 for (byte value : Character.toString(point).getBytes(StandardCharsets.UTF_8)) {
@@ -104,10 +104,10 @@ public final class Printable {
             }
             return plain ? 1 : 0;
         }
-        for (int length = 2; length <= LONGEST_SEQUENCE && start + length <= bytes.length; length++) {
+        for (int length = 2; length <= MAX_UTF8_BYTES && start + length <= bytes.length; length++) {
             int point = decode(ByteBuffer.wrap(bytes, start, length));
             if (point >= 0) {
-                if (!isShown(point)) {
+                if (!isPrintable(point)) {
                     return 0;
                 }
                 text.appendCodePoint(point);
@@ -131,7 +131,7 @@ public final class Printable {
         }
     }
 
-    private static boolean isShown(int point) {
+    private static boolean isPrintable(int point) {
         return switch (Character.getType(point)) {
             case Character.CONTROL,
                     Character.FORMAT,

@@ -12,9 +12,9 @@ import java.util.function.LongSupplier;
  * seconds because most work finishes by then. Thread-safe.
  */
 public final class ProgressBar implements AutoCloseable {
-    private static final Duration SILENT = Duration.ofSeconds(2);
+    private static final Duration INITIAL_DELAY = Duration.ofSeconds(2);
     private static final Duration REDRAW = Duration.ofMillis(250);
-    private static final Duration BETWEEN_LINES = Duration.ofSeconds(5);
+    private static final Duration LINE_INTERVAL = Duration.ofSeconds(5);
     private static final String ERASE_LINE = "\r\u001b[K";
 
     private final ProgressStyle style;
@@ -25,12 +25,12 @@ public final class ProgressBar implements AutoCloseable {
     private ProgressLine line;
     private boolean drawn;
 
-    ProgressBar(String what, ProgressStyle style, PrintStream err, LongSupplier nanoClock) {
+    ProgressBar(String label, ProgressStyle style, PrintStream err, LongSupplier nanoClock) {
         this.style = style;
         this.err = err;
         this.nanoClock = nanoClock;
         this.started = nanoClock.getAsLong();
-        this.line = new ProgressLine(what, started);
+        this.line = new ProgressLine(label, started);
     }
 
     /** Starts the drawing thread, unless progress is hidden. */
@@ -38,7 +38,7 @@ public final class ProgressBar implements AutoCloseable {
         Duration pause = switch (style) {
             case HIDDEN -> Duration.ZERO;
             case BAR -> REDRAW;
-            case LINES -> BETWEEN_LINES;
+            case LINES -> LINE_INTERVAL;
         };
         if (pause.isPositive()) {
             Thread.ofPlatform().name("progress").daemon().start(() -> drawEvery(pause));
@@ -52,8 +52,8 @@ public final class ProgressBar implements AutoCloseable {
     }
 
     /** Starts a new phase that counts from zero. */
-    public synchronized void begin(String what) {
-        line = new ProgressLine(what, nanoClock.getAsLong());
+    public synchronized void startPhase(String label) {
+        line = new ProgressLine(label, nanoClock.getAsLong());
     }
 
     /** Erases the bar. Plain lines remain. */
@@ -66,7 +66,7 @@ public final class ProgressBar implements AutoCloseable {
     synchronized void draw() {
         boolean over = closed.getCount() == 0;
         long now = nanoClock.getAsLong();
-        if (over || now - started < SILENT.toNanos()) {
+        if (over || now - started < INITIAL_DELAY.toNanos()) {
             return;
         }
         drawn = true;
@@ -85,7 +85,7 @@ public final class ProgressBar implements AutoCloseable {
 
     private void drawEvery(Duration pause) {
         try {
-            boolean over = closed.await(SILENT.toMillis(), TimeUnit.MILLISECONDS);
+            boolean over = closed.await(INITIAL_DELAY.toMillis(), TimeUnit.MILLISECONDS);
             while (!over) {
                 draw();
                 over = closed.await(pause.toMillis(), TimeUnit.MILLISECONDS);

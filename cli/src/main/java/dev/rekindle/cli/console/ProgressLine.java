@@ -13,7 +13,7 @@ final class ProgressLine {
     private static final double NANOS_PER_SECOND = 1e9;
     private static final int CELLS = 24;
 
-    private final String what;
+    private final String label;
     private final long started;
     private final Deque<Sample> samples = new ArrayDeque<>();
     private long bytes;
@@ -21,8 +21,8 @@ final class ProgressLine {
 
     private record Sample(long nanos, long bytes) {}
 
-    ProgressLine(String what, long now) {
-        this.what = what;
+    ProgressLine(String label, long now) {
+        this.label = label;
         this.started = now;
         samples.add(new Sample(now, 0));
     }
@@ -42,9 +42,9 @@ final class ProgressLine {
         if (bytes == 0) {
             // Omit the elapsed time during the first second.
             long seconds = (now - started) / (long) NANOS_PER_SECOND;
-            return seconds == 0 ? what : what + "  " + Elapsed.of(Duration.ofSeconds(seconds));
+            return seconds == 0 ? label : label + "  " + Elapsed.of(Duration.ofSeconds(seconds));
         }
-        var line = new StringBuilder(what).append("  ");
+        var line = new StringBuilder(label).append("  ");
         double rate = rate(now);
         if (total.isPresent() && total.getAsLong() > 0) {
             double share = Math.clamp((double) bytes / total.getAsLong(), 0, 1);

@@ -6,14 +6,14 @@ import java.io.OutputStream;
 
 /** Wraps stdout to track whether anything was written and to distinguish a closed pipe from other failures. */
 final class StdoutStream extends FilterOutputStream {
-    private boolean touched;
+    private boolean written;
 
     StdoutStream(OutputStream target) {
         super(target);
     }
 
-    boolean touched() {
-        return touched;
+    boolean written() {
+        return written;
     }
 
     @Override
@@ -25,9 +25,9 @@ final class StdoutStream extends FilterOutputStream {
     public void write(byte[] bytes, int offset, int length) throws IOException {
         try {
             out.write(bytes, offset, length);
-            touched = true;
+            written = true;
         } catch (IOException e) {
-            throw OutputClosedException.explain(e);
+            throw OutputClosedException.translate(e);
         }
     }
 
@@ -36,7 +36,7 @@ final class StdoutStream extends FilterOutputStream {
         try {
             out.flush();
         } catch (IOException e) {
-            throw OutputClosedException.explain(e);
+            throw OutputClosedException.translate(e);
         }
     }
 }

@@ -10,27 +10,27 @@ import java.util.List;
  * last column is never padded, so long texts belong there.
  */
 public final class Table {
-    private static final int HELD_ROWS = 1000;
+    private static final int MAX_BUFFERED_ROWS = 1000;
     private static final String GAP = "  ";
 
     private final TextOutput out;
     private final List<Column> columns;
     private final int[] widths;
-    private final List<List<String>> held = new ArrayList<>();
+    private final List<List<String>> buffered = new ArrayList<>();
 
     /** A column's heading and alignment. */
-    public record Column(String heading, Side side) {
+    public record Column(String heading, Alignment side) {
         public static Column left(String heading) {
-            return new Column(heading, Side.LEFT);
+            return new Column(heading, Alignment.LEFT);
         }
 
         public static Column right(String heading) {
-            return new Column(heading, Side.RIGHT);
+            return new Column(heading, Alignment.RIGHT);
         }
     }
 
     /** A column's alignment. */
-    public enum Side {
+    public enum Alignment {
         LEFT,
         RIGHT
     }
@@ -40,7 +40,7 @@ public final class Table {
         this.out = out;
         this.columns = List.of(columns);
         this.widths = new int[columns.length];
-        held.add(Arrays.stream(columns).map(Column::heading).toList());
+        buffered.add(Arrays.stream(columns).map(Column::heading).toList());
     }
 
     /** Adds a row with a cell for every column. */
@@ -48,23 +48,23 @@ public final class Table {
         if (cells.length != widths.length) {
             throw new IllegalArgumentException(cells.length + " cells for " + widths.length + " columns");
         }
-        held.add(List.of(cells));
-        if (held.size() >= HELD_ROWS) {
+        buffered.add(List.of(cells));
+        if (buffered.size() >= MAX_BUFFERED_ROWS) {
             end();
         }
     }
 
     /** Prints the buffered rows. */
     public void end() throws IOException {
-        for (List<String> row : held) {
+        for (List<String> row : buffered) {
             for (int i = 0; i < widths.length; i++) {
                 widths[i] = Math.max(widths[i], length(row.get(i)));
             }
         }
-        for (List<String> row : held) {
+        for (List<String> row : buffered) {
             out.line(line(row));
         }
-        held.clear();
+        buffered.clear();
     }
 
     private String line(List<String> row) {

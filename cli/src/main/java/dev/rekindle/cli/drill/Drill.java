@@ -1,7 +1,7 @@
 package dev.rekindle.cli.drill;
 
-import dev.rekindle.cli.failure.Complaint;
-import dev.rekindle.cli.failure.Diagnosis;
+import dev.rekindle.cli.failure.ErrorReport;
+import dev.rekindle.cli.failure.ErrorReports;
 import dev.rekindle.localize.failure.ExitCode;
 import java.time.Duration;
 import java.time.Instant;
@@ -11,54 +11,61 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Runs the steps of a {@link Story} and records their results. After the first failure only cleanup steps run, and the
+ * Runs the steps of a {@link DrillScenario} and records their results. After the first failure only cleanup steps run, and the
  * rest are reported as not reached.
  */
 final class Drill {
-    private final Story story;
+    private final DrillScenario scenario;
     private final InstantSource clock;
-    private final Consumer<Step> audience;
+    private final Consumer<DrillStepResult> listener;
 
-    /** @param audience receives each result as soon as the step finishes */
-    Drill(Story story, InstantSource clock, Consumer<Step> audience) {
-        this.story = story;
+    /** @param listener receives each result as soon as the step finishes */
+    Drill(DrillScenario scenario, InstantSource clock, Consumer<DrillStepResult> listener) {
+        this.scenario = scenario;
         this.clock = clock;
-        this.audience = audience;
+        this.listener = listener;
     }
 
-    DrillReport play() throws InterruptedException {
+    DrillReport run() throws InterruptedException {
         Instant started = clock.instant();
         long before = System.nanoTime();
-        List<Step> steps = new ArrayList<>();
-        boolean going = true;
-        for (Scene scene : story.scenes()) {
-            boolean due = going || scene.when() == Scene.When.ALWAYS;
-            Step step = due ? play(scene) : Step.notReached(scene.claim());
-            going = going && step.proved();
+        List<DrillStepResult> steps = new ArrayList<>();
+        boolean passing = true;
+        for (DrillStep definition : scenario.steps()) {
+            boolean due = passing || definition.when() == DrillStep.When.ALWAYS;
+            DrillStepResult step = due ? run(definition) : DrillStepResult.notReached(definition.claim());
+            passing = passing && step.proved();
             steps.add(step);
-            audience.accept(step);
+            listener.accept(step);
         }
         Duration took = Duration.ofNanos(System.nanoTime() - before);
         return new DrillReport(
-                story.subject(), started, took, steps, story.refusals(), story.headlines(), story.identity());
+                scenario.subject(),
+                started,
+                took,
+                steps,
+                scenario.refusals(),
+                scenario.headlines(),
+                scenario.identity());
     }
 
-    private static Step play(Scene scene) throws InterruptedException {
+    private static DrillStepResult run(DrillStep definition) throws InterruptedException {
         long before = System.nanoTime();
         try {
-            List<Fact> facts = scene.action().play();
-            return new Step(scene.claim(), Verdict.PROVED, since(before), facts, "", ExitCode.DONE);
+            List<Fact> facts = definition.action().run();
+            return new DrillStepResult(
+                    definition.claim(), DrillVerdict.PROVED, since(before), facts, "", ExitCode.DONE);
         } catch (InterruptedException e) {
             throw e;
-        } catch (ClaimFailedException e) {
-            return failed(scene, before, String.valueOf(e.getMessage()), ExitCode.SNAPSHOT);
+        } catch (CheckFailedException e) {
+            return failed(definition, before, String.valueOf(e.getMessage()), ExitCode.SNAPSHOT);
         } catch (Exception e) {
             // Record every failure, so that a drill that breaks still produces a report.
-            Complaint complaint = Diagnosis.of(e);
-            if (complaint.isInterruption()) {
+            ErrorReport error = ErrorReports.of(e);
+            if (error.isInterruption()) {
                 throw interrupted(e);
             }
-            return failed(scene, before, complaint.toText().strip(), complaint.exitCode());
+            return failed(definition, before, error.toText().strip(), error.exitCode());
         }
     }
 
@@ -69,8 +76,9 @@ final class Drill {
         return interrupted;
     }
 
-    private static Step failed(Scene scene, long before, String message, ExitCode exitCode) {
-        return new Step(scene.claim(), Verdict.FAILED, since(before), List.of(), message, exitCode);
+    private static DrillStepResult failed(DrillStep definition, long before, String message, ExitCode exitCode) {
+        return new DrillStepResult(
+                definition.claim(), DrillVerdict.FAILED, since(before), List.of(), message, exitCode);
     }
 
     private static Duration since(long before) {

@@ -4,21 +4,21 @@ import dev.rekindle.backup.etcd.Login;
 import dev.rekindle.backup.manifest.ManifestJson;
 import dev.rekindle.cli.console.Console;
 import dev.rekindle.cli.console.Format;
-import dev.rekindle.cli.console.Verb;
+import dev.rekindle.cli.console.Subcommand;
 import dev.rekindle.cli.failure.CommandFailedException;
-import dev.rekindle.cli.failure.Complaint;
-import dev.rekindle.cli.failure.OtherCommand;
+import dev.rekindle.cli.failure.CommandHints;
+import dev.rekindle.cli.failure.ErrorReport;
 import dev.rekindle.cli.snapshot.RestoreSource;
-import dev.rekindle.cli.store.KeyOptions;
+import dev.rekindle.cli.store.DecryptKeyOptions;
 import dev.rekindle.cli.store.OtherToolOptions;
-import dev.rekindle.cli.store.Place;
+import dev.rekindle.cli.store.StoreArgument;
 import dev.rekindle.cli.store.TrustOptions;
 import dev.rekindle.localize.Expectations;
 import dev.rekindle.localize.decode.UnpackedSource;
 import dev.rekindle.localize.failure.ExitCode;
 import dev.rekindle.localize.source.FileSource;
 import dev.rekindle.localize.source.SnapshotSource;
-import dev.rekindle.objectstore.text.TypedText;
+import dev.rekindle.objectstore.text.UserInput;
 import dev.rekindle.objectstore.url.StoreUrl;
 import dev.rekindle.snapshot.packed.FileKind;
 import java.io.File;
@@ -57,8 +57,8 @@ import picocli.CommandLine.Option;
             "  rekindle drill --from gs://backups/prod/ --verify-key backup.pub",
             "  rekindle drill --keys 100000 -o json"
         })
-public final class DrillCommand implements Verb {
-    private static final int FEWEST_KEYS = 100;
+public final class DrillCommand implements Subcommand {
+    private static final int MIN_KEYS = 100;
     private static final long SEED = 20_170_131;
 
     @Option(
@@ -93,7 +93,7 @@ public final class DrillCommand implements Verb {
     private final TrustOptions trust = new TrustOptions();
 
     @Mixin
-    private final KeyOptions keyFiles = new KeyOptions();
+    private final DecryptKeyOptions keyFiles = new DecryptKeyOptions();
 
     @Mixin
     private final OtherToolOptions others = new OtherToolOptions();
@@ -127,61 +127,62 @@ public final class DrillCommand implements Verb {
     }
 
     @Override
-    public WhenInterrupted whenInterrupted() {
-        return WhenInterrupted.TIDY_UP;
+    public InterruptBehavior interruptBehavior() {
+        return InterruptBehavior.CLEAN_UP;
     }
 
     @Override
     public void run(Console console) throws Exception {
-        requireSense();
+        validateOptions();
         Path binary = binary(console);
         Path dir = Files.createTempDirectory(
                 work.orElse(Path.of(System.getProperty("java.io.tmpdir"))), "rekindle-drill-");
         DrillReport report;
-        try (Story story = story(console, binary, dir)) {
-            boolean toPeople = console.format() == Format.TEXT;
-            var teller = new Teller(console.writer());
-            if (toPeople) {
-                teller.begin(story.subject());
+        try (DrillScenario scenario = scenario(console, binary, dir)) {
+            boolean textOutput = console.format() == Format.TEXT;
+            var printer = new ProgressPrinter(console.writer());
+            if (textOutput) {
+                printer.printHeader(scenario.subject());
             }
-            Consumer<Step> audience =
-                    toPeople ? teller::tell : step -> console.note(step.verdict() + ": " + step.claim());
-            report = new Drill(story, InstantSource.system(), audience).play();
+            Consumer<DrillStepResult> listener =
+                    textOutput ? printer::printStep : step -> console.note(step.verdict() + ": " + step.claim());
+            report = new Drill(scenario, InstantSource.system(), listener).run();
         }
         write(report);
-        console.answer(new DrillAnswer(report, reportDir.map(path -> path.resolve("report.html"))));
+        console.result(new DrillOutput(report, reportDir.map(path -> path.resolve("report.html"))));
         if (report.exitCode() != ExitCode.DONE) {
-            throw new Complaint(report.exitCode(), "NotProved", "the drill failed", "", "", "see the failed step")
+            throw new ErrorReport(report.exitCode(), "NotProved", "the drill failed", "", "", "see the failed step")
                     .asException();
         }
     }
 
-    private Story story(Console console, Path binary, Path dir) throws Exception {
+    private DrillScenario scenario(Console console, Path binary, Path dir) throws Exception {
         try {
-            return cast(console, binary, dir);
+            return selectScenario(console, binary, dir);
         } catch (Exception e) {
-            Trees.delete(dir);
+            DrillFiles.delete(dir);
             throw e;
         }
     }
 
-    private Story cast(Console console, Path binary, Path dir) throws Exception {
+    private DrillScenario selectScenario(Console console, Path binary, Path dir) throws Exception {
         if (from.isPresent()) {
-            return new OwnSnapshotStory(binary, own(from.get(), dir, console), dir, login(console), version);
+            return new UserSnapshotScenario(
+                    binary, userSnapshot(from.get(), dir, console), dir, login(console), version);
         }
-        var life = new Protagonist.Life(keys, SEED);
+        var workload = new DrillCluster.WorkloadSpec(keys, SEED);
         return store.isPresent()
-                ? new StoreStory(Place.parse(store.get()), binary, dir, life, version, console)
-                : new ThrowAwayStory(binary, dir, life, version);
+                ? new StoreScenario(StoreArgument.parse(store.get()), binary, dir, workload, version, console)
+                : new LocalScenario(binary, dir, workload, version);
     }
 
-    private OwnSnapshot own(String name, Path dir, Console console) throws Exception {
-        Optional<StoreUrl> place = place(name);
-        if (place.isPresent()) {
-            Optional<SnapshotSource> other = others.find(place.get(), trust, console);
+    private UserSnapshot userSnapshot(String name, Path dir, Console console) throws Exception {
+        Optional<StoreUrl> storeUrl = storeUrl(name);
+        if (storeUrl.isPresent()) {
+            Optional<SnapshotSource> other = others.find(storeUrl.get(), trust, console);
             return other.isPresent()
-                    ? OwnFile.fetched(place.get().toString(), other.get(), dir, Expectations.NONE)
-                    : new OwnBackup(place.get(), new OwnBackup.Access(trust, keyFiles), dir, console);
+                    ? UserSnapshotFile.fetched(storeUrl.get().toString(), other.get(), dir, Expectations.NONE)
+                    : new UserBackup(storeUrl.get(), new UserBackup.Access(trust, keyFiles), dir, console);
         }
         Path file = Path.of(name);
         Path manifest = file.resolveSibling(file.getFileName() + ".manifest.json");
@@ -189,16 +190,16 @@ public final class DrillCommand implements Verb {
                 Files.exists(manifest) ? RestoreSource.expectations(ManifestJson.read(manifest)) : Expectations.NONE;
         String title = String.valueOf(file.getFileName());
         return isPacked(file)
-                ? OwnFile.fetched(title, UnpackedSource.of(new FileSource(file)), dir, recorded)
-                : new OwnFile(title, file, recorded);
+                ? UserSnapshotFile.fetched(title, UnpackedSource.of(new FileSource(file)), dir, recorded)
+                : new UserSnapshotFile(title, file, recorded);
     }
 
     /** Returns the store for a URL or local directory, or empty for a file. */
-    private static Optional<StoreUrl> place(String name) throws CommandFailedException {
-        if (name.isBlank() || StoreUrl.isOne(name)) {
-            return Optional.of(Place.parse(name));
+    private static Optional<StoreUrl> storeUrl(String name) throws CommandFailedException {
+        if (name.isBlank() || StoreUrl.isStoreUrl(name)) {
+            return Optional.of(StoreArgument.parse(name));
         }
-        return Optional.of(Path.of(name)).filter(Files::isDirectory).map(OtherCommand::url);
+        return Optional.of(Path.of(name)).filter(Files::isDirectory).map(CommandHints::url);
     }
 
     private static boolean isPacked(Path file) throws IOException {
@@ -210,20 +211,20 @@ public final class DrillCommand implements Verb {
         }
     }
 
-    private void requireSense() throws CommandFailedException {
-        if (keys < FEWEST_KEYS) {
-            throw Complaint.usage("--keys " + keys + " is too few for a drill", "use at least " + FEWEST_KEYS)
+    private void validateOptions() throws CommandFailedException {
+        if (keys < MIN_KEYS) {
+            throw ErrorReport.usage("--keys " + keys + " is too few for a drill", "use at least " + MIN_KEYS)
                     .asException();
         }
         if (store.isPresent() && from.isPresent()) {
-            throw Complaint.usage(
+            throw ErrorReport.usage(
                             "--store and --from are mutually exclusive",
                             "use --store to test with a temporary etcd, or --from to test an existing backup")
                     .asException();
         }
-        boolean fromStore = from.isPresent() && place(from.get()).isPresent();
+        boolean fromStore = from.isPresent() && storeUrl(from.get()).isPresent();
         if (!fromStore && (trust.given() || keyFiles.given())) {
-            throw Complaint.usage(
+            throw ErrorReport.usage(
                             "--verify-key and --decrypt-key only apply to a backup in a store",
                             "pass its URL with --from, such as s3://bucket/path/")
                     .asException();
@@ -236,8 +237,8 @@ public final class DrillCommand implements Verb {
                 : new Login(
                         text,
                         Optional.ofNullable(console.environment().get("ETCDCTL_PASSWORD"))
-                                .map(TypedText::withoutLineEnd)
-                                .or(() -> console.askPassword("Password for " + text))
+                                .map(UserInput::withoutLineEnd)
+                                .or(() -> console.promptPassword("Password for " + text))
                                 .orElse("")));
     }
 
@@ -245,7 +246,7 @@ public final class DrillCommand implements Verb {
         if (etcd.isPresent()) {
             Path binary = etcd.get().resolve("etcd");
             if (!Files.isExecutable(binary)) {
-                throw Complaint.usage(
+                throw ErrorReport.usage(
                                 "--etcd " + etcd.get() + ": no etcd binary found",
                                 "pass the directory that contains the etcd binary")
                         .asException();
@@ -258,7 +259,7 @@ public final class DrillCommand implements Verb {
                 .map(entry -> Path.of(entry, "etcd"))
                 .filter(Files::isExecutable)
                 .findFirst()
-                .orElseThrow(() -> Complaint.usage("no etcd on the PATH", "pass its directory with --etcd")
+                .orElseThrow(() -> ErrorReport.usage("no etcd on the PATH", "pass its directory with --etcd")
                         .asException());
     }
 

@@ -20,8 +20,8 @@ public record DrillReport(
         String subject,
         Instant started,
         Duration took,
-        List<Step> steps,
-        List<Refusal> refusals,
+        List<DrillStepResult> steps,
+        List<DamageResult> refusals,
         List<Fact> headlines,
         List<Fact> identity) {
 
@@ -38,14 +38,14 @@ public record DrillReport(
     /** Returns true if there is at least one step, and all steps and damage checks passed. */
     public boolean proved() {
         return !steps.isEmpty()
-                && steps.stream().allMatch(Step::proved)
-                && refusals.stream().allMatch(refusal -> refusal.verdict() == Verdict.PROVED);
+                && steps.stream().allMatch(DrillStepResult::proved)
+                && refusals.stream().allMatch(refusal -> refusal.verdict() == DrillVerdict.PROVED);
     }
 
     /** Returns the exit code of the first failed step. It is 0 only if everything passed. */
     public ExitCode exitCode() {
         return steps.stream()
-                .map(Step::exitCode)
+                .map(DrillStepResult::exitCode)
                 .filter(code -> code != ExitCode.DONE)
                 .findFirst()
                 .orElse(proved() ? ExitCode.DONE : ExitCode.SNAPSHOT);
@@ -54,7 +54,7 @@ public record DrillReport(
     /** Counts the damaged snapshots that were correctly refused. */
     public long refused() {
         return refusals.stream()
-                .filter(refusal -> refusal.verdict() == Verdict.PROVED)
+                .filter(refusal -> refusal.verdict() == DrillVerdict.PROVED)
                 .count();
     }
 }

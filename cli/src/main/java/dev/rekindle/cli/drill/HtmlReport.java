@@ -72,12 +72,12 @@ public final class HtmlReport {
                 report.steps().stream().mapToLong(step -> step.took().toNanos()).sum());
         double before = 0;
         page.append("<h2>Steps</h2>\n<table class=\"steps\"><tbody>\n");
-        for (Step step : report.steps()) {
+        for (DrillStepResult step : report.steps()) {
             double share = step.took().toNanos() / total;
-            page.append("<tr class=\"").append(mark(step.verdict())).append("\"><td class=\"verdict\">");
-            page.append(word(step.verdict())).append("</td><td><b>").append(escape(step.claim()));
+            page.append("<tr class=\"").append(cssClass(step.verdict())).append("\"><td class=\"verdict\">");
+            page.append(label(step.verdict())).append("</td><td><b>").append(escape(step.claim()));
             page.append("</b><div class=\"bar\"><i style=\"")
-                    .append(place(before, share))
+                    .append(barStyle(before, share))
                     .append("\"></i></div>");
             facts(page, step.facts());
             if (!step.message().isEmpty()) {
@@ -106,17 +106,17 @@ public final class HtmlReport {
         page.append("</p>");
     }
 
-    private static void refusals(StringBuilder page, List<Refusal> refusals) {
+    private static void refusals(StringBuilder page, List<DamageResult> refusals) {
         if (refusals.isEmpty()) {
             return;
         }
         page.append("<h2>Damaged and wrong snapshots</h2>\n<table><thead><tr><th>Verdict</th><th>Damage</th>")
                 .append("<th>Checked against</th><th>Reason</th><th class=\"num\">Time</th></tr></thead><tbody>\n");
-        for (Refusal refusal : refusals) {
-            boolean proved = refusal.verdict() == Verdict.PROVED;
-            page.append("<tr class=\"").append(mark(refusal.verdict())).append("\"><td class=\"verdict\">");
+        for (DamageResult refusal : refusals) {
+            boolean proved = refusal.verdict() == DrillVerdict.PROVED;
+            page.append("<tr class=\"").append(cssClass(refusal.verdict())).append("\"><td class=\"verdict\">");
             page.append(proved ? "refused" : "not refused").append("</td><td>").append(escape(refusal.damage()));
-            page.append("</td><td>").append(escape(refusal.knows())).append("</td><td><code>");
+            page.append("</td><td>").append(escape(refusal.checkedAgainst())).append("</td><td><code>");
             page.append(escape(refusal.reason())).append("</code><p class=\"message\">");
             page.append(escape(refusal.message())).append("</p></td><td class=\"num\">");
             page.append(duration(refusal.took())).append("</td></tr>\n");
@@ -136,11 +136,11 @@ public final class HtmlReport {
         page.append("</tbody></table>\n");
     }
 
-    private static String place(double before, double share) {
+    private static String barStyle(double before, double share) {
         return String.format(Locale.ROOT, "left:%.2f%%;width:%.2f%%", before * 100, Math.max(share * 100, 0.4));
     }
 
-    private static String mark(Verdict verdict) {
+    private static String cssClass(DrillVerdict verdict) {
         return switch (verdict) {
             case PROVED -> "ok";
             case FAILED -> "bad";
@@ -148,7 +148,7 @@ public final class HtmlReport {
         };
     }
 
-    private static String word(Verdict verdict) {
+    private static String label(DrillVerdict verdict) {
         return switch (verdict) {
             case PROVED -> "proved";
             case FAILED -> "failed";

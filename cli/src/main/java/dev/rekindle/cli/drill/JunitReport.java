@@ -32,14 +32,14 @@ public final class JunitReport {
             xml.writeAttribute("time", seconds(report.took()));
             int total = report.steps().size() + report.refusals().size();
             xml.writeAttribute("tests", Integer.toString(total));
-            xml.writeAttribute("failures", Long.toString(count(report, Verdict.FAILED)));
-            xml.writeAttribute("errors", Long.toString(count(report, Verdict.NOT_REACHED)));
+            xml.writeAttribute("failures", Long.toString(count(report, DrillVerdict.FAILED)));
+            xml.writeAttribute("errors", Long.toString(count(report, DrillVerdict.NOT_REACHED)));
             xml.writeAttribute("skipped", "0");
-            for (Step step : report.steps()) {
+            for (DrillStepResult step : report.steps()) {
                 testCase(xml, "drill", step.claim(), step.took(), step.verdict(), step.message());
             }
-            for (Refusal refusal : report.refusals()) {
-                String name = "refuses " + refusal.damage() + " (" + refusal.knows() + ")";
+            for (DamageResult refusal : report.refusals()) {
+                String name = "refuses " + refusal.damage() + " (" + refusal.checkedAgainst() + ")";
                 testCase(xml, "drill.refusal", name, refusal.took(), refusal.verdict(), refusal.message());
             }
             xml.writeEndElement();
@@ -52,7 +52,7 @@ public final class JunitReport {
     }
 
     private static void testCase(
-            XMLStreamWriter xml, String group, String name, Duration took, Verdict verdict, String message)
+            XMLStreamWriter xml, String group, String name, Duration took, DrillVerdict verdict, String message)
             throws XMLStreamException {
         xml.writeStartElement("testcase");
         xml.writeAttribute("classname", group);
@@ -72,7 +72,7 @@ public final class JunitReport {
         xml.writeEndElement();
     }
 
-    private static long count(DrillReport report, Verdict verdict) {
+    private static long count(DrillReport report, DrillVerdict verdict) {
         return report.steps().stream().filter(step -> step.verdict() == verdict).count()
                 + report.refusals().stream()
                         .filter(refusal -> refusal.verdict() == verdict)

@@ -61,7 +61,7 @@ final class WorkingCopy implements AutoCloseable {
     }
 
     /** Truncates the file by {@code bytes}. They are kept in memory, so use at most a few pages. */
-    void cut(int bytes) throws IOException {
+    void truncateBy(int bytes) throws IOException {
         long length = channel.size() - bytes;
         patches.push(new Patch(length, ByteBuffer.wrap(read(length, bytes))));
         channel.truncate(length);
@@ -92,7 +92,7 @@ final class WorkingCopy implements AutoCloseable {
     }
 
     /** Undoes all changes, newest first. */
-    void mend() throws IOException {
+    void reset() throws IOException {
         if (appendedAt >= 0) {
             channel.truncate(appendedAt);
             appendedAt = -1;

@@ -4,14 +4,14 @@ package dev.rekindle.cli.failure;
 public final class CommandFailedException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    private final transient Complaint complaint;
+    private final transient ErrorReport error;
 
-    CommandFailedException(Complaint complaint) {
-        super(complaint.what());
-        this.complaint = complaint;
+    CommandFailedException(ErrorReport error) {
+        super(error.message());
+        this.error = error;
     }
 
-    public Complaint complaint() {
-        return complaint;
+    public ErrorReport error() {
+        return error;
     }
 }

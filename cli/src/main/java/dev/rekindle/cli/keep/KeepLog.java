@@ -5,14 +5,14 @@ import dev.rekindle.backup.BackupResult;
 import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.backup.retention.PruneOutcome;
 import dev.rekindle.backup.retention.PruneReport.Pruned;
-import dev.rekindle.cli.console.Answer;
 import dev.rekindle.cli.console.ByteSize;
+import dev.rekindle.cli.console.CommandOutput;
 import dev.rekindle.cli.console.Console;
-import dev.rekindle.cli.console.Console.JsonAnswer;
+import dev.rekindle.cli.console.Console.JsonContent;
 import dev.rekindle.cli.console.Elapsed;
 import dev.rekindle.cli.console.Printable;
 import dev.rekindle.cli.console.TextOutput;
-import dev.rekindle.cli.failure.Complaint;
+import dev.rekindle.cli.failure.ErrorReport;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,22 +30,22 @@ final class KeepLog {
     }
 
     void waiting(Instant until) throws IOException {
-        say(
+        log(
                 "Waiting",
                 "the next backup starts at " + seconds(until),
                 json -> json.writeStringField("until", until.toString()));
     }
 
-    void backedUp(String place, BackupResult result) throws IOException {
+    void backedUp(String location, BackupResult result) throws IOException {
         Manifest manifest = result.manifest();
         Duration took = Duration.ofMillis(manifest.time().durationMillis());
         long size = manifest.plain().size();
-        say(
+        log(
                 "BackedUp",
-                "backed up: " + place + result.object().key() + ", " + ByteSize.of(size) + ", revision "
+                "backed up: " + location + result.object().key() + ", " + ByteSize.of(size) + ", revision "
                         + result.report().revision() + ", in " + Elapsed.of(took),
                 json -> {
-                    json.writeStringField("object", place + result.object().key());
+                    json.writeStringField("object", location + result.object().key());
                     json.writeNumberField("size", size);
                     json.writeNumberField("revision", result.report().revision());
                     json.writeNumberField("durationMs", took.toMillis());
@@ -53,78 +53,77 @@ final class KeepLog {
     }
 
     /** Logs the notes and deletions of a retention pass, if any. */
-    void tidied(Housekeeping.Pass pass) throws IOException {
+    void retentionDone(PruneJob.Pass pass) throws IOException {
         for (String note : pass.notes()) {
-            say("RetentionNote", "retention: " + note, json -> json.writeStringField("note", note));
+            log("RetentionNote", "retention: " + note, json -> json.writeStringField("note", note));
         }
         for (Pruned pruned : pass.report().pruned()) {
             String key = pruned.entry().key().value();
             switch (pruned.outcome()) {
                 case PruneOutcome.Deleted _ ->
-                    say("Removed", "removed " + key + ", which is past retention", json -> {
+                    log("Removed", "removed " + key + ", which is past retention", json -> {
                         json.writeStringField("key", key);
                         json.writeNumberField("size", pruned.entry().bytes());
                     });
-                case PruneOutcome.Changed(String reason) -> stays(key, reason);
-                case PruneOutcome.Refused(String reason) -> stays(key, reason);
-                case PruneOutcome.Failed(String reason) -> stays(key, reason);
+                case PruneOutcome.Changed(String reason) -> notRemoved(key, reason);
+                case PruneOutcome.Refused(String reason) -> notRemoved(key, reason);
+                case PruneOutcome.Failed(String reason) -> notRemoved(key, reason);
             }
         }
     }
 
-    private void stays(String key, String reason) throws IOException {
-        say("NotRemoved", key + " could not be removed: " + reason, json -> {
+    private void notRemoved(String key, String reason) throws IOException {
+        log("NotRemoved", key + " could not be removed: " + reason, json -> {
             json.writeStringField("key", key);
             json.writeStringField("reason", reason);
         });
     }
 
     /** Logs a failed backup. */
-    void failed(Complaint complaint, Instant again) throws IOException {
-        say("Failed", sentence(complaint) + "; retrying at " + seconds(again), json -> {
-            details(complaint, json);
-            json.writeStringField("again", again.toString());
+    void failed(ErrorReport error, Instant retryAt) throws IOException {
+        log("Failed", describe(error) + "; retrying at " + seconds(retryAt), json -> {
+            details(error, json);
+            json.writeStringField("again", retryAt.toString());
         });
     }
 
-    void retentionFailed(Complaint complaint) throws IOException {
-        say(
+    void retentionFailed(ErrorReport error) throws IOException {
+        log(
                 "RetentionFailed",
-                "retention stopped: " + sentence(complaint) + "; it runs again after the next backup",
-                json -> details(complaint, json));
+                "retention stopped: " + describe(error) + "; it runs again after the next backup",
+                json -> details(error, json));
     }
 
     /** Logs that the metrics file still has its old values. */
-    void metricsFailed(Complaint complaint) throws IOException {
-        say("MetricsFailed", "cannot write metrics: " + sentence(complaint), json -> details(complaint, json));
+    void metricsFailed(ErrorReport error) throws IOException {
+        log("MetricsFailed", "cannot write metrics: " + describe(error), json -> details(error, json));
     }
 
-    private static String sentence(Complaint complaint) {
-        String compared = complaint.expected().isEmpty()
-                ? ""
-                : ": expected " + complaint.expected() + ", found " + complaint.found();
-        return complaint.what() + compared + (complaint.next().isEmpty() ? "" : "; " + complaint.next());
+    private static String describe(ErrorReport error) {
+        String compared =
+                error.expected().isEmpty() ? "" : ": expected " + error.expected() + ", found " + error.found();
+        return error.message() + compared + (error.next().isEmpty() ? "" : "; " + error.next());
     }
 
-    private static void details(Complaint complaint, JsonGenerator json) throws IOException {
-        json.writeStringField("reason", complaint.reason());
-        json.writeStringField("expected", complaint.expected());
-        json.writeStringField("found", complaint.found());
-        json.writeStringField("next", complaint.next());
+    private static void details(ErrorReport error, JsonGenerator json) throws IOException {
+        json.writeStringField("reason", error.reason());
+        json.writeStringField("expected", error.expected());
+        json.writeStringField("found", error.found());
+        json.writeStringField("next", error.next());
     }
 
     private static Instant seconds(Instant time) {
         return time.truncatedTo(ChronoUnit.SECONDS);
     }
 
-    private void say(String event, String message, JsonAnswer details) throws IOException {
-        console.tell(new Line(clock.instant(), event, message, details));
+    private void log(String event, String message, JsonContent details) throws IOException {
+        console.event(new Line(clock.instant(), event, message, details));
     }
 
-    private record Line(Instant time, String event, String message, JsonAnswer details) implements Answer {
+    private record Line(Instant time, String event, String message, JsonContent details) implements CommandOutput {
         @Override
         public void writeText(TextOutput out) throws IOException {
-            out.line(seconds(time) + " " + Printable.show(message));
+            out.line(seconds(time) + " " + Printable.sanitize(message));
         }
 
         @Override

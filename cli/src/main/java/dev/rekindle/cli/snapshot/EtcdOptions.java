@@ -7,7 +7,7 @@ import dev.rekindle.backup.etcd.TlsFiles;
 import dev.rekindle.cli.console.Console;
 import dev.rekindle.cli.console.PathConverter;
 import dev.rekindle.cli.failure.CommandFailedException;
-import dev.rekindle.cli.failure.Complaint;
+import dev.rekindle.cli.failure.ErrorReport;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ public final class EtcdOptions {
     private @Nullable List<String> endpoints;
 
     @Option(names = "--cacert", paramLabel = "FILE", description = "CA bundle for verifying the members' certificates.")
-    private @Nullable Path authority;
+    private @Nullable Path caFile;
 
     @Option(names = "--cert", paramLabel = "FILE", description = "Client certificate; requires --key.")
     private @Nullable Path certificate;
@@ -95,16 +95,16 @@ public final class EtcdOptions {
 
     public List<Endpoint> endpoints(Console console) throws CommandFailedException {
         var variables = new EtcdctlVariables(console.environment());
-        Endpoint.Scheme assumed = speaksTls(variables) ? Endpoint.Scheme.HTTPS : Endpoint.Scheme.HTTP;
+        Endpoint.Scheme assumed = usesTls(variables) ? Endpoint.Scheme.HTTPS : Endpoint.Scheme.HTTP;
         if (endpoints == null) {
             return variables
-                    .either(null, "ENDPOINTS", text -> parse(List.of(text.split(",")), assumed))
+                    .flagOrVariable(null, "ENDPOINTS", text -> parse(List.of(text.split(",")), assumed))
                     .orElseGet(() -> parse(List.of(DEFAULT_ENDPOINT), assumed));
         }
         try {
             return parse(endpoints, assumed);
         } catch (IllegalArgumentException e) {
-            throw Complaint.usage("--endpoints: " + e.getMessage(), "separate multiple endpoints with commas")
+            throw ErrorReport.usage("--endpoints: " + e.getMessage(), "separate multiple endpoints with commas")
                     .asException();
         }
     }
@@ -112,53 +112,53 @@ public final class EtcdOptions {
     /** Returns the TLS and login settings. May prompt for a password. */
     public ConnectionOptions connection(Console console) throws Exception {
         var variables = new EtcdctlVariables(console.environment());
-        List<String> passedOver = variables.passedOver();
-        if (!passedOver.isEmpty()) {
-            console.note("note: ignoring unsupported variables: " + String.join(", ", passedOver));
+        List<String> ignored = variables.ignored();
+        if (!ignored.isEmpty()) {
+            console.note("note: ignoring unsupported variables: " + String.join(", ", ignored));
         }
-        ConnectionOptions usual = ConnectionOptions.DEFAULTS;
-        ConnectionOptions options = usual.withTls(tls(variables))
+        ConnectionOptions defaults = ConnectionOptions.DEFAULTS;
+        ConnectionOptions options = defaults.withTls(tls(variables))
                 .withTimeouts(
                         variables
-                                .either(dialTimeout, "DIAL_TIMEOUT", new TimeConverter()::convert)
-                                .orElse(usual.connectTimeout()),
+                                .flagOrVariable(dialTimeout, "DIAL_TIMEOUT", new TimeConverter()::convert)
+                                .orElse(defaults.connectTimeout()),
                         variables
-                                .either(callTimeout, "COMMAND_TIMEOUT", new TimeConverter()::convert)
-                                .orElse(usual.callTimeout()));
+                                .flagOrVariable(callTimeout, "COMMAND_TIMEOUT", new TimeConverter()::convert)
+                                .orElse(defaults.callTimeout()));
         return login(variables, console).map(options::withLogin).orElse(options);
     }
 
-    private boolean speaksTls(EtcdctlVariables variables) throws CommandFailedException {
-        return authority(variables).isPresent()
+    private boolean usesTls(EtcdctlVariables variables) throws CommandFailedException {
+        return caFile(variables).isPresent()
                 || certificate(variables).isPresent()
                 || isUnverified(variables)
                 || !variables
-                        .either(plain, "INSECURE_TRANSPORT", EtcdOptions::flag)
+                        .flagOrVariable(plain, "INSECURE_TRANSPORT", EtcdOptions::flag)
                         .orElse(true);
     }
 
     private TlsFiles tls(EtcdctlVariables variables) throws CommandFailedException {
         Optional<Path> chain = certificate(variables);
-        Optional<Path> privateKey = variables.either(key, "KEY", EtcdOptions::path);
+        Optional<Path> privateKey = variables.flagOrVariable(key, "KEY", EtcdOptions::path);
         if (chain.isPresent() != privateKey.isPresent()) {
-            throw Complaint.usage("--cert and --key must be used together", "pass both or neither")
+            throw ErrorReport.usage("--cert and --key must be used together", "pass both or neither")
                     .asException();
         }
-        var files = new TlsFiles(authority(variables), chain, privateKey, Optional.empty());
+        var files = new TlsFiles(caFile(variables), chain, privateKey, Optional.empty());
         return isUnverified(variables) ? files.trustingAnyone() : files;
     }
 
-    private Optional<Path> authority(EtcdctlVariables variables) throws CommandFailedException {
-        return variables.either(authority, "CACERT", EtcdOptions::path);
+    private Optional<Path> caFile(EtcdctlVariables variables) throws CommandFailedException {
+        return variables.flagOrVariable(caFile, "CACERT", EtcdOptions::path);
     }
 
     private Optional<Path> certificate(EtcdctlVariables variables) throws CommandFailedException {
-        return variables.either(certificate, "CERT", EtcdOptions::path);
+        return variables.flagOrVariable(certificate, "CERT", EtcdOptions::path);
     }
 
     private boolean isUnverified(EtcdctlVariables variables) throws CommandFailedException {
         return variables
-                .either(unverified, "INSECURE_SKIP_TLS_VERIFY", EtcdOptions::flag)
+                .flagOrVariable(unverified, "INSECURE_SKIP_TLS_VERIFY", EtcdOptions::flag)
                 .orElse(false);
     }
 
@@ -173,18 +173,18 @@ public final class EtcdOptions {
         int colon = named.get().indexOf(':');
         String name = colon < 0 ? named.get() : named.get().substring(0, colon);
         if (name.isEmpty()) {
-            throw Complaint.usage("--user has an empty user name", "for example, use --user root")
+            throw ErrorReport.usage("--user has an empty user name", "for example, use --user root")
                     .asException();
         }
         if (colon >= 0) {
             return Optional.of(new Login(name, named.get().substring(colon + 1)));
         }
-        var source = new Password(passwordFile, name);
+        var source = new PasswordSource(passwordFile, name);
         if (user != null) {
-            return Optional.of(new Login(name, source.find(console)));
+            return Optional.of(new Login(name, source.require(console)));
         }
         // The variable may be set for other programs, and this etcd may not require a login.
-        Optional<Login> login = source.seek(console).map(found -> new Login(name, found));
+        Optional<Login> login = source.read(console).map(found -> new Login(name, found));
         if (login.isEmpty()) {
             console.note("note: ignoring ETCDCTL_USER because there is no password for " + name);
         }

@@ -1,8 +1,8 @@
 package dev.rekindle.cli.snapshot;
 
 import dev.rekindle.cli.failure.CommandFailedException;
-import dev.rekindle.cli.failure.Complaint;
-import dev.rekindle.objectstore.text.TypedText;
+import dev.rekindle.cli.failure.ErrorReport;
+import dev.rekindle.objectstore.text.UserInput;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 record EtcdctlVariables(Map<String, String> environment) {
     private static final String PREFIX = "ETCDCTL_";
 
-    private static final Set<String> FOLLOWED = Set.of(
+    private static final Set<String> SUPPORTED = Set.of(
             "ENDPOINTS",
             "CACERT",
             "CERT",
@@ -34,20 +34,21 @@ record EtcdctlVariables(Map<String, String> environment) {
     Optional<String> user(@Nullable String flag) {
         return Optional.ofNullable(flag)
                 .or(() -> Optional.ofNullable(environment.get(PREFIX + "USER"))
-                        .map(TypedText::withoutLineEnd)
+                        .map(UserInput::withoutLineEnd)
                         .filter(text -> !text.isBlank()));
     }
 
     /** Returns the flag's value, or else the variable's. An error for an invalid value includes the variable's name. */
-    <T> Optional<T> either(@Nullable T flag, String name, Function<String, T> reader) throws CommandFailedException {
-        String value = flag == null ? TypedText.value(environment.getOrDefault(PREFIX + name, "")) : "";
+    <T> Optional<T> flagOrVariable(@Nullable T flag, String name, Function<String, T> reader)
+            throws CommandFailedException {
+        String value = flag == null ? UserInput.value(environment.getOrDefault(PREFIX + name, "")) : "";
         if (value.isEmpty()) {
             return Optional.ofNullable(flag);
         }
         try {
             return Optional.of(reader.apply(value));
         } catch (RuntimeException e) {
-            throw Complaint.usage(
+            throw ErrorReport.usage(
                             PREFIX + name + ": " + e.getMessage(),
                             "correct the variable " + PREFIX + name + ", or pass the flag")
                     .asException();
@@ -55,22 +56,22 @@ record EtcdctlVariables(Map<String, String> environment) {
     }
 
     /** Returns the variables that are set and affect etcdctl but are ignored here. */
-    List<String> passedOver() {
+    List<String> ignored() {
         return environment.entrySet().stream()
                 .filter(entry ->
                         entry.getKey().startsWith(PREFIX) && !entry.getValue().isBlank())
-                .filter(entry -> !isTextForPeople(entry))
+                .filter(entry -> !isTextFormat(entry))
                 .map(Map.Entry::getKey)
-                .filter(name -> !FOLLOWED.contains(name.substring(PREFIX.length()))
+                .filter(name -> !SUPPORTED.contains(name.substring(PREFIX.length()))
                         && !WITHOUT_EFFECT.contains(name.substring(PREFIX.length())))
                 .sorted()
                 .toList();
     }
 
     /** Returns whether the variable selects a human-readable format, which is already the default. */
-    private static boolean isTextForPeople(Map.Entry<String, String> entry) {
+    private static boolean isTextFormat(Map.Entry<String, String> entry) {
         return entry.getKey().equals(PREFIX + "WRITE_OUT")
-                && Set.of("simple", "table", "fields").contains(TypedText.value(entry.getValue()));
+                && Set.of("simple", "table", "fields").contains(UserInput.value(entry.getValue()));
     }
 
     /** Omits the values, which may be passwords. */

@@ -1,8 +1,8 @@
 package dev.rekindle.cli.snapshot;
 
-import dev.rekindle.backup.catalogue.Increments;
+import dev.rekindle.backup.catalogue.DruidDeltas;
 import dev.rekindle.cli.failure.CommandFailedException;
-import dev.rekindle.cli.failure.Complaint;
+import dev.rekindle.cli.failure.ErrorReport;
 import dev.rekindle.localize.failure.ExitCode;
 import java.util.Collection;
 import java.util.Optional;
@@ -20,12 +20,12 @@ public final class IncrementsOption {
      * Fails if there are later delta snapshots, unless the user chose to ignore them.
      *
      * @param name the snapshot's name, without its directory
-     * @param beside the names in the same directory
+     * @param siblings the names in the same directory
      */
-    public void requireNone(String name, Collection<String> beside) throws CommandFailedException {
-        Optional<Increments> increments = ignored ? Optional.empty() : Increments.after(name, beside);
+    public void requireNone(String name, Collection<String> siblings) throws CommandFailedException {
+        Optional<DruidDeltas> increments = ignored ? Optional.empty() : DruidDeltas.after(name, siblings);
         if (increments.isPresent()) {
-            throw new Complaint(
+            throw new ErrorReport(
                             ExitCode.TARGET,
                             "IncrementsMissing",
                             name + ": " + increments.get().missing(),

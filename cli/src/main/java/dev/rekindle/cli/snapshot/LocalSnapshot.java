@@ -3,9 +3,9 @@ package dev.rekindle.cli.snapshot;
 import dev.rekindle.bbolt.SnapshotCorruptException;
 import dev.rekindle.bbolt.SnapshotCorruptException.Kind;
 import dev.rekindle.cli.failure.CommandFailedException;
-import dev.rekindle.cli.failure.Complaint;
-import dev.rekindle.cli.failure.Diagnosis;
-import dev.rekindle.cli.failure.OtherCommand;
+import dev.rekindle.cli.failure.CommandHints;
+import dev.rekindle.cli.failure.ErrorReport;
+import dev.rekindle.cli.failure.ErrorReports;
 import dev.rekindle.localize.failure.ExitCode;
 import dev.rekindle.localize.failure.Reason;
 import dev.rekindle.snapshot.SnapshotFile;
@@ -20,7 +20,7 @@ import java.util.Optional;
 
 /** Opens a snapshot file and prefixes errors with its name. */
 final class LocalSnapshot {
-    private static final String HOW_TO_TAKE_A_COPY =
+    private static final String MISSING_HASH_HINT =
             "if this is the db file of a stopped member, which has no trailing SHA-256, pass --allow-missing-hash";
 
     private LocalSnapshot() {}
@@ -38,10 +38,10 @@ final class LocalSnapshot {
         try (SnapshotFile file = SnapshotFile.open(path)) {
             return task.run(file);
         } catch (SnapshotCorruptException e) {
-            Complaint complaint = Diagnosis.ofSnapshot(path.toString(), e);
-            throw (e.kind() == Kind.TRAILER_MISSING ? complaint.withNext(HOW_TO_TAKE_A_COPY) : complaint).asException();
+            ErrorReport error = ErrorReports.ofSnapshot(path.toString(), e);
+            throw (e.kind() == Kind.TRAILER_MISSING ? error.withNext(MISSING_HASH_HINT) : error).asException();
         } catch (FileSystemException e) {
-            throw Diagnosis.ofFile(path.toString(), e).asException();
+            throw ErrorReports.ofFile(path.toString(), e).asException();
         }
     }
 
@@ -51,10 +51,10 @@ final class LocalSnapshot {
         try (InputStream file = Files.newInputStream(path)) {
             kind = FileKind.of(file.readNBytes(FileKind.BYTES));
         } catch (IOException e) {
-            throw Diagnosis.ofFile(path.toString(), e).asException();
+            throw ErrorReports.ofFile(path.toString(), e).asException();
         }
         if (kind.isPresent()) {
-            throw new Complaint(
+            throw new ErrorReport(
                             ExitCode.SNAPSHOT,
                             Reason.SNAPSHOT_CORRUPT.toString(),
                             path + ": is " + kind.get().what(),
@@ -67,12 +67,12 @@ final class LocalSnapshot {
 
     private static void requireFile(Path path) throws CommandFailedException, NoSuchFileException {
         if (path.toString().isEmpty()) {
-            throw Complaint.usage("the name of the snapshot file is empty", "specify a file")
+            throw ErrorReport.usage("the name of the snapshot file is empty", "specify a file")
                     .asException();
         }
         requireNoDirectory(path, "rekindle verify");
         if (Files.isSymbolicLink(path) && !Files.exists(path)) {
-            throw new Complaint(
+            throw new ErrorReport(
                             ExitCode.ENVIRONMENT,
                             Reason.SOURCE_NOT_FOUND.toString(),
                             path + ": is a broken symbolic link",
@@ -85,7 +85,7 @@ final class LocalSnapshot {
             throw new NoSuchFileException(path.toString());
         }
         if (!Files.isRegularFile(path)) {
-            throw new Complaint(
+            throw new ErrorReport(
                             ExitCode.SNAPSHOT,
                             Reason.SNAPSHOT_CORRUPT.toString(),
                             path + ": is not a regular file",
@@ -99,14 +99,14 @@ final class LocalSnapshot {
     /** Rejects a directory and suggests the command that accepts one. */
     static void requireNoDirectory(Path path, String command) throws CommandFailedException {
         if (Files.isDirectory(path)) {
-            throw new Complaint(
+            throw new ErrorReport(
                             ExitCode.SNAPSHOT,
                             Reason.SNAPSHOT_CORRUPT.toString(),
                             path + ": is a directory",
                             "a file",
                             "a directory",
                             "specify the snapshot file, or pass the directory to " + command + " "
-                                    + OtherCommand.url(path))
+                                    + CommandHints.url(path))
                     .asException();
         }
     }

@@ -1,7 +1,7 @@
 package dev.rekindle.cli.snapshot;
 
 import dev.rekindle.cli.console.ByteSize;
-import dev.rekindle.cli.console.Facts;
+import dev.rekindle.cli.console.KeyValueList;
 import dev.rekindle.cli.console.Printable;
 import dev.rekindle.cli.console.TextOutput;
 import dev.rekindle.snapshot.Alarm;
@@ -18,7 +18,7 @@ import java.util.OptionalLong;
 /** Prints a snapshot report as text, one value per line. */
 record ReportText(SnapshotReport report, KeyCounts keys) {
     void print(TextOutput out) throws IOException {
-        var facts = new Facts()
+        var facts = new KeyValueList()
                 .add("hash", Long.toHexString(report.statusHash()))
                 .add("revision", report.revision())
                 .add(
@@ -64,7 +64,7 @@ record ReportText(SnapshotReport report, KeyCounts keys) {
         };
     }
 
-    private static void list(Facts facts, String name, List<String> lines) {
+    private static void list(KeyValueList facts, String name, List<String> lines) {
         facts.add(name, lines.isEmpty() ? "none" : lines.getFirst());
         lines.stream().skip(1).forEach(line -> facts.add("", line));
     }

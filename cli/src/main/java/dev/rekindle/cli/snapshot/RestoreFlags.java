@@ -4,8 +4,8 @@ import dev.rekindle.bbolt.SnapshotCorruptException;
 import dev.rekindle.bbolt.SnapshotCorruptException.Kind;
 import dev.rekindle.cli.console.Console;
 import dev.rekindle.cli.failure.CommandFailedException;
-import dev.rekindle.cli.failure.Complaint;
-import dev.rekindle.cli.failure.Diagnosis;
+import dev.rekindle.cli.failure.ErrorReport;
+import dev.rekindle.cli.failure.ErrorReports;
 import dev.rekindle.localize.Acceptance;
 import dev.rekindle.localize.Acceptance.EmptyKeyspace;
 import dev.rekindle.localize.Content;
@@ -37,7 +37,7 @@ import picocli.CommandLine.Option;
 
 /** The target and member flags that both restore commands share, named as in etcdutl. */
 public final class RestoreFlags {
-    private static final String HOW_TO_TAKE_A_COPY =
+    private static final String MISSING_HASH_HINT =
             "if this is the db file of a stopped member, which has no trailing SHA-256, pass --skip-hash-check; the member's last writes may exist only in its WAL";
     private static final String DEFAULT_PEER_URL = "http://localhost:2380";
 
@@ -101,7 +101,7 @@ public final class RestoreFlags {
     private boolean allowEmpty;
 
     @Mixin
-    private final NewPassword password = new NewPassword();
+    private final PasswordResetOptions password = new PasswordResetOptions();
 
     @Option(
             names = "--restore-id",
@@ -128,16 +128,16 @@ public final class RestoreFlags {
         try (var progress = new RestoreProgress(console, from.describe())) {
             result = Restore.run(request, new PosixDisk(), progress);
         } catch (SnapshotCorruptException e) {
-            Complaint complaint = Diagnosis.ofSnapshot(from.describe(), e);
-            throw (e.kind() == Kind.TRAILER_MISSING ? complaint.withNext(HOW_TO_TAKE_A_COPY) : complaint).asException();
+            ErrorReport error = ErrorReports.ofSnapshot(from.describe(), e);
+            throw (e.kind() == Kind.TRAILER_MISSING ? error.withNext(MISSING_HASH_HINT) : error).asException();
         } catch (RestoreException e) {
-            throw withFlags(e).asException();
+            throw withFlagHints(e).asException();
         } catch (IOException e) {
-            throw Diagnosis.of(e)
+            throw ErrorReports.of(e)
                     .during("restoring " + from.describe() + " to " + directory)
                     .asException();
         }
-        console.answer(new RestoreAnswer(result, request.target().dataDir(), name, bump()));
+        console.result(new RestoreOutput(result, request.target().dataDir(), name, bump()));
     }
 
     private Acceptance acceptance(Expectations expectations, TrailerPolicy trailer) throws UsageException {
@@ -156,14 +156,14 @@ public final class RestoreFlags {
     }
 
     private OptionalLong bump() throws CommandFailedException {
-        if (bumpRevision < 0 || bumpRevision > RevisionBump.LARGEST) {
-            throw Complaint.usage(
-                            "--bump-revision " + bumpRevision + " must be between 0 and " + RevisionBump.LARGEST,
+        if (bumpRevision < 0 || bumpRevision > RevisionBump.MAX_BUMP) {
+            throw ErrorReport.usage(
+                            "--bump-revision " + bumpRevision + " must be between 0 and " + RevisionBump.MAX_BUMP,
                             "use 1000000000, which covers years of writes")
                     .asException();
         }
         if ((bumpRevision > 0) != markCompacted) {
-            throw Complaint.usage(
+            throw ErrorReport.usage(
                             "--bump-revision and --mark-compacted must be used together",
                             "pass both or neither: without the compaction, watchers do not notice that history was lost")
                     .asException();
@@ -172,17 +172,16 @@ public final class RestoreFlags {
     }
 
     /** Replaces the engine's hints, which refer to ticket fields, with hints about flags. */
-    private static Complaint withFlags(RestoreException e) {
-        Complaint complaint = Diagnosis.of(e);
+    private static ErrorReport withFlagHints(RestoreException e) {
+        ErrorReport error = ErrorReports.of(e);
         if (e.reason() == Reason.TARGET_NOT_EMPTY) {
-            return complaint
-                    .firstSentence()
+            return error.firstSentence()
                     .withNext("choose another --data-dir, or archive the old data with --existing-data archive");
         }
         return e.reason() == Reason.EMPTY_KEYSPACE
-                ? complaint.withNext("the restored cluster would look healthy but be empty; if that is what you"
+                ? error.withNext("the restored cluster would look healthy but be empty; if that is what you"
                         + " want, pass --allow-empty")
-                : complaint;
+                : error;
     }
 
     private static String freshToken() {

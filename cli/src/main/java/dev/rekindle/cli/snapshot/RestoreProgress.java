@@ -19,7 +19,7 @@ final class RestoreProgress implements Progress, AutoCloseable {
 
     @Override
     public void entered(Step step) {
-        bar.begin(
+        bar.startPhase(
                 switch (step) {
                     case INSPECT -> "checking the target";
                     case STREAM -> "restoring " + source;

@@ -2,7 +2,7 @@ package dev.rekindle.cli.snapshot;
 
 import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.cli.failure.CommandFailedException;
-import dev.rekindle.cli.failure.Complaint;
+import dev.rekindle.cli.failure.ErrorReport;
 import dev.rekindle.localize.Expectations;
 import dev.rekindle.localize.decode.UnpackedSource;
 import dev.rekindle.localize.failure.ExitCode;
@@ -53,7 +53,7 @@ public final class RestoreSource {
         Manifest.Content content = manifest.snapshot();
         Optional<Manifest.Hash> hash = content.hashKv();
         if (hash.isPresent() && hash.get().revision() != content.hashedRevision()) {
-            throw new Complaint(
+            throw new ErrorReport(
                             ExitCode.SNAPSHOT,
                             "BackupNotVerified",
                             "the manifest of " + manifest.object().key() + " contradicts itself",

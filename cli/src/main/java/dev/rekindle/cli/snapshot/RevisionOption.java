@@ -1,7 +1,7 @@
 package dev.rekindle.cli.snapshot;
 
 import dev.rekindle.cli.failure.CommandFailedException;
-import dev.rekindle.cli.failure.Complaint;
+import dev.rekindle.cli.failure.ErrorReport;
 import dev.rekindle.snapshot.SnapshotFile;
 import picocli.CommandLine.Option;
 
@@ -16,7 +16,8 @@ final class RevisionOption {
     /** Returns the requested revision, resolving 0 to the file's latest. */
     long of(SnapshotFile file) throws CommandFailedException {
         if (revision < 0) {
-            throw Complaint.usage("--rev " + revision + " is negative", "use a positive revision, or 0 for the latest")
+            throw ErrorReport.usage(
+                            "--rev " + revision + " is negative", "use a positive revision, or 0 for the latest")
                     .asException();
         }
         return revision == SnapshotFile.CURRENT ? file.revision() : revision;

@@ -8,7 +8,7 @@ import java.util.Base64;
 import java.util.Locale;
 
 /** Formats snapshot rows. */
-record RowOutput(SnapshotFile file, KeyText form, RowDetail detail) {
+record RowOutput(SnapshotFile file, KeyEncoding form, RowDetail detail) {
     /** How much of each key is written. */
     enum RowDetail {
         /** The key alone. */

@@ -12,7 +12,7 @@ public final class SaveProgress implements BackupListener, AutoCloseable {
     private final Console console;
     private final String name;
     private final ProgressBar bar;
-    private boolean spoolTold;
+    private boolean spoolReported;
 
     /** Starts showing progress for the named object. */
     public SaveProgress(Console console, String name) {
@@ -24,23 +24,23 @@ public final class SaveProgress implements BackupListener, AutoCloseable {
     @Override
     public void on(BackupEvent event) {
         switch (event) {
-            case BackupEvent.Chosen _ -> bar.begin("saving " + name);
+            case BackupEvent.Chosen _ -> bar.startPhase("saving " + name);
             case BackupEvent.Received(long bytes, long total, long spooled) -> {
-                tellOf(spooled);
+                reportSpooling(spooled);
                 bar.update(bytes, OptionalLong.of(total));
             }
             case BackupEvent.Sent(long bytes, long total) -> bar.update(bytes, OptionalLong.of(total));
-            case BackupEvent.Proved _ -> bar.begin("comparing with the members");
-            case BackupEvent.Compared _ -> bar.begin("publishing " + name);
+            case BackupEvent.Proved _ -> bar.startPhase("comparing with the members");
+            case BackupEvent.Compared _ -> bar.startPhase("publishing " + name);
             case BackupEvent.Retrying(Candidate source, String reason) ->
                 console.note("note: " + source.member().label() + ": " + reason + "; trying another member");
-            case BackupEvent.Published _ -> bar.begin("writing the manifest");
+            case BackupEvent.Published _ -> bar.startPhase("writing the manifest");
         }
     }
 
-    private void tellOf(long spooled) {
-        if (spooled > 0 && !spoolTold) {
-            spoolTold = true;
+    private void reportSpooling(long spooled) {
+        if (spooled > 0 && !spoolReported) {
+            spoolReported = true;
             console.note(
                     "note: the store is slower than --spool-below; spooling the rest to disk so that etcd does not have to wait");
         }

@@ -29,7 +29,7 @@ record Scan(SnapshotReport report, KeyCounts keys) {
                                 report.liveKeys().getAsLong(),
                                 report.statusKeys().getAsLong()));
             }
-            progress.begin("counting keys of " + path.getFileName());
+            progress.startPhase("counting keys of " + path.getFileName());
             return new Scan(report, file.keyCounts());
         }
     }

@@ -19,16 +19,16 @@ public final class SnapshotCommand {
         var snapshot = new CommandLine(new SnapshotCommand());
         root.addSubcommand(snapshot);
         List.of(
-                        new SaveVerb(),
-                        new VerifyVerb(),
-                        new RestoreVerb(),
-                        new StatusVerb(),
-                        new HashKvVerb(),
-                        new ListVerb(),
-                        new GetVerb(),
-                        new CountVerb(),
-                        new HistoryVerb(),
-                        new DiffVerb())
+                        new SnapshotSaveCommand(),
+                        new SnapshotVerifyCommand(),
+                        new SnapshotRestoreCommand(),
+                        new SnapshotStatusCommand(),
+                        new SnapshotHashKvCommand(),
+                        new SnapshotListCommand(),
+                        new SnapshotGetCommand(),
+                        new SnapshotCountCommand(),
+                        new SnapshotHistoryCommand(),
+                        new SnapshotDiffCommand())
                 .forEach(snapshot::addSubcommand);
     }
 }

@@ -1,6 +1,6 @@
 package dev.rekindle.cli.snapshot;
 
-import dev.rekindle.backup.timetable.TimeText;
+import dev.rekindle.backup.timetable.DurationParser;
 import java.time.Duration;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
@@ -20,7 +20,7 @@ public final class TimeConverter implements ITypeConverter<Duration> {
     /** Parses a duration that may be zero. */
     static Duration any(String text) {
         try {
-            return TimeText.parse(text);
+            return DurationParser.parse(text);
         } catch (IllegalArgumentException e) {
             throw new TypeConversionException(String.valueOf(e.getMessage()));
         }

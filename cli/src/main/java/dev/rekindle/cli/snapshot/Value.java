@@ -22,9 +22,9 @@ record Value(MemorySegment bytes, Optional<KubernetesValue> label) {
     }
 
     /** Formats the value on one line. In text mode, protobuf is shown as its type and size. */
-    String show(KeyText form) {
+    String show(KeyEncoding form) {
         boolean protobuf = label.isPresent() && bytes.get(ValueLayout.JAVA_BYTE, 0) == PROTOBUF;
-        return protobuf && form == KeyText.TEXT
+        return protobuf && form == KeyEncoding.TEXT
                 ? "<" + kind() + ", " + bytes.byteSize() + " bytes of protobuf>"
                 : form.show(bytes.toArray(ValueLayout.JAVA_BYTE));
     }
@@ -45,7 +45,7 @@ record Value(MemorySegment bytes, Optional<KubernetesValue> label) {
     }
 
     /** Writes the fields {@code value} and {@code valueBase64}. */
-    void write(JsonGenerator json, KeyText form) throws IOException {
+    void write(JsonGenerator json, KeyEncoding form) throws IOException {
         byte[] copy = bytes.toArray(ValueLayout.JAVA_BYTE);
         json.writeStringField("value", form.show(copy));
         json.writeStringField("valueBase64", Base64.getEncoder().encodeToString(copy));

@@ -28,7 +28,7 @@ public final class DeepScan {
     @FunctionalInterface
     public interface Sink {
         /** Consumes the bytes. The buffer is reused afterwards. */
-        void take(ByteBuffer bytes) throws IOException;
+        void accept(ByteBuffer bytes) throws IOException;
     }
 
     /**
@@ -47,7 +47,7 @@ public final class DeepScan {
                 ReadableByteChannel channel = Decoding.open(stored, manifest, key)) {
             while (channel.read(buffer) >= 0) {
                 buffer.flip();
-                sink.take(buffer.asReadOnlyBuffer());
+                sink.accept(buffer.asReadOnlyBuffer());
                 scanner.update(buffer);
                 buffer.clear();
             }

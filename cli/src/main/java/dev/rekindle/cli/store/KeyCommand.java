@@ -26,6 +26,6 @@ final class KeyCommand {
     static void addTo(CommandLine root) {
         var key = new CommandLine(new KeyCommand());
         root.addSubcommand(key);
-        key.addSubcommand(new KeyGenerateVerb());
+        key.addSubcommand(new KeyGenerateCommand());
     }
 }

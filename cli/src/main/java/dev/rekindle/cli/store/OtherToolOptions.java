@@ -1,10 +1,10 @@
 package dev.rekindle.cli.store;
 
 import dev.rekindle.backup.catalogue.CatalogueReader;
-import dev.rekindle.backup.catalogue.Increments;
+import dev.rekindle.backup.catalogue.DruidDeltas;
 import dev.rekindle.cli.console.Console;
 import dev.rekindle.cli.failure.CommandFailedException;
-import dev.rekindle.cli.failure.Complaint;
+import dev.rekindle.cli.failure.ErrorReport;
 import dev.rekindle.cli.snapshot.IncrementsOption;
 import dev.rekindle.localize.decode.UnpackedSource;
 import dev.rekindle.localize.source.SnapshotSource;
@@ -36,18 +36,18 @@ public final class OtherToolOptions {
      *
      * @throws CommandFailedException if the URL is a directory, a signature is required or later delta snapshots exist
      */
-    public Optional<SnapshotSource> find(StoreUrl place, TrustOptions trust, Console console)
+    public Optional<SnapshotSource> find(StoreUrl url, TrustOptions trust, Console console)
             throws CommandFailedException, IOException {
         if (!withoutManifest) {
             return Optional.empty();
         }
-        if (place.isDirectory()) {
-            throw Complaint.usage(
-                            "--without-manifest requires a single object, but " + place + " is a directory",
+        if (url.isDirectory()) {
+            throw ErrorReport.usage(
+                            "--without-manifest requires a single object, but " + url + " is a directory",
                             "specify the object; rekindle list shows the directory's contents")
                     .asException();
         }
-        StoreUrl.Opened opened = Place.object(place, console);
+        StoreUrl.Opened opened = StoreArgument.openObject(url, console);
         try (ObjectStore store = opened.store()) {
             Optional<StoredObject> object = new CatalogueReader(store, Optional.empty())
                     .readOne(opened.key())
@@ -57,20 +57,20 @@ public final class OtherToolOptions {
                 return Optional.empty();
             }
             if (trust.given()) {
-                throw Complaint.usage(
-                                place + " has no manifest, so there is no signature for --verify-key to check",
+                throw ErrorReport.usage(
+                                url + " has no manifest, so there is no signature for --verify-key to check",
                                 "omit --verify-key if you trust everyone with write access to the store")
                         .asException();
             }
-            increments.requireNone(opened.key().name(), beside(store, opened.key()));
-            return Optional.of(UnpackedSource.of(TicketSource.stored(store, object.get(), place, console)));
+            increments.requireNone(opened.key().name(), siblings(store, opened.key()));
+            return Optional.of(UnpackedSource.of(TicketSource.stored(store, object.get(), url, console)));
         }
     }
 
     /**
      * Lists sibling objects only for an etcd-druid full snapshot, because a directory may contain millions of objects.
      */
-    private static List<String> beside(ObjectStore store, ObjectKey key) throws IOException {
-        return key.name().startsWith("Full-") ? Increments.in(store, ObjectPrefix.ROOT) : List.of();
+    private static List<String> siblings(ObjectStore store, ObjectKey key) throws IOException {
+        return key.name().startsWith("Full-") ? DruidDeltas.in(store, ObjectPrefix.ROOT) : List.of();
     }
 }

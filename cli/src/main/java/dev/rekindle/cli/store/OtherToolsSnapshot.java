@@ -6,7 +6,7 @@ import dev.rekindle.backup.catalogue.CatalogueEntry;
 import dev.rekindle.backup.catalogue.OtherTool;
 import dev.rekindle.bbolt.SnapshotCorruptException;
 import dev.rekindle.cli.console.Console;
-import dev.rekindle.cli.store.Verdict.Soundness;
+import dev.rekindle.cli.store.BackupVerdict.Validity;
 import dev.rekindle.localize.decode.UnpackedSource;
 import dev.rekindle.localize.failure.RestoreException;
 import dev.rekindle.localize.failure.SnapshotRefusedException;
@@ -29,7 +29,7 @@ final class OtherToolsSnapshot {
      * Returns whether the entry is another tool's snapshot, judging by its name. Rekindle's names always have a
      * timestamp.
      */
-    static boolean isOne(CatalogueEntry entry) {
+    static boolean matches(CatalogueEntry entry) {
         if (entry.object().isEmpty() || entry.manifest().isPresent()) {
             return false;
         }
@@ -40,24 +40,24 @@ final class OtherToolsSnapshot {
     }
 
     /** Verifies the snapshot's integrity. */
-    static Verdict prove(ObjectStore store, CatalogueEntry entry, StoreUrl place, Console console)
+    static BackupVerdict verify(ObjectStore store, CatalogueEntry entry, StoreUrl url, Console console)
             throws IOException, InterruptedException {
         String key = entry.key().value();
         SnapshotSource source =
-                UnpackedSource.of(TicketSource.stored(store, entry.object().orElseThrow(), place, console));
+                UnpackedSource.of(TicketSource.stored(store, entry.object().orElseThrow(), url, console));
         var scanner = new SnapshotScanner(ScanOptions.snapshot());
         ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
         try (SnapshotStream stream = source.open()) {
             while (stream.read(buffer.clear()) >= 0) {
                 scanner.update(buffer.flip());
             }
-            return new Verdict(
+            return new BackupVerdict(
                     key,
-                    Soundness.SOUND,
+                    Validity.VALID,
                     "every byte verified, revision " + scanner.finish().revision()
                             + "; the source cluster is unknown without a manifest");
         } catch (SnapshotCorruptException | SnapshotRefusedException e) {
-            return new Verdict(key, Soundness.NOT_SOUND, String.valueOf(e.getMessage()));
+            return new BackupVerdict(key, Validity.INVALID, String.valueOf(e.getMessage()));
         } catch (RestoreException e) {
             throw new IOException(e.getMessage(), e);
         }

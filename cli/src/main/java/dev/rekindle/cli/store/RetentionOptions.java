@@ -6,7 +6,7 @@ import dev.rekindle.backup.retention.RetentionPolicy.Keep;
 import dev.rekindle.backup.retention.RetentionPolicy.Limits;
 import dev.rekindle.cli.console.SizeConverter;
 import dev.rekindle.cli.failure.CommandFailedException;
-import dev.rekindle.cli.failure.Complaint;
+import dev.rekindle.cli.failure.ErrorReport;
 import dev.rekindle.cli.snapshot.AgeConverter;
 import dev.rekindle.cli.snapshot.TimeConverter;
 import java.time.Duration;
@@ -83,7 +83,7 @@ public final class RetentionOptions {
                             maxTotalSize == null ? OptionalLong.empty() : OptionalLong.of(maxTotalSize)),
                     new Guards(minVerified, minAge, Guards.DEFAULTS.clockSkewLimit(), maxDeletes));
         } catch (IllegalArgumentException e) {
-            throw Complaint.usage(String.valueOf(e.getMessage()), "see docs/explanation/retention.md")
+            throw ErrorReport.usage(String.valueOf(e.getMessage()), "see docs/explanation/retention.md")
                     .asException();
         }
     }

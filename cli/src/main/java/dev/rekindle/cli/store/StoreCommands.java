@@ -10,13 +10,13 @@ public final class StoreCommands {
     /** Adds the commands to the root command. */
     public static void addTo(CommandLine root) {
         List.of(
-                        new BackupVerb(),
-                        new ListVerb(),
-                        new VerifyVerb(),
-                        new RestoreVerb(),
-                        new CopyVerb(),
-                        new PruneVerb(),
-                        new ProbeVerb())
+                        new BackupCommand(),
+                        new ListCommand(),
+                        new VerifyCommand(),
+                        new RestoreCommand(),
+                        new CopyCommand(),
+                        new PruneCommand(),
+                        new ProbeCommand())
                 .forEach(root::addSubcommand);
         KeyCommand.addTo(root);
     }

@@ -35,7 +35,7 @@ class PrintableTest {
 
     @Test
     void escapesControlCharactersInMessages() {
-        assertThat(Printable.show("error: C:\\x is no\n  next: \u001b[31mred\u202e\u007f, é"))
+        assertThat(Printable.sanitize("error: C:\\x is no\n  next: \u001b[31mred\u202e\u007f, é"))
                 .isEqualTo("error: C:\\x is no\n  next: \\x1b[31mred\\xe2\\x80\\xae\\x7f, é");
     }
 

@@ -57,7 +57,7 @@ class ProgressTest {
     @Test
     void showsElapsedTimeWithoutBytes() {
         try (ProgressBar bar = bar(ProgressStyle.LINES)) {
-            bar.begin("waiting for the disk");
+            bar.startPhase("waiting for the disk");
             pass(Duration.ofSeconds(125));
             bar.draw();
         }

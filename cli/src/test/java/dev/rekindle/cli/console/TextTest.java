@@ -44,7 +44,7 @@ class TextTest {
 
     @Test
     void alignsValues() throws IOException {
-        new Facts().add("a", 1).add("longer", "two").add("", "three").print(out);
+        new KeyValueList().add("a", 1).add("longer", "two").add("", "three").print(out);
 
         assertThat(written.toString()).isEqualTo("a       1\nlonger  two\n        three\n");
     }

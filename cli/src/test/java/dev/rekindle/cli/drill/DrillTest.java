@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs drills against a real etcd. */
 class DrillTest {
-    private static final Protagonist.Life LIFE = new Protagonist.Life(300, 7);
+    private static final DrillCluster.WorkloadSpec WORKLOAD = new DrillCluster.WorkloadSpec(300, 7);
 
     @TempDir
     private Path temp = Path.of("");
@@ -26,17 +26,17 @@ class DrillTest {
     @ParameterizedTest
     @EnumSource
     void passesWithTemporaryEtcd(EtcdVersion version) throws Exception {
-        DrillReport report = throwAway(version, temp.resolve("work"));
+        DrillReport report = runLocalDrill(version, temp.resolve("work"));
 
         assertThat(report.steps())
                 .allSatisfy(step -> assertThat(step.verdict())
                         .as("%s: %s", step.claim(), step.message())
-                        .isEqualTo(Verdict.PROVED));
+                        .isEqualTo(DrillVerdict.PROVED));
         assertThat(report.refusals())
                 .hasSizeGreaterThanOrEqualTo(8)
                 .allSatisfy(refusal -> assertThat(refusal.verdict())
                         .as("%s: %s", refusal.damage(), refusal.message())
-                        .isEqualTo(Verdict.PROVED));
+                        .isEqualTo(DrillVerdict.PROVED));
         assertThat(report.proved()).isTrue();
         assertThat(report.exitCode()).isEqualTo(ExitCode.DONE);
         assertThat(report.headlines())
@@ -49,10 +49,10 @@ class DrillTest {
         assertThat(temp.resolve("work")).doesNotExist();
     }
 
-    private static DrillReport throwAway(EtcdVersion version, Path work) throws Exception {
+    private static DrillReport runLocalDrill(EtcdVersion version, Path work) throws Exception {
         Files.createDirectories(work);
-        try (Story story = new ThrowAwayStory(version.binaries().etcd(), work, LIFE, "test")) {
-            return new Drill(story, InstantSource.system(), step -> {}).play();
+        try (DrillScenario scenario = new LocalScenario(version.binaries().etcd(), work, WORKLOAD, "test")) {
+            return new Drill(scenario, InstantSource.system(), step -> {}).run();
         }
     }
 
@@ -60,18 +60,19 @@ class DrillTest {
     void passesWithUserSnapshot() throws Exception {
         Path snapshot = ownSnapshot();
 
-        DrillReport report = own(snapshot);
+        DrillReport report = runOnSnapshot(snapshot);
 
         assertThat(report.steps())
                 .allSatisfy(step -> assertThat(step.verdict())
                         .as("%s: %s", step.claim(), step.message())
-                        .isEqualTo(Verdict.PROVED));
+                        .isEqualTo(DrillVerdict.PROVED));
         assertThat(report.refused()).isEqualTo(report.refusals().size()).isGreaterThanOrEqualTo(8);
     }
 
     @Test
     void passesWithSnapshotOfRestoredEtcd() throws Exception {
-        DrillReport report = own(SnapshotShape.RESTORED.of(EtcdVersion.V3_6).file());
+        DrillReport report =
+                runOnSnapshot(SnapshotShape.RESTORED.of(EtcdVersion.V3_6).file());
 
         assertThat(report.exitCode()).as("%s", report.steps()).isEqualTo(ExitCode.DONE);
     }
@@ -83,13 +84,13 @@ class DrillTest {
         bytes[bytes.length / 2] ^= 4;
         Path damaged = Files.write(temp.resolve("damaged.db"), bytes);
 
-        DrillReport report = own(damaged);
+        DrillReport report = runOnSnapshot(damaged);
 
         assertThat(report.proved()).isFalse();
         assertThat(report.exitCode()).isEqualTo(ExitCode.SNAPSHOT);
-        assertThat(report.steps().getFirst().verdict()).isEqualTo(Verdict.FAILED);
+        assertThat(report.steps().getFirst().verdict()).isEqualTo(DrillVerdict.FAILED);
         assertThat(report.steps().subList(1, report.steps().size()))
-                .allSatisfy(step -> assertThat(step.verdict()).isEqualTo(Verdict.NOT_REACHED));
+                .allSatisfy(step -> assertThat(step.verdict()).isEqualTo(DrillVerdict.NOT_REACHED));
     }
 
     @Test
@@ -97,8 +98,8 @@ class DrillTest {
         Path work = Files.createDirectories(temp.resolve("work"));
         Path notEtcd = Path.of("/bin/false");
         DrillReport report;
-        try (Story story = new ThrowAwayStory(notEtcd, work, LIFE, "test")) {
-            report = new Drill(story, InstantSource.system(), step -> {}).play();
+        try (DrillScenario scenario = new LocalScenario(notEtcd, work, WORKLOAD, "test")) {
+            report = new Drill(scenario, InstantSource.system(), step -> {}).run();
         }
 
         assertThat(report.exitCode()).isEqualTo(ExitCode.ENVIRONMENT);
@@ -107,23 +108,23 @@ class DrillTest {
 
     private Path ownSnapshot() throws Exception {
         Path dir = Files.createDirectories(temp.resolve("own"));
-        var snapshots = new Snapshots(dir, "test");
-        var options = ThrowAwayEtcd.PATIENT;
+        var snapshots = new DrillSnapshots(dir, "test");
+        var options = TemporaryEtcd.LONG_TIMEOUTS;
         Path etcd = EtcdVersion.V3_6.binaries().etcd();
-        try (ThrowAwayEtcd live = ThrowAwayEtcd.start(
-                etcd, dir.resolve("data"), ThrowAwayEtcd.freePeerUrl(), dir.resolve("log"), options)) {
+        try (TemporaryEtcd live = TemporaryEtcd.start(
+                etcd, dir.resolve("data"), TemporaryEtcd.freePeerUrl(), dir.resolve("log"), options)) {
             new Workload(live.connection(), 11).write(300);
             snapshots.save(live.endpoint(), "own.db");
         }
         return dir.resolve("own.db");
     }
 
-    private DrillReport own(Path snapshot) throws IOException, InterruptedException {
+    private DrillReport runOnSnapshot(Path snapshot) throws IOException, InterruptedException {
         Path work = Files.createDirectories(temp.resolve("work"));
         Path etcd = EtcdVersion.V3_6.binaries().etcd();
-        try (Story story = new OwnSnapshotStory(
-                etcd, new OwnFile("mine.db", snapshot, Expectations.NONE), work, Optional.empty(), "test")) {
-            return new Drill(story, InstantSource.system(), step -> {}).play();
+        try (DrillScenario scenario = new UserSnapshotScenario(
+                etcd, new UserSnapshotFile("mine.db", snapshot, Expectations.NONE), work, Optional.empty(), "test")) {
+            return new Drill(scenario, InstantSource.system(), step -> {}).run();
         }
     }
 }

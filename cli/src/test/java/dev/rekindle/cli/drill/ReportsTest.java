@@ -26,7 +26,8 @@ class ReportsTest {
 
     @Test
     void acceptedForgeryFailsDrill() {
-        var accepted = new Refusal("a forgery", "the manifest", Verdict.FAILED, "", "it was accepted", SECOND);
+        var accepted =
+                new DamageResult("a forgery", "the manifest", DrillVerdict.FAILED, "", "it was accepted", SECOND);
         var report = new DrillReport(
                 "x", Instant.EPOCH, SECOND, List.of(proved("etcd runs")), List.of(accepted), List.of(), List.of());
 
@@ -37,9 +38,9 @@ class ReportsTest {
 
     @Test
     void htmlIsSelfContainedAndEscaped() {
-        var step = new Step(
+        var step = new DrillStepResult(
                 "a <script>alert(1)</script> & \"more\"",
-                Verdict.PROVED,
+                DrillVerdict.PROVED,
                 SECOND,
                 List.of(new Fact("key", "'<b>'")),
                 "",
@@ -57,14 +58,20 @@ class ReportsTest {
 
     @Test
     void junitCountsFailedAndUnreachedSteps() throws Exception {
-        var failed = new Step(
-                "HashKV is equal", Verdict.FAILED, SECOND, List.of(), "expected 1\u0000, found 2", ExitCode.SNAPSHOT);
+        var failed = new DrillStepResult(
+                "HashKV is equal",
+                DrillVerdict.FAILED,
+                SECOND,
+                List.of(),
+                "expected 1\u0000, found 2",
+                ExitCode.SNAPSHOT);
         var report = new DrillReport(
                 "x",
                 Instant.EPOCH,
                 SECOND,
-                List.of(proved("etcd runs"), failed, Step.notReached("it takes writes")),
-                List.of(new Refusal("an empty file", "alone", Verdict.PROVED, "SnapshotCorrupt", "m", SECOND)),
+                List.of(proved("etcd runs"), failed, DrillStepResult.notReached("it takes writes")),
+                List.of(new DamageResult(
+                        "an empty file", "alone", DrillVerdict.PROVED, "SnapshotCorrupt", "m", SECOND)),
                 List.of(),
                 List.of());
 
@@ -80,7 +87,7 @@ class ReportsTest {
                 .isEqualTo("expected 1\uFFFD, found 2");
     }
 
-    private static Step proved(String claim) {
-        return new Step(claim, Verdict.PROVED, SECOND, List.of(), "", ExitCode.DONE);
+    private static DrillStepResult proved(String claim) {
+        return new DrillStepResult(claim, DrillVerdict.PROVED, SECOND, List.of(), "", ExitCode.DONE);
     }
 }

@@ -29,8 +29,8 @@ class StoreDrillTest {
 
     @ParameterizedTest
     @EnumSource
-    void passesAndLeavesStoreUnchanged(SomeStore.Kind kind) throws IOException {
-        SomeStore store = SomeStore.of(kind, temp);
+    void passesAndLeavesStoreUnchanged(StoreFixture.Kind kind) throws IOException {
+        StoreFixture store = StoreFixture.of(kind, temp);
         store.put("notes.txt", FOREIGN);
         store.put("nightly-20260101T000000Z.db", FOREIGN);
         List<String> before = store.contents().all();
@@ -53,7 +53,7 @@ class StoreDrillTest {
 
     @Test
     void cleansUpWhenEtcdDoesNotRestart() throws IOException {
-        SomeStore store = SomeStore.of(SomeStore.Kind.S3, temp);
+        StoreFixture store = StoreFixture.of(StoreFixture.Kind.S3, temp);
         store.put("notes.txt", FOREIGN);
         List<String> before = store.contents().all();
 
@@ -72,7 +72,7 @@ class StoreDrillTest {
     @Test
     void reportsUnreachableStore() throws IOException {
         try (LoopbackPort nobody = LoopbackPort.reserve()) {
-            String url = SomeStore.of(SomeStore.Kind.S3, temp)
+            String url = StoreFixture.of(StoreFixture.Kind.S3, temp)
                     .url()
                     .replaceFirst("endpoint=[^&]*", "endpoint=http://" + nobody);
 
@@ -98,8 +98,8 @@ class StoreDrillTest {
 
     @ParameterizedTest
     @EnumSource(names = {"S3", "GCS", "FILE"})
-    void verifiesNewestBackupWithoutWriting(SomeStore.Kind kind) throws IOException {
-        SomeStore store = SomeStore.of(kind, temp);
+    void verifiesNewestBackupWithoutWriting(StoreFixture.Kind kind) throws IOException {
+        StoreFixture store = StoreFixture.of(kind, temp);
         String newest = backUp(store, "nightly");
         store.put("nightly-29990101T000000Z.db", FOREIGN);
         List<String> before = store.contents().all();
@@ -118,7 +118,7 @@ class StoreDrillTest {
 
     @Test
     void acceptsDirectoryPath() throws IOException {
-        SomeStore store = SomeStore.of(SomeStore.Kind.FILE, temp);
+        StoreFixture store = StoreFixture.of(StoreFixture.Kind.FILE, temp);
         backUp(store, "nightly");
 
         assertThat(drill("--from", Path.of(URI.create(store.url())))
@@ -131,8 +131,8 @@ class StoreDrillTest {
 
     @ParameterizedTest
     @EnumSource(names = {"S3", "GCS", "FILE"})
-    void verifiesSpecifiedBackup(SomeStore.Kind kind) throws IOException {
-        SomeStore store = SomeStore.of(kind, temp);
+    void verifiesSpecifiedBackup(StoreFixture.Kind kind) throws IOException {
+        StoreFixture store = StoreFixture.of(kind, temp);
         String older = backUp(store, "older");
         backUp(store, "newer");
 
@@ -146,7 +146,7 @@ class StoreDrillTest {
 
     @Test
     void requiresKeyForEncryptedBackup() throws IOException {
-        SomeStore store = SomeStore.of(SomeStore.Kind.FILE, temp);
+        StoreFixture store = StoreFixture.of(StoreFixture.Kind.FILE, temp);
         for (String name : List.of("operator", "escrow")) {
             CommandLineRun.of(
                             "key", "generate", "--private", temp.resolve(name), "--public", temp.resolve(name + ".pub"))
@@ -174,9 +174,9 @@ class StoreDrillTest {
 
     @ParameterizedTest
     @EnumSource(names = {"S3", "GCS", "FILE"})
-    void rejectsBackupDamagedInStore(SomeStore.Kind kind) throws IOException {
-        SomeStore store = SomeStore.of(kind, temp);
-        SomeStore sound = SomeStore.of(SomeStore.Kind.FILE, Files.createDirectory(temp.resolve("sound")));
+    void rejectsBackupDamagedInStore(StoreFixture.Kind kind) throws IOException {
+        StoreFixture store = StoreFixture.of(kind, temp);
+        StoreFixture sound = StoreFixture.of(StoreFixture.Kind.FILE, Files.createDirectory(temp.resolve("sound")));
         String name = backUp(sound, "nightly");
         Path files = temp.resolve("sound/a volume");
         byte[] bytes = Files.readAllBytes(files.resolve(name));
@@ -197,7 +197,7 @@ class StoreDrillTest {
 
     @Test
     void writesNothingWithObjectLock() throws IOException {
-        SomeStore store = SomeStore.of(SomeStore.Kind.S3, temp);
+        StoreFixture store = StoreFixture.of(StoreFixture.Kind.S3, temp);
 
         CommandLineRun drill = drill("--store", store.url() + "&lock=governance&lock-for=1d");
 
@@ -215,7 +215,7 @@ class StoreDrillTest {
     }
 
     /** Returns the name of the object. */
-    private String backUp(SomeStore store, String name, Object... options) {
+    private String backUp(StoreFixture store, String name, Object... options) {
         try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start()) {
             for (int i = 0; i < 50; i++) {
                 etcd.api().put("key-" + i, "value " + i);

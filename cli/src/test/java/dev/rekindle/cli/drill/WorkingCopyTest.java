@@ -24,12 +24,12 @@ class WorkingCopyTest {
         try (WorkingCopy copy = WorkingCopy.of(snapshot, at)) {
             copy.append(new byte[512]);
             assertThat(Files.size(at)).isEqualTo(9512);
-            copy.mend();
+            copy.reset();
             copy.flipBit(100);
             copy.patch(4096, new byte[4096]);
-            copy.cut(700);
+            copy.truncateBy(700);
             assertThat(Files.size(at)).isEqualTo(8300);
-            copy.mend();
+            copy.reset();
 
             assertThat(Files.readAllBytes(at)).isEqualTo(original);
         }

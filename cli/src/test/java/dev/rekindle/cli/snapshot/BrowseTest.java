@@ -35,7 +35,7 @@ class BrowseTest {
     @BeforeAll
     void takeSnapshots(@TempDir Path temporary) {
         directory = temporary;
-        known = KnownSnapshots.make(EtcdVersion.V3_6, directory);
+        known = KnownSnapshots.create(EtcdVersion.V3_6, directory);
     }
 
     @AfterAll

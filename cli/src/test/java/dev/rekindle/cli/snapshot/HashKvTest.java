@@ -27,7 +27,7 @@ class HashKvTest {
     @BeforeAll
     void takeSnapshots(@TempDir Path temporary) {
         directory = temporary;
-        known = KnownSnapshots.make(EtcdVersion.V3_7, directory);
+        known = KnownSnapshots.create(EtcdVersion.V3_7, directory);
     }
 
     @AfterAll

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.rekindle.cli.CommandLineRun;
 import dev.rekindle.cli.KnownSnapshots;
-import dev.rekindle.cli.LocalFiles;
+import dev.rekindle.cli.LocalFileServer;
 import dev.rekindle.testing.ClusterPlan;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
@@ -150,7 +150,7 @@ class RestoreTest {
 
     @Test
     void checksAdjacentManifest() throws IOException {
-        try (KnownSnapshots known = KnownSnapshots.make(EtcdVersion.V3_6, directory)) {
+        try (KnownSnapshots known = KnownSnapshots.create(EtcdVersion.V3_6, directory)) {
             Path saved = directory.resolve("saved.db");
             CommandLineRun.of("snapshot", "save", "--endpoints", known.server().clientUrl(), saved)
                     .orFail();
@@ -168,7 +168,7 @@ class RestoreTest {
     @Test
     void restoresFromUrlWithoutPrintingSignature() throws IOException {
         Path snapshot = SnapshotShape.ONE_KEY.of(EtcdVersion.V3_6).file();
-        try (LocalFiles server = LocalFiles.serve(snapshot)) {
+        try (LocalFileServer server = LocalFileServer.serve(snapshot)) {
             String signed = server.url() + "?X-Amz-Signature=topsecret";
 
             CommandLineRun missing = restore(server.url() + "x?X-Amz-Signature=topsecret");
@@ -267,7 +267,7 @@ class RestoreTest {
     }
 
     private Path takeSnapshot(EtcdVersion version) {
-        try (KnownSnapshots known = KnownSnapshots.make(version, directory)) {
+        try (KnownSnapshots known = KnownSnapshots.create(version, directory)) {
             return known.backup();
         }
     }

@@ -87,7 +87,7 @@ class SaveTest {
             save(
                             etcd,
                             "--cacert",
-                            certificates.authority(),
+                            certificates.ca(),
                             "--cert",
                             certificates.client().certificate(),
                             "--key",

@@ -55,13 +55,13 @@ class SurvivorTest {
                     .json();
             assertThat(saved.path("withoutQuorum").asBoolean()).isTrue();
             assertThat(saved.path("revision").asLong()).isEqualTo(KEYS + 1);
-            takesItOnlyWhenItIsNamed(survivor, store);
+            assertNotSelectedAsLatest(survivor, store);
         }
         restoreIntoThree(file);
     }
 
     /** Asserts that a backup without quorum is never selected automatically. */
-    private void takesItOnlyWhenItIsNamed(EtcdProcess survivor, String store) {
+    private void assertNotSelectedAsLatest(EtcdProcess survivor, String store) {
         JsonNode backup = CommandLineRun.inJson(
                         "backup",
                         "--endpoints",

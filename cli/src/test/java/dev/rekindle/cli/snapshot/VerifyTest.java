@@ -29,7 +29,7 @@ class VerifyTest {
     @BeforeAll
     void takeSnapshots(@TempDir Path temporary) {
         directory = temporary;
-        known = KnownSnapshots.make(EtcdVersion.V3_6, directory);
+        known = KnownSnapshots.create(EtcdVersion.V3_6, directory);
         saved = directory.resolve("saved.db");
         CommandLineRun.of("snapshot", "save", "--endpoints", known.server().clientUrl(), saved)
                 .orFail();

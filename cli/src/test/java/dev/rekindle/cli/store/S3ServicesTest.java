@@ -7,7 +7,7 @@ import dev.rekindle.cli.CommandLineRun;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Sample;
-import dev.rekindle.testing.fault.Ending;
+import dev.rekindle.testing.fault.ConnectionEnd;
 import dev.rekindle.testing.fault.Fault;
 import dev.rekindle.testing.fault.FaultServer;
 import dev.rekindle.testing.fault.HttpReply;
@@ -98,7 +98,7 @@ class S3ServicesTest {
             case "versitygw" -> VersityGw.shared();
             default -> SeaweedFs.shared();
         };
-        try (FaultServer service = FaultServer.before(server.endpoint())) {
+        try (FaultServer service = FaultServer.inFrontOf(server.endpoint())) {
             check(name, server, service);
         }
     }
@@ -137,9 +137,9 @@ class S3ServicesTest {
     private void interrupted(FaultServer service) {
         service.script(S3Call.UPLOAD_PART.match().nth(2), Fault.reset().afterBodyBytes(100_000));
         backUp(large, "interrupted").orFail();
-        service.script(download().nth(2), Fault.real().cutAt(100_000, Ending.RESET));
+        service.script(download().nth(2), Fault.real().cutAt(100_000, ConnectionEnd.RESET));
         restore(large, "interrupted");
-        assertThat(service.struck()).isEqualTo(2);
+        assertThat(service.injectedFaults()).isEqualTo(2);
         service.clearScript();
     }
 
@@ -156,7 +156,7 @@ class S3ServicesTest {
         service.script(download().nth(2), Fault.reply(HttpReply.s3Error(400, "ExpiredToken")));
         restore(large, "expiring");
         List<String> ranges = service.requests().stream()
-                .filter(download().path(".*/expiring/.*")::isOfKind)
+                .filter(download().path(".*/expiring/.*")::matchesPattern)
                 .map(request -> request.header("Range").orElseThrow())
                 .toList();
         assertThat(ranges)

@@ -6,7 +6,7 @@ import dev.rekindle.api.Reason;
 import dev.rekindle.api.destination.EtcdBackupDestination;
 import dev.rekindle.api.destination.EtcdBackupDestinationStatus;
 import dev.rekindle.controller.destination.EtcdBackupDestinationStatusBuilder;
-import dev.rekindle.controller.kube.Watches.Watched;
+import dev.rekindle.controller.kube.InformerCaches.InformerCache;
 import dev.rekindle.controller.status.Conditions;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -27,7 +27,7 @@ public final class AdmissionMonitor implements AutoCloseable {
     private static final long INTERVAL_SECONDS = 15;
 
     private final KubernetesClient client;
-    private final Watched<EtcdBackupDestination> destinations;
+    private final InformerCache<EtcdBackupDestination> destinations;
     private final Consumer<List<AdmissionPolicies.State>> listener;
     private final InstantSource clock;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
@@ -37,7 +37,7 @@ public final class AdmissionMonitor implements AutoCloseable {
     /** Starts the checks. The caller closes the client. */
     public AdmissionMonitor(
             KubernetesClient client,
-            Watched<EtcdBackupDestination> destinations,
+            InformerCache<EtcdBackupDestination> destinations,
             Consumer<List<AdmissionPolicies.State>> listener,
             InstantSource clock) {
         this.client = client;

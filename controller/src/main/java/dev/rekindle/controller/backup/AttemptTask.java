@@ -2,7 +2,7 @@ package dev.rekindle.controller.backup;
 
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.EtcdBackup;
-import dev.rekindle.controller.backup.Runs.Run;
+import dev.rekindle.controller.backup.BackupExecutor.Task;
 import dev.rekindle.controller.status.ProblemException;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
@@ -21,17 +21,17 @@ import org.slf4j.spi.LoggingEventBuilder;
  * One attempt at a backup or a copy: claims it in the status, does the work while a heartbeat reports progress, and writes the outcome. Another
  * controller takes over an attempt whose heartbeat stops. Runs on one thread; any thread may call {@link #cancel}.
  */
-abstract sealed class AttemptTask implements Run permits BackupRun, CopyRun {
+abstract sealed class AttemptTask implements Task permits BackupTask, CopyTask {
     private static final Logger LOG = LoggerFactory.getLogger(AttemptTask.class);
 
     final BackupId id;
-    final BackupTools tools;
-    private @Nullable Cancel cancelled; // guarded by this
+    final BackupServices services;
+    private @Nullable CancelReason cancelled; // guarded by this
     private @Nullable Thread worker; // guarded by this
 
-    AttemptTask(BackupId id, BackupTools tools) {
+    AttemptTask(BackupId id, BackupServices services) {
         this.id = id;
-        this.tools = tools;
+        this.services = services;
     }
 
     /** Returns whether the status calls for an attempt now. */
@@ -63,20 +63,20 @@ abstract sealed class AttemptTask implements Run permits BackupRun, CopyRun {
     abstract void finish(int attempt, UnaryOperator<EtcdBackup> outcome);
 
     @Override
-    public final Store run() {
+    public final StoreHealth run() {
         Optional<EtcdBackup> claimed = claim();
         if (claimed.isEmpty()) {
-            return Store.UNKNOWN;
+            return StoreHealth.UNKNOWN;
         }
         int attempt = lastAttempt(claimed.get());
-        var store = Store.THERE;
+        var store = StoreHealth.AVAILABLE;
         UnaryOperator<EtcdBackup> outcome;
         try (var _ = new Heartbeat(attempt, cancelAt(claimed.get()))) {
             allowInterrupts();
             outcome = execute(claimed.get());
         } catch (Exception e) {
             ProblemException problem = diagnose(e);
-            store = problem.reason() == Reason.STORE_UNAVAILABLE ? Store.AWAY : Store.UNKNOWN;
+            store = problem.reason() == Reason.STORE_UNAVAILABLE ? StoreHealth.UNAVAILABLE : StoreHealth.UNKNOWN;
             outcome = live -> withFailure(live, problem);
         } finally {
             blockInterrupts();
@@ -86,13 +86,13 @@ abstract sealed class AttemptTask implements Run permits BackupRun, CopyRun {
     }
 
     private Optional<EtcdBackup> claim() {
-        Optional<EtcdBackup> live = tools.statuses().live(id);
+        Optional<EtcdBackup> live = services.statuses().live(id);
         if (live.isEmpty() || cancellation().isPresent() || !mayStart(live.get())) {
             return Optional.empty();
         }
-        tools.statuses().hold(live.get(), true);
+        services.statuses().setFinalizer(live.get(), true);
         int previous = lastAttempt(live.get());
-        return tools.statuses()
+        return services.statuses()
                 .claim(id, read -> lastAttempt(read) == previous && mayStart(read), this::withNewAttempt);
     }
 
@@ -102,7 +102,7 @@ abstract sealed class AttemptTask implements Run permits BackupRun, CopyRun {
 
     /** Writes the outcome, unless another controller has taken the attempt over. */
     final void writeOutcome(int attempt, UnaryOperator<EtcdBackup> outcome) {
-        tools.statuses().write(id, live -> {
+        services.statuses().write(id, live -> {
             if (isRunning(live, attempt)) {
                 return outcome.apply(live);
             }
@@ -128,7 +128,7 @@ abstract sealed class AttemptTask implements Run permits BackupRun, CopyRun {
     }
 
     @Override
-    public final synchronized void cancel(Cancel reason) {
+    public final synchronized void cancel(CancelReason reason) {
         if (cancelled == null) {
             cancelled = reason;
             if (worker != null) {
@@ -137,7 +137,7 @@ abstract sealed class AttemptTask implements Run permits BackupRun, CopyRun {
         }
     }
 
-    final synchronized Optional<Cancel> cancellation() {
+    final synchronized Optional<CancelReason> cancellation() {
         return Optional.ofNullable(cancelled);
     }
 
@@ -173,8 +173,8 @@ abstract sealed class AttemptTask implements Run permits BackupRun, CopyRun {
         private void loop() {
             try {
                 while (!closed.await(Math.max(1, untilNextBeat().toMillis()), TimeUnit.MILLISECONDS)) {
-                    if (deadline.isPresent() && !tools.now().isBefore(deadline.get())) {
-                        cancel(Cancel.DEADLINE);
+                    if (deadline.isPresent() && !services.now().isBefore(deadline.get())) {
+                        cancel(CancelReason.DEADLINE);
                     }
                     report();
                 }
@@ -184,8 +184,8 @@ abstract sealed class AttemptTask implements Run permits BackupRun, CopyRun {
         }
 
         private Duration untilNextBeat() {
-            Duration interval = tools.pace().progress();
-            return deadline.map(end -> Duration.between(tools.now(), end))
+            Duration interval = services.intervals().heartbeat();
+            return deadline.map(end -> Duration.between(services.now(), end))
                     .filter(left -> left.isPositive() && left.compareTo(interval) < 0)
                     .orElse(interval);
         }
@@ -193,11 +193,11 @@ abstract sealed class AttemptTask implements Run permits BackupRun, CopyRun {
         private void report() {
             try {
                 Optional<EtcdBackup> live =
-                        tools.statuses().write(id, read -> isRunning(read, attempt) ? withProgress(read) : read);
+                        services.statuses().write(id, read -> isRunning(read, attempt) ? withProgress(read) : read);
                 if (live.isEmpty() || live.get().isMarkedForDeletion()) {
-                    cancel(Cancel.DELETED);
+                    cancel(CancelReason.DELETED);
                 } else if (!isRunning(live.get(), attempt)) {
-                    cancel(Cancel.TAKEN_OVER);
+                    cancel(CancelReason.TAKEN_OVER);
                 }
             } catch (KubernetesClientException e) {
                 // The work continues: it needs the API server only for its outcome.

@@ -6,7 +6,7 @@ import dev.rekindle.api.destination.JobSettings;
 import dev.rekindle.api.schema.DurationText;
 import dev.rekindle.api.schema.SizeText;
 import dev.rekindle.controller.kube.Install;
-import dev.rekindle.controller.kube.PodTrouble;
+import dev.rekindle.controller.kube.PodStartProblem;
 import dev.rekindle.controller.kube.RestrictedPod;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.EnvVar;
@@ -36,7 +36,7 @@ record BackupJob(EtcdBackup backup, int attempt, Install install, Map<String, St
     static final String CONTAINER = "backup";
 
     /** Keeps autoscalers from evicting the pod, since the backup would have to start over. */
-    private static final Map<String, String> STAYS =
+    private static final Map<String, String> NO_EVICTION =
             Map.of("cluster-autoscaler.kubernetes.io/safe-to-evict", "false", "karpenter.sh/do-not-disrupt", "true");
 
     /** The pod exits at its deadline. Kubernetes kills it this much later if it does not. */
@@ -62,7 +62,7 @@ record BackupJob(EtcdBackup backup, int attempt, Install install, Map<String, St
      *
      * @param left the time until the backup's deadline
      */
-    Job object(JobSettings settings, String image, Duration left) {
+    Job build(JobSettings settings, String image, Duration left) {
         return new JobBuilder()
                 .withNewMetadata()
                 .withName(name())
@@ -82,7 +82,7 @@ record BackupJob(EtcdBackup backup, int attempt, Install install, Map<String, St
                 .withNewTemplate()
                 .withNewMetadata()
                 .withLabels(labels())
-                .withAnnotations(STAYS)
+                .withAnnotations(NO_EVICTION)
                 .endMetadata()
                 .withNewSpec()
                 .withRestartPolicy("Never")
@@ -145,9 +145,9 @@ record BackupJob(EtcdBackup backup, int attempt, Install install, Map<String, St
      *
      * @param reason {@code JobFailed}, which counts against the backup, or {@code CutOff} if the pod was evicted or deleted
      */
-    record JobEnd(Reason reason, String message) {
+    record JobFailure(Reason reason, String message) {
         /** The exit code of {@code -XX:+ExitOnOutOfMemoryError}, which the image sets. */
-        private static final int JAVA_WITHOUT_MEMORY = 3;
+        private static final int JAVA_OOM_EXIT_CODE = 3;
 
         /**
          * Diagnoses a failed Job.
@@ -155,18 +155,18 @@ record BackupJob(EtcdBackup backup, int attempt, Install install, Map<String, St
          * @param pod empty if it was deleted; a pod that exits by itself stays as long as its Job
          * @param destination whose {@code spec.jobs} configured the pod
          */
-        static JobEnd of(Job job, Optional<Pod> pod, String destination) {
-            Optional<PodCondition> disrupted = pod.flatMap(JobEnd::disruption);
+        static JobFailure of(Job job, Optional<Pod> pod, String destination) {
+            Optional<PodCondition> disrupted = pod.flatMap(JobFailure::disruption);
             if (disrupted.isPresent()) {
-                return new JobEnd(
+                return new JobFailure(
                         Reason.CUT_OFF,
                         "its pod was disrupted: " + disrupted.get().getReason()
-                                + said(disrupted.get().getMessage()));
+                                + suffix(disrupted.get().getMessage()));
             }
-            if (pod.flatMap(one -> PodTrouble.terminated(one, BackupJob.CONTAINER))
-                    .filter(JobEnd::isForWantOfMemory)
+            if (pod.flatMap(one -> PodStartProblem.terminated(one, BackupJob.CONTAINER))
+                    .filter(JobFailure::isOutOfMemory)
                     .isPresent()) {
-                return new JobEnd(
+                return new JobFailure(
                         Reason.JOB_FAILED,
                         "its container ran out of memory (OOMKilled); raise spec.jobs.memory of EtcdBackupDestination "
                                 + destination);
@@ -174,19 +174,19 @@ record BackupJob(EtcdBackup backup, int attempt, Install install, Map<String, St
             Optional<JobCondition> failure = failure(job);
             boolean late = failure.filter(one -> "DeadlineExceeded".equals(one.getReason()))
                     .isPresent();
-            return pod.flatMap(JobEnd::told)
-                    .map(told -> new JobEnd(Reason.JOB_FAILED, told))
-                    .orElseGet(() -> new JobEnd(
+            return pod.flatMap(JobFailure::podMessage)
+                    .map(podMessage -> new JobFailure(Reason.JOB_FAILED, podMessage))
+                    .orElseGet(() -> new JobFailure(
                             pod.isPresent() || late ? Reason.JOB_FAILED : Reason.CUT_OFF,
                             failure.map(JobCondition::getMessage).orElse("Kubernetes reports no cause")));
         }
 
         /** Prefers the pod's status, such as an eviction for disk usage, because it explains the container's. */
-        private static Optional<String> told(Pod pod) {
+        private static Optional<String> podMessage(Pod pod) {
             return Optional.ofNullable(pod.getStatus())
                     .filter(status -> status.getReason() != null)
-                    .map(status -> "its pod ended: " + status.getReason() + said(status.getMessage()))
-                    .or(() -> PodTrouble.end(pod, BackupJob.CONTAINER));
+                    .map(status -> "its pod ended: " + status.getReason() + suffix(status.getMessage()))
+                    .or(() -> PodStartProblem.describeExit(pod, BackupJob.CONTAINER));
         }
 
         /** Finds {@code DisruptionTarget}: preemption, a drain, a taint, a lost node or node pressure. */
@@ -197,9 +197,9 @@ record BackupJob(EtcdBackup backup, int attempt, Install install, Map<String, St
                             .findFirst());
         }
 
-        private static boolean isForWantOfMemory(ContainerStateTerminated end) {
+        private static boolean isOutOfMemory(ContainerStateTerminated end) {
             return "OOMKilled".equals(end.getReason())
-                    || Integer.valueOf(JAVA_WITHOUT_MEMORY).equals(end.getExitCode());
+                    || Integer.valueOf(JAVA_OOM_EXIT_CODE).equals(end.getExitCode());
         }
 
         private static Optional<JobCondition> failure(Job job) {
@@ -209,7 +209,7 @@ record BackupJob(EtcdBackup backup, int attempt, Install install, Map<String, St
                             .findFirst());
         }
 
-        private static String said(String message) {
+        private static String suffix(String message) {
             return message == null || message.isBlank() ? "" : ": " + message;
         }
     }

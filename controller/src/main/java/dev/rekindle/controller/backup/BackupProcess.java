@@ -1,7 +1,7 @@
 package dev.rekindle.controller.backup;
 
 import dev.rekindle.api.backup.EtcdBackup;
-import dev.rekindle.controller.backup.Runs.Run;
+import dev.rekindle.controller.backup.BackupExecutor.Task;
 import dev.rekindle.controller.destination.Destinations;
 import dev.rekindle.controller.kube.Install;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -22,15 +22,15 @@ public final class BackupProcess {
     public static final String ARGUMENT = "take-backup";
 
     private static final Logger LOG = LoggerFactory.getLogger(BackupProcess.class);
-    private static final int TRIES = 10;
-    private static final Duration PAUSE = Duration.ofSeconds(2);
+    private static final int MAX_TRIES = 10;
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
     private static final String NAMESPACE = "REKINDLE_BACKUP_NAMESPACE";
     private static final String NAME = "REKINDLE_BACKUP_NAME";
     private static final String UID = "REKINDLE_BACKUP_UID";
 
-    private final BackupRun run;
+    private final BackupTask run;
 
-    private BackupProcess(BackupRun run) {
+    private BackupProcess(BackupTask run) {
         this.run = run;
     }
 
@@ -41,11 +41,11 @@ public final class BackupProcess {
      */
     public static BackupProcess of(
             KubernetesClient client, Install install, BackupSettings settings, Map<String, String> environment) {
-        var tools =
-                BackupTools.of(client, new Destinations(client, install), install, settings, InstantSource.system());
+        var services =
+                BackupServices.of(client, new Destinations(client, install), install, settings, InstantSource.system());
         var id =
                 new BackupId(required(environment, NAMESPACE), required(environment, NAME), required(environment, UID));
-        return new BackupProcess(new BackupRun(id, tools));
+        return new BackupProcess(new BackupTask(id, services));
     }
 
     /**
@@ -55,24 +55,24 @@ public final class BackupProcess {
     public void run() throws InterruptedException {
         for (int i = 1; ; i++) {
             try {
-                Run.Store _ = run.run();
+                Task.StoreHealth _ = run.run();
                 LOG.atInfo().addKeyValue("backup", run.id()).log("finished");
                 return;
             } catch (KubernetesClientException e) {
-                if (i == TRIES) {
+                if (i == MAX_TRIES) {
                     throw e;
                 }
                 LOG.atWarn()
                         .addKeyValue("backup", run.id())
                         .log("cannot start the attempt yet: the Kubernetes API returned {}", e.getCode());
-                Thread.sleep(PAUSE);
+                Thread.sleep(RETRY_DELAY);
             }
         }
     }
 
     /** Cancels the attempt. Any thread may call this. */
-    public void end() {
-        run.cancel(Run.Cancel.SHUTDOWN);
+    public void cancel() {
+        run.cancel(Task.CancelReason.SHUTDOWN);
     }
 
     static Map<String, String> environment(BackupId id) {

@@ -3,7 +3,7 @@ package dev.rekindle.controller.backup;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.backup.Execution;
-import dev.rekindle.controller.backup.Runs.Run;
+import dev.rekindle.controller.backup.BackupExecutor.Task;
 import dev.rekindle.controller.destination.Destinations;
 import dev.rekindle.controller.kube.Install;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -22,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reconciles EtcdBackups: decides the next step from the live object and hands attempts to {@link Runs}. It must be
+ * Reconciles EtcdBackups: decides the next step from the live object and hands attempts to {@link BackupExecutor}. It must be
  * registered for all events, because it keeps its finalizer only while needed.
  */
 public final class BackupReconciler implements Reconciler<EtcdBackup>, AutoCloseable {
@@ -32,14 +32,14 @@ public final class BackupReconciler implements Reconciler<EtcdBackup>, AutoClose
     private static final Logger LOG = LoggerFactory.getLogger(BackupReconciler.class);
 
     /** How often a queued backup refreshes its position without an event. */
-    private static final Duration QUEUE_LOOK = Duration.ofSeconds(15);
+    private static final Duration QUEUE_POLL = Duration.ofSeconds(15);
 
-    private static final Duration SOON = Duration.ofSeconds(1);
+    private static final Duration SHORT_REQUEUE = Duration.ofSeconds(1);
 
-    private final BackupTools tools;
-    private final Deletion deletion;
-    private final Runs runs;
-    private final Copying copying;
+    private final BackupServices services;
+    private final BackupFinalizer finalizer;
+    private final BackupExecutor executor;
+    private final CopyScheduler copyScheduler;
     private final BackupJobs jobs;
     private final Consumer<EtcdBackup> listener;
     private final SimpleInboundEventSource<EtcdBackup> ended = new SimpleInboundEventSource<>("ended-runs");
@@ -57,11 +57,11 @@ public final class BackupReconciler implements Reconciler<EtcdBackup>, AutoClose
             InstantSource clock,
             Consumer<EtcdBackup> listener) {
         this.listener = listener;
-        this.tools = BackupTools.of(client, destinations, install, settings, clock);
-        this.deletion = new Deletion(tools);
-        this.jobs = new BackupJobs(client, install, tools);
-        this.runs = new Runs(settings.concurrency(), id -> ended.propagateEvent(id.resource()));
-        this.copying = new Copying(tools, id -> ended.propagateEvent(id.resource()));
+        this.services = BackupServices.of(client, destinations, install, settings, clock);
+        this.finalizer = new BackupFinalizer(services);
+        this.jobs = new BackupJobs(client, install, services);
+        this.executor = new BackupExecutor(settings.concurrency(), id -> ended.propagateEvent(id.resource()));
+        this.copyScheduler = new CopyScheduler(services, id -> ended.propagateEvent(id.resource()));
     }
 
     @Override
@@ -70,113 +70,115 @@ public final class BackupReconciler implements Reconciler<EtcdBackup>, AutoClose
     }
 
     @Override
-    public UpdateControl<EtcdBackup> reconcile(EtcdBackup seen, Context<EtcdBackup> context) {
-        BackupId id = BackupId.of(seen);
-        Optional<EtcdBackup> live = tools.statuses().live(id);
+    public UpdateControl<EtcdBackup> reconcile(EtcdBackup cached, Context<EtcdBackup> context) {
+        BackupId id = BackupId.of(cached);
+        Optional<EtcdBackup> live = services.statuses().live(id);
         // The cached object may predate the end of the attempt that triggered this call.
         live.ifPresent(listener);
         if (live.isEmpty()) {
-            runs.cancel(id, Run.Cancel.DELETED);
-            copying.end(seen);
-            if (seen.getSpec().execution() == Execution.JOB) {
-                jobs.end(seen);
+            executor.cancel(id, Task.CancelReason.DELETED);
+            copyScheduler.cancel(cached);
+            if (cached.getSpec().execution() == Execution.JOB) {
+                jobs.end(cached);
             }
             return UpdateControl.noUpdate();
         }
         if (live.get().getMetadata().getDeletionTimestamp() != null) {
-            return again(delete(id, live.get()));
+            return requeue(delete(id, live.get()));
         }
-        if (runs.knows(id)) {
-            return again(position(id));
+        if (executor.contains(id)) {
+            return requeue(position(id));
         }
-        if (Discovered.awaitsStatus(live.get())) {
+        if (DiscoveryLabels.awaitsStatus(live.get())) {
             return UpdateControl.noUpdate();
         }
-        return again(next(id, live.get()));
+        return requeue(next(id, live.get()));
     }
 
     private Optional<Duration> next(BackupId id, EtcdBackup live) {
-        return switch (tools.nextStep(live)) {
-            case NextStep.Nothing() -> {
-                Optional<Duration> copies = copying.see(live);
-                boolean needed = copies.isPresent() || Deletion.isNeeded(live);
-                tools.statuses().hold(live, needed);
+        return switch (services.decide(live)) {
+            case BackupDecision.Nothing() -> {
+                Optional<Duration> copies = copyScheduler.reconcile(live);
+                boolean needed = copies.isPresent() || BackupFinalizer.isNeeded(live);
+                services.statuses().setFinalizer(live, needed);
                 yield copies;
             }
-            case NextStep.Attempt() -> attempt(id, live);
-            case NextStep.Wait(Duration time) -> Optional.of(time);
-            case NextStep.Fail(Reason reason, String message) -> {
+            case BackupDecision.Attempt() -> attempt(id, live);
+            case BackupDecision.Wait(Duration time) -> Optional.of(time);
+            case BackupDecision.Fail(Reason reason, String message) -> {
                 LOG.atWarn()
                         .addKeyValue("backup", id)
                         .addKeyValue("reason", reason)
                         .log("the backup failed: {}", message);
-                tools.statuses()
-                        .write(id, now -> isOver(now) ? tools.transitions(now).failed(reason, message) : now);
-                yield Optional.of(SOON);
+                services.statuses()
+                        .write(
+                                id,
+                                now -> mustFail(now) ? services.transitions(now).failed(reason, message) : now);
+                yield Optional.of(SHORT_REQUEUE);
             }
         };
     }
 
     /** Checks again, since a silent attempt may have sent a heartbeat meanwhile. */
-    private boolean isOver(EtcdBackup live) {
-        return tools.nextStep(live) instanceof NextStep.Fail;
+    private boolean mustFail(EtcdBackup live) {
+        return services.decide(live) instanceof BackupDecision.Fail;
     }
 
     private Optional<Duration> attempt(BackupId id, EtcdBackup live) {
         return switch (live.getSpec().execution()) {
             case IN_PROCESS -> {
-                runs.submit(live.getSpec().destination().name(), new BackupRun(id, tools));
+                executor.submit(live.getSpec().destination().name(), new BackupTask(id, services));
                 yield position(id);
             }
-            case JOB -> Optional.of(jobs.see(live));
+            case JOB -> Optional.of(jobs.reconcile(live));
         };
     }
 
     /** Reports the queue position while the backup is queued. */
     private Optional<Duration> position(BackupId id) {
-        if (runs.position(id).isEmpty()) {
+        if (executor.position(id).isEmpty()) {
             return Optional.empty();
         }
-        tools.statuses()
+        services.statuses()
                 .write(
                         id,
-                        now -> runs.position(id)
+                        now -> executor.position(id)
                                 .filter(position ->
                                         !position.equals(BackupStatuses.of(now).queuePosition()))
-                                .filter(_ -> Attempts.open(now).isEmpty())
-                                .map(position -> tools.transitions(now).queued(position))
+                                .filter(_ -> AttemptHistory.open(now).isEmpty())
+                                .map(position -> services.transitions(now).queued(position))
                                 .orElse(now));
-        return Optional.of(QUEUE_LOOK);
+        return Optional.of(QUEUE_POLL);
     }
 
     private Optional<Duration> delete(BackupId id, EtcdBackup live) {
         if (live.getSpec().execution() == Execution.JOB) {
             jobs.end(live);
-            if (isWorkedOn(live)) {
-                return Optional.of(SOON);
+            if (hasLiveAttempt(live)) {
+                return Optional.of(SHORT_REQUEUE);
             }
         }
         if (!live.getMetadata().getFinalizers().contains(BackupStatuses.FINALIZER)) {
-            runs.cancel(id, Run.Cancel.DELETED);
-            copying.end(live);
+            executor.cancel(id, Task.CancelReason.DELETED);
+            copyScheduler.cancel(live);
             return Optional.empty();
         }
-        if (runs.knows(id)) {
-            runs.cancel(id, Run.Cancel.DELETED);
-            return Optional.of(SOON);
+        if (executor.contains(id)) {
+            executor.cancel(id, Task.CancelReason.DELETED);
+            return Optional.of(SHORT_REQUEUE);
         }
-        if (copying.end(live)) {
-            return Optional.of(SOON);
+        if (copyScheduler.cancel(live)) {
+            return Optional.of(SHORT_REQUEUE);
         }
-        return deletion.lead(live);
+        return finalizer.reconcile(live);
     }
 
     /** Returns whether a Job still sends heartbeats. It notices the deletion by itself. */
-    private boolean isWorkedOn(EtcdBackup live) {
-        return Attempts.open(live).isPresent() && tools.nextStep(live) instanceof NextStep.Wait;
+    private boolean hasLiveAttempt(EtcdBackup live) {
+        return AttemptHistory.open(live).isPresent() && services.decide(live) instanceof BackupDecision.Wait;
     }
 
-    private static UpdateControl<EtcdBackup> again(Optional<Duration> after) {
+    private static UpdateControl<EtcdBackup> requeue(Optional<Duration> after) {
         UpdateControl<EtcdBackup> control = UpdateControl.noUpdate();
         return after.map(control::rescheduleAfter).orElse(control);
     }
@@ -184,8 +186,8 @@ public final class BackupReconciler implements Reconciler<EtcdBackup>, AutoClose
     /** Interrupts running attempts and waits up to 15 s for their cleanup. */
     @Override
     public void close() {
-        copying.stop();
-        runs.close();
-        copying.close();
+        copyScheduler.stop();
+        executor.close();
+        copyScheduler.close();
     }
 }

@@ -11,21 +11,21 @@ import java.util.Optional;
  * @param spoolDirectory buffers data for a slow store; if empty, etcd waits
  * @param version of this controller, for manifests
  */
-public record BackupSettings(int concurrency, Optional<Path> spoolDirectory, Pace pace, String version) {
+public record BackupSettings(int concurrency, Optional<Path> spoolDirectory, Intervals intervals, String version) {
 
     /**
      * Retry and heartbeat intervals.
      *
      * @param firstRetry the delay after the first failure; it doubles with each failure
-     * @param longestRetry the maximum delay
-     * @param progress the heartbeat interval
+     * @param maxRetry the maximum delay
+     * @param heartbeat the heartbeat interval
      * @param takeOver how long an attempt must be silent before another controller takes over
      */
-    public record Pace(Duration firstRetry, Duration longestRetry, Duration progress, Duration takeOver) {
+    public record Intervals(Duration firstRetry, Duration maxRetry, Duration heartbeat, Duration takeOver) {
 
         /** Retries after 10 s to 5 min, a heartbeat every 5 s, and takeover after three missed heartbeats. */
-        public static final Pace USUAL =
-                new Pace(Duration.ofSeconds(10), Duration.ofMinutes(5), Duration.ofSeconds(5), Duration.ofSeconds(15));
+        public static final Intervals DEFAULT = new Intervals(
+                Duration.ofSeconds(10), Duration.ofMinutes(5), Duration.ofSeconds(5), Duration.ofSeconds(15));
     }
 
     public BackupSettings {

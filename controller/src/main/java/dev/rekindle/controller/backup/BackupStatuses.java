@@ -24,7 +24,7 @@ import java.util.function.UnaryOperator;
 final class BackupStatuses {
     static final String FINALIZER = "rekindle.dev/backup";
 
-    private static final int TRIES = 5;
+    private static final int MAX_TRIES = 5;
     private static final EtcdBackupStatus EMPTY =
             EtcdBackupStatusBuilder.builder().terminal(false).build();
 
@@ -89,7 +89,7 @@ final class BackupStatuses {
                 if (e.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {
                     return Optional.empty();
                 }
-                if (e.getCode() != HttpURLConnection.HTTP_CONFLICT || i == TRIES) {
+                if (e.getCode() != HttpURLConnection.HTTP_CONFLICT || i == MAX_TRIES) {
                     throw e;
                 }
             }
@@ -112,7 +112,7 @@ final class BackupStatuses {
     }
 
     /** Adds or removes the finalizer, if necessary, and changes nothing else. */
-    void hold(EtcdBackup read, boolean present) {
+    void setFinalizer(EtcdBackup read, boolean present) {
         BackupId id = BackupId.of(read);
         Optional<EtcdBackup> live = Optional.of(read);
         for (int i = 1; live.isPresent() && live.get().hasFinalizer(FINALIZER) != present; i++) {
@@ -123,7 +123,7 @@ final class BackupStatuses {
                 if (e.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {
                     return;
                 }
-                if (e.getCode() != HttpURLConnection.HTTP_CONFLICT || i == TRIES) {
+                if (e.getCode() != HttpURLConnection.HTTP_CONFLICT || i == MAX_TRIES) {
                     throw e;
                 }
                 live = live(id);

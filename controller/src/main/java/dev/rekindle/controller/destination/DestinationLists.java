@@ -2,9 +2,9 @@ package dev.rekindle.controller.destination;
 
 import dev.rekindle.api.Condition;
 import dev.rekindle.api.destination.EtcdBackupDestination;
-import dev.rekindle.controller.kube.Watches.Watched;
+import dev.rekindle.controller.kube.InformerCaches.InformerCache;
 import dev.rekindle.controller.status.Conditions;
-import dev.rekindle.controller.status.Problems.NoAnswer;
+import dev.rekindle.controller.status.Problems.ApiUnreachable;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.rbac.RoleBinding;
@@ -43,7 +43,7 @@ public final class DestinationLists implements AutoCloseable {
 
     private final KubernetesClient client;
     private final Destinations destinations;
-    private final Watched<EtcdBackupDestination> watched;
+    private final InformerCache<EtcdBackupDestination> watched;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofVirtual().name("destination-lists").factory());
 
@@ -54,7 +54,7 @@ public final class DestinationLists implements AutoCloseable {
     private long ticks;
 
     private DestinationLists(
-            KubernetesClient client, Destinations destinations, Watched<EtcdBackupDestination> watched) {
+            KubernetesClient client, Destinations destinations, InformerCache<EtcdBackupDestination> watched) {
         this.client = client;
         this.destinations = destinations;
         this.watched = watched;
@@ -62,7 +62,7 @@ public final class DestinationLists implements AutoCloseable {
 
     /** Starts the updates; call it after the informers have synced. The caller closes the client. */
     public static DestinationLists start(
-            KubernetesClient client, Destinations destinations, Watched<EtcdBackupDestination> watched) {
+            KubernetesClient client, Destinations destinations, InformerCache<EtcdBackupDestination> watched) {
         var lists = new DestinationLists(client, destinations, watched);
         var _ = lists.thread.scheduleWithFixedDelay(lists::tick, 0, TICK_SECONDS, TimeUnit.SECONDS);
         return lists;
@@ -111,7 +111,7 @@ public final class DestinationLists implements AutoCloseable {
             client.resource(list).fieldManager("rekindle").forceConflicts().serverSideApply();
             written.put(binding.getMetadata().getUid(), usable);
         } catch (KubernetesClientException e) {
-            if (NoAnswer.is(e)) {
+            if (ApiUnreachable.is(e)) {
                 throw e;
             }
             // A quota or a terminating namespace must not block other namespaces.
@@ -126,7 +126,7 @@ public final class DestinationLists implements AutoCloseable {
 
     private static boolean isReady(EtcdBackupDestination destination) {
         return Optional.ofNullable(destination.getStatus())
-                .flatMap(status -> Conditions.holding(status.conditions()))
+                .flatMap(status -> Conditions.active(status.conditions()))
                 .filter(condition -> condition.type().equals(Condition.READY))
                 .isPresent();
     }

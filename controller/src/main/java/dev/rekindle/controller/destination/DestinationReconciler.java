@@ -8,8 +8,8 @@ import dev.rekindle.api.destination.EtcdBackupDestinationStatus;
 import dev.rekindle.api.schema.DurationText;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.status.Problems;
-import dev.rekindle.controller.status.Recorded;
-import dev.rekindle.controller.volume.Keepers;
+import dev.rekindle.controller.status.RecordedTime;
+import dev.rekindle.controller.volume.VolumeServers;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.StoreProbe;
@@ -38,36 +38,36 @@ public final class DestinationReconciler implements Reconciler<EtcdBackupDestina
     private static final Logger LOG = LoggerFactory.getLogger(DestinationReconciler.class);
 
     /** No upload outlives the maximum {@code spec.timeout} of a backup, which is one day. */
-    private static final Duration LEFT_BEHIND = Duration.ofHours(25);
+    private static final Duration STALE_UPLOAD_AGE = Duration.ofHours(25);
 
-    private static final Duration SOON = Duration.ofSeconds(1);
+    private static final Duration CONFLICT_RETRY = Duration.ofSeconds(1);
 
     /** The minimum delay between probes of a failing destination. */
-    private static final Duration RETRY = Duration.ofSeconds(15);
+    private static final Duration MIN_RETRY = Duration.ofSeconds(15);
 
-    private static final Duration KEEPER_STARTS = Duration.ofMinutes(2);
-    private static final int KEEPER_LOOKS = 60;
-    private static final Duration KEEPER_LOOK = Duration.ofMinutes(1);
+    private static final Duration VOLUME_STARTUP_PERIOD = Duration.ofMinutes(2);
+    private static final int VOLUME_STARTUP_POLLS = 60;
+    private static final Duration VOLUME_RESYNC = Duration.ofMinutes(1);
 
     private final KubernetesClient client;
     private final Destinations destinations;
-    private final Keepers keepers;
+    private final VolumeServers volumeServers;
     private final InstantSource clock;
 
     /** Creates the reconciler. The caller closes the client. */
     public DestinationReconciler(
-            KubernetesClient client, Destinations destinations, Keepers keepers, InstantSource clock) {
+            KubernetesClient client, Destinations destinations, VolumeServers volumeServers, InstantSource clock) {
         this.client = client;
         this.destinations = destinations;
-        this.keepers = keepers;
+        this.volumeServers = volumeServers;
         this.clock = clock;
     }
 
     @Override
     public UpdateControl<EtcdBackupDestination> reconcile(
-            EtcdBackupDestination seen, Context<EtcdBackupDestination> context) {
+            EtcdBackupDestination cached, Context<EtcdBackupDestination> context) {
         try {
-            return look(seen);
+            return reconcileLive(cached);
         } catch (KubernetesClientException e) {
             if (e.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {
                 return UpdateControl.noUpdate(); // deleted during the probe
@@ -76,34 +76,34 @@ public final class DestinationReconciler implements Reconciler<EtcdBackupDestina
                 throw e;
             }
             // Discovery wrote its part of the status first.
-            return UpdateControl.<EtcdBackupDestination>noUpdate().rescheduleAfter(SOON);
+            return UpdateControl.<EtcdBackupDestination>noUpdate().rescheduleAfter(CONFLICT_RETRY);
         }
     }
 
-    private UpdateControl<EtcdBackupDestination> look(EtcdBackupDestination seen) {
+    private UpdateControl<EtcdBackupDestination> reconcileLive(EtcdBackupDestination cached) {
         UpdateControl<EtcdBackupDestination> nothing = UpdateControl.noUpdate();
-        EtcdBackupDestination live = resource(seen).get();
+        EtcdBackupDestination live = resource(cached).get();
         if (live == null || live.getMetadata().getDeletionTimestamp() != null) {
             return nothing;
         }
-        Optional<ProblemException> notKept = notKept(live);
-        if (notKept.isPresent()) {
-            write(live, new Trial(live, clock.instant()).notTried(notKept.get()));
-            return nothing.rescheduleAfter(keeperPause(live));
+        Optional<ProblemException> volumeServerProblem = volumeServerProblem(live);
+        if (volumeServerProblem.isPresent()) {
+            write(live, new DestinationStatusTransitions(live, clock.instant()).notProbed(volumeServerProblem.get()));
+            return nothing.rescheduleAfter(volumePollInterval(live));
         }
-        Duration left = left(live, pause(live), clock.instant());
-        if (left.isPositive()) {
-            return nothing.rescheduleAfter(atMost(live, left));
+        Duration untilNextProbe = untilNextProbe(live, probeInterval(live), clock.instant());
+        if (untilNextProbe.isPositive()) {
+            return nothing.rescheduleAfter(capForVolume(live, untilNextProbe));
         }
-        var trial = new Trial(live, clock.instant());
-        EtcdBackupDestinationStatus status = tried(live, trial);
+        var transitions = new DestinationStatusTransitions(live, clock.instant());
+        EtcdBackupDestinationStatus status = runProbe(live, transitions);
         LOG.atInfo().addKeyValue("destination", live.getMetadata().getName()).log("probed: {}", status.message());
         write(live, status);
-        return nothing.rescheduleAfter(atMost(live, pause(live)));
+        return nothing.rescheduleAfter(capForVolume(live, probeInterval(live)));
     }
 
     /** Returns the probe interval. It is shorter after a recent failure, since a user may be fixing the destination. */
-    private Duration pause(EtcdBackupDestination live) {
+    private Duration probeInterval(EtcdBackupDestination live) {
         Duration interval = DurationText.parse(live.getSpec().probeInterval());
         Duration soon = Optional.ofNullable(live.getStatus()).stream()
                 .flatMap(status -> status.conditions().stream())
@@ -111,21 +111,21 @@ public final class DestinationReconciler implements Reconciler<EtcdBackupDestina
                         condition.type().equals(Condition.READY) && condition.status() == ConditionStatus.FALSE)
                 .map(failing -> Duration.between(failing.lastTransitionTime(), clock.instant())
                         .dividedBy(2))
-                .map(half -> half.compareTo(RETRY) < 0 ? RETRY : half)
+                .map(half -> half.compareTo(MIN_RETRY) < 0 ? MIN_RETRY : half)
                 .findFirst()
                 .orElse(interval);
         return soon.compareTo(interval) < 0 ? soon : interval;
     }
 
     /** Caps the delay for volumes, because the volume server's objects are not watched. */
-    private static Duration atMost(EtcdBackupDestination live, Duration time) {
-        return live.getSpec().pvc() == null || time.compareTo(KEEPER_LOOK) < 0 ? time : KEEPER_LOOK;
+    private static Duration capForVolume(EtcdBackupDestination live, Duration time) {
+        return live.getSpec().pvc() == null || time.compareTo(VOLUME_RESYNC) < 0 ? time : VOLUME_RESYNC;
     }
 
     /** Deploys the volume server, if any, and returns why it is not ready. */
-    private Optional<ProblemException> notKept(EtcdBackupDestination live) {
+    private Optional<ProblemException> volumeServerProblem(EtcdBackupDestination live) {
         try {
-            keepers.ensure(live);
+            volumeServers.ensure(live);
             return Optional.empty();
         } catch (ProblemException e) {
             return Optional.of(e);
@@ -135,13 +135,13 @@ public final class DestinationReconciler implements Reconciler<EtcdBackupDestina
     }
 
     /** Polls quickly at first. A pod that is not ready after minutes needs a user's help. */
-    private Duration keeperPause(EtcdBackupDestination live) {
+    private Duration volumePollInterval(EtcdBackupDestination live) {
         boolean isNew = live.getStatus().conditions().stream()
                 .filter(condition -> condition.type().equals(Condition.READY))
-                .anyMatch(ready -> new Recorded(ready.lastTransitionTime())
-                        .left(KEEPER_STARTS, clock.instant())
+                .anyMatch(ready -> new RecordedTime(ready.lastTransitionTime())
+                        .remaining(VOLUME_STARTUP_PERIOD, clock.instant())
                         .isPositive());
-        return isNew ? KEEPER_STARTS.dividedBy(KEEPER_LOOKS) : KEEPER_STARTS.dividedBy(4);
+        return isNew ? VOLUME_STARTUP_PERIOD.dividedBy(VOLUME_STARTUP_POLLS) : VOLUME_STARTUP_PERIOD.dividedBy(4);
     }
 
     private void write(EtcdBackupDestination live, EtcdBackupDestinationStatus status) {
@@ -151,24 +151,24 @@ public final class DestinationReconciler implements Reconciler<EtcdBackupDestina
         }
     }
 
-    private EtcdBackupDestinationStatus tried(EtcdBackupDestination live, Trial trial) {
+    private EtcdBackupDestinationStatus runProbe(EtcdBackupDestination live, DestinationStatusTransitions transitions) {
         try (OpenDestination open = destinations.open(live)) {
             StoreProbe probe = open.store().probe(ObjectPrefix.ROOT);
-            sweep(open);
-            return trial.told(probe);
+            deleteStaleUploads(open);
+            return transitions.fromProbe(probe);
         } catch (ProblemException | ObjectStoreException | RuntimeException e) {
             ProblemException problem = Problems.of(e, Reason.BUCKET_NOT_FOUND);
             if (problem.reason() == Reason.INTERNAL) {
                 LOG.atError().setCause(e).log("cannot probe the destination");
             }
-            return trial.failed(problem);
+            return transitions.failed(problem);
         }
     }
 
     /** Deletes the partial uploads of killed controllers, which are invisible but cost money. */
-    private static void sweep(OpenDestination open) {
+    private static void deleteStaleUploads(OpenDestination open) {
         try {
-            int swept = open.store().sweep(ObjectPrefix.ROOT, LEFT_BEHIND);
+            int swept = open.store().sweep(ObjectPrefix.ROOT, STALE_UPLOAD_AGE);
             if (swept > 0) {
                 LOG.atInfo().addKeyValue("destination", open.name()).log("deleted {} stale uploads", swept);
             }
@@ -178,16 +178,16 @@ public final class DestinationReconciler implements Reconciler<EtcdBackupDestina
     }
 
     /** Returns the time until the next probe; zero if it is due. */
-    static Duration left(EtcdBackupDestination live, Duration interval, Instant now) {
+    static Duration untilNextProbe(EtcdBackupDestination live, Duration interval, Instant now) {
         return Optional.ofNullable(live.getStatus())
                 .filter(status -> live.getMetadata().getGeneration().equals(status.observedGeneration()))
                 .flatMap(status -> Optional.ofNullable(status.lastProbeTime()))
-                .map(last -> new Recorded(last).left(interval, now))
+                .map(last -> new RecordedTime(last).remaining(interval, now))
                 .orElse(Duration.ZERO);
     }
 
-    private Resource<EtcdBackupDestination> resource(EtcdBackupDestination seen) {
+    private Resource<EtcdBackupDestination> resource(EtcdBackupDestination cached) {
         return client.resources(EtcdBackupDestination.class)
-                .withName(seen.getMetadata().getName());
+                .withName(cached.getMetadata().getName());
     }
 }

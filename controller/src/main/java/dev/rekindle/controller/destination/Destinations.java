@@ -5,11 +5,11 @@ import dev.rekindle.api.destination.EtcdBackupDestination;
 import dev.rekindle.api.destination.EtcdBackupDestinationStatus.Finding;
 import dev.rekindle.api.destination.EtcdBackupDestinationStatus.Verdict;
 import dev.rekindle.api.destination.NamespaceAccess;
-import dev.rekindle.controller.destination.OpenDestination.KeyReading;
+import dev.rekindle.controller.destination.OpenDestination.KeyLoader;
 import dev.rekindle.controller.kube.Install;
 import dev.rekindle.controller.kube.PrivateFiles;
 import dev.rekindle.controller.kube.Secrets;
-import dev.rekindle.controller.kube.UnknownValues;
+import dev.rekindle.controller.kube.UnknownEnumValues;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.status.Problems;
 import dev.rekindle.objectstore.ObjectStore;
@@ -31,17 +31,17 @@ import java.util.stream.Stream;
  */
 public final class Destinations {
     /** These checks detect a store that allows overwrites, which an attempt would not notice. */
-    private static final Set<String> SAFETY = Set.of("CreateOnly", "CreateOnlyParts");
+    private static final Set<String> OVERWRITE_CHECKS = Set.of("CreateOnly", "CreateOnlyParts");
 
     /** One destination holds at most this many of the controller's 64 reconciler threads. */
-    private static final int AT_ONCE = 8;
+    private static final int MAX_CONCURRENT_CALLS = 8;
 
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    private static final Duration PERMIT_TIMEOUT = Duration.ofSeconds(1);
 
     private final KubernetesClient client;
     private final Install install;
     private final Secrets secrets;
-    private final Turnstile turnstile = new Turnstile(AT_ONCE, PATIENCE);
+    private final StoreConcurrencyLimiter limiter = new StoreConcurrencyLimiter(MAX_CONCURRENT_CALLS, PERMIT_TIMEOUT);
 
     /** Creates the instance. The caller closes the client. */
     public Destinations(KubernetesClient client, Install install) {
@@ -79,11 +79,11 @@ public final class Destinations {
      * @throws ProblemException {@code SecretNotFound}, or another reason why the store cannot be opened
      */
     public OpenDestination open(EtcdBackupDestination destination) throws ProblemException {
-        UnknownValues.refuseIn(destination);
-        PrivateFiles files = PrivateFiles.below(install.directories().work());
+        UnknownEnumValues.requireKnownSpec(destination);
+        PrivateFiles files = PrivateFiles.createIn(install.directories().work());
         try {
-            OpenDestination.Keys keys = new KeyReading(secrets, install, files).read(destination.getSpec());
-            ObjectStore store = new Opening(secrets, install, files).store(destination);
+            OpenDestination.Keys keys = new KeyLoader(secrets, install, files).read(destination.getSpec());
+            ObjectStore store = new StoreFactory(secrets, install, files).store(destination);
             return new OpenDestination(destination, store, keys, files);
         } catch (IllegalArgumentException e) {
             files.close();
@@ -103,8 +103,8 @@ public final class Destinations {
      *
      * @throws ProblemException {@link Reason#QUEUED} if none is free; retry soon
      */
-    public Turn enter(OpenDestination open) throws ProblemException {
-        return turnstile.enter(open.name());
+    public Permit acquirePermit(OpenDestination open) throws ProblemException {
+        return limiter.acquire(open.name());
     }
 
     private EtcdBackupDestination permitted(String name, String namespace) throws ProblemException {
@@ -135,7 +135,7 @@ public final class Destinations {
         boolean byLabels =
                 all.stream().anyMatch(one -> one.getSpec().namespaces().from() == NamespaceAccess.From.LABELS);
         Map<String, String> labels = byLabels ? labels(namespace) : Map.of();
-        return all.stream().filter(one -> Access.permits(one.getSpec().namespaces(), namespace, labels));
+        return all.stream().filter(one -> NamespaceMatcher.permits(one.getSpec().namespaces(), namespace, labels));
     }
 
     private Map<String, String> labels(String namespace) {
@@ -146,13 +146,13 @@ public final class Destinations {
     }
 
     private static Optional<Finding> unsafe(EtcdBackupDestination destination) {
-        return Trial.currentFindings(destination)
-                .filter(finding -> SAFETY.contains(finding.check()) && finding.verdict() == Verdict.BAD)
+        return DestinationStatusTransitions.currentFindings(destination)
+                .filter(finding -> OVERWRITE_CHECKS.contains(finding.check()) && finding.verdict() == Verdict.BAD)
                 .findFirst();
     }
 
     /** A permit to call a destination's store. Closing releases it. */
-    public interface Turn extends AutoCloseable {
+    public interface Permit extends AutoCloseable {
         @Override
         void close();
     }
@@ -161,12 +161,12 @@ public final class Destinations {
      * Limits concurrent calls per destination. A hanging store blocks each caller for minutes, and all reconcilers share
      * their threads.
      *
-     * @param patience how long to wait for a permit; a healthy store serves hundreds of callers in that time
+     * @param timeout how long to wait for a permit; a healthy store serves hundreds of callers in that time
      */
-    record Turnstile(int atOnce, Duration patience, Map<String, Semaphore> turns) {
+    record StoreConcurrencyLimiter(int maxConcurrent, Duration timeout, Map<String, Semaphore> semaphores) {
 
-        Turnstile(int atOnce, Duration patience) {
-            this(atOnce, patience, new ConcurrentHashMap<>());
+        StoreConcurrencyLimiter(int maxConcurrent, Duration timeout) {
+            this(maxConcurrent, timeout, new ConcurrentHashMap<>());
         }
 
         /**
@@ -175,10 +175,10 @@ public final class Destinations {
          * @param destination must exist, since its semaphore is never removed
          * @throws ProblemException {@link Reason#QUEUED} on timeout
          */
-        Turn enter(String destination) throws ProblemException {
-            Semaphore free = turns.computeIfAbsent(destination, _ -> new Semaphore(atOnce, true));
+        Permit acquire(String destination) throws ProblemException {
+            Semaphore free = semaphores.computeIfAbsent(destination, _ -> new Semaphore(maxConcurrent, true));
             try {
-                if (free.tryAcquire(patience.toMillis(), TimeUnit.MILLISECONDS)) {
+                if (free.tryAcquire(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
                     return free::release;
                 }
             } catch (InterruptedException e) {
@@ -187,14 +187,14 @@ public final class Destinations {
             }
             throw new ProblemException(
                     Reason.QUEUED,
-                    "destination " + destination + " is slow, and " + atOnce
+                    "destination " + destination + " is slow, and " + maxConcurrent
                             + " other requests are already waiting for it");
         }
     }
 
     /** Matches namespaces against the {@code namespaces} field of a destination or policy. */
-    public static final class Access {
-        private Access() {}
+    public static final class NamespaceMatcher {
+        private NamespaceMatcher() {}
 
         /** Returns whether the namespace matches. Its labels matter only for {@code from: Labels}. */
         public static boolean permits(NamespaceAccess access, String namespace, Map<String, String> labels) {

@@ -96,7 +96,7 @@ public final class OpenDestination implements AutoCloseable {
     }
 
     /** Returns whether unsigned backups are rejected. */
-    public boolean demandsSignatures() {
+    public boolean requiresSignatures() {
         return verifier()
                 .filter(verifier ->
                         !verifier.check(new byte[0], Optional.empty(), name).permits())
@@ -119,7 +119,7 @@ public final class OpenDestination implements AutoCloseable {
             }
             throw new ProblemException(
                     problem.reason(),
-                    problem.sentence() + ": store it as privateKey in a Secret in Rekindle's namespace,"
+                    problem.userMessage() + ": store it as privateKey in a Secret in Rekindle's namespace,"
                             + " and name that Secret in encryption.privateKeySecret of EtcdBackupDestination/"
                             + name,
                     e);
@@ -141,14 +141,14 @@ public final class OpenDestination implements AutoCloseable {
     }
 
     /** Loads a destination's encryption and signing keys. */
-    static final class KeyReading {
+    static final class KeyLoader {
         private static final String PRIVATE_KEY = "privateKey";
 
         private final Secrets secrets;
         private final Install install;
         private final PrivateFiles files;
 
-        KeyReading(Secrets secrets, Install install, PrivateFiles files) {
+        KeyLoader(Secrets secrets, Install install, PrivateFiles files) {
             this.secrets = secrets;
             this.install = install;
             this.files = files;
@@ -190,7 +190,7 @@ public final class OpenDestination implements AutoCloseable {
                     install.namespace(), encryption.privateKeySecret().name());
             try {
                 return List.of(PrivateKeys.parse(
-                        values.text(PRIVATE_KEY), "the value " + PRIVATE_KEY + " of " + values.place()));
+                        values.text(PRIVATE_KEY), "the value " + PRIVATE_KEY + " of " + values.displayName()));
             } catch (EncodingException e) {
                 throw new ProblemException(Reason.ENCRYPTION_KEY_UNAVAILABLE, String.valueOf(e.getMessage()), e);
             }

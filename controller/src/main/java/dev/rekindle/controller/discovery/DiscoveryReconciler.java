@@ -11,8 +11,8 @@ import dev.rekindle.controller.destination.EtcdBackupDestinationStatusBuilder;
 import dev.rekindle.controller.destination.OpenDestination;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.status.Problems;
-import dev.rekindle.controller.status.Recorded;
-import dev.rekindle.controller.status.Sentences;
+import dev.rekindle.controller.status.RecordedTime;
+import dev.rekindle.controller.status.StatusText;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
@@ -39,18 +39,18 @@ public final class DiscoveryReconciler implements Reconciler<EtcdBackupDestinati
     /**
      * A restore may be waiting, so a failed scan is retried soon: after four times its duration, within these bounds.
      */
-    private static final Duration SOONEST_AFTER_FAILURE = Duration.ofSeconds(15);
+    private static final Duration MIN_RETRY = Duration.ofSeconds(15);
 
-    private static final Duration LATEST_AFTER_FAILURE = Duration.ofMinutes(1);
-    private static final int SHARE_AFTER_FAILURE = 4;
+    private static final Duration MAX_RETRY = Duration.ofMinutes(1);
+    private static final int RETRY_FACTOR = 4;
 
     /** A missing namespace is likely to be created soon, as in disaster recovery. */
-    private static final Duration WHILE_ELSEWHERE = Duration.ofMinutes(1);
+    private static final Duration MIN_RESCAN = Duration.ofMinutes(1);
 
     /** Such early rescans take at most one sixtieth of the time, however large the bucket is. */
-    private static final int SHARE_ELSEWHERE = 60;
+    private static final int RESCAN_FACTOR = 60;
 
-    private static final int TRIES = 5;
+    private static final int MAX_TRIES = 5;
 
     private final KubernetesClient client;
     private final Destinations destinations;
@@ -65,35 +65,35 @@ public final class DiscoveryReconciler implements Reconciler<EtcdBackupDestinati
 
     @Override
     public UpdateControl<EtcdBackupDestination> reconcile(
-            EtcdBackupDestination seen, Context<EtcdBackupDestination> context) {
+            EtcdBackupDestination cached, Context<EtcdBackupDestination> context) {
         UpdateControl<EtcdBackupDestination> nothing = UpdateControl.noUpdate();
         Optional<EtcdBackupDestination> live =
-                live(seen).filter(one -> one.getSpec().discovery() != null);
+                live(cached).filter(one -> one.getSpec().discovery() != null);
         if (live.isEmpty()) {
             return nothing;
         }
-        Discovery wanted = Objects.requireNonNull(live.get().getSpec().discovery());
-        Duration left = left(live.get(), DurationText.parse(wanted.interval()), clock.instant());
-        if (left.isPositive()) {
-            return nothing.rescheduleAfter(left);
+        Discovery settings = Objects.requireNonNull(live.get().getSpec().discovery());
+        Duration untilNextScan = untilNextScan(live.get(), DurationText.parse(settings.interval()), clock.instant());
+        if (untilNextScan.isPositive()) {
+            return nothing.rescheduleAfter(untilNextScan);
         }
-        DiscoveryReport report = looked(live.get());
+        DiscoveryReport report = scanned(live.get());
         LOG.atInfo()
                 .addKeyValue("destination", live.get().getMetadata().getName())
                 .log("discovery finished: {}", report.message());
         write(live.get(), report);
         return nothing.rescheduleAfter(
                 report.lastFailureTime() == null
-                        ? pause(report, DurationText.parse(wanted.interval()))
+                        ? delay(report, DurationText.parse(settings.interval()))
                         : afterFailure(report));
     }
 
     private static Duration afterFailure(DiscoveryReport report) {
-        Duration pause = took(report).multipliedBy(SHARE_AFTER_FAILURE);
-        if (pause.compareTo(SOONEST_AFTER_FAILURE) < 0) {
-            return SOONEST_AFTER_FAILURE;
+        Duration delay = took(report).multipliedBy(RETRY_FACTOR);
+        if (delay.compareTo(MIN_RETRY) < 0) {
+            return MIN_RETRY;
         }
-        return pause.compareTo(LATEST_AFTER_FAILURE) < 0 ? pause : LATEST_AFTER_FAILURE;
+        return delay.compareTo(MAX_RETRY) < 0 ? delay : MAX_RETRY;
     }
 
     private static Duration took(DiscoveryReport report) {
@@ -102,42 +102,42 @@ public final class DiscoveryReconciler implements Reconciler<EtcdBackupDestinati
     }
 
     /** Returns the delay after a successful scan. */
-    static Duration pause(DiscoveryReport report, Duration interval) {
+    static Duration delay(DiscoveryReport report, Duration interval) {
         if (report.elsewhere() == null || report.elsewhere() == 0) {
             return interval;
         }
-        Duration listing = took(report).multipliedBy(SHARE_ELSEWHERE);
-        Duration soon = listing.compareTo(WHILE_ELSEWHERE) < 0 ? WHILE_ELSEWHERE : listing;
+        Duration listing = took(report).multipliedBy(RESCAN_FACTOR);
+        Duration soon = listing.compareTo(MIN_RESCAN) < 0 ? MIN_RESCAN : listing;
         return soon.compareTo(interval) < 0 ? soon : interval;
     }
 
-    private DiscoveryReport looked(EtcdBackupDestination live) {
-        Instant begun = clock.instant();
+    private DiscoveryReport scanned(EtcdBackupDestination live) {
+        Instant started = clock.instant();
         try (OpenDestination open = destinations.open(live)) {
-            return new DiscoveryRun(client, destinations, live, open, clock).run();
+            return new DiscoveryScan(client, destinations, live, open, clock).run();
         } catch (ProblemException | IOException | RuntimeException e) {
             ProblemException problem = Problems.of(e, Reason.BUCKET_NOT_FOUND);
             if (problem.reason() == Reason.INTERNAL) {
                 LOG.atError().setCause(e).log("discovery failed unexpectedly");
             }
-            return brokenOff(report(live), problem, Duration.between(begun, clock.instant()));
+            return failed(report(live), problem, Duration.between(started, clock.instant()));
         }
     }
 
     /** Adds the failure to the previous report. */
-    private DiscoveryReport brokenOff(Optional<DiscoveryReport> before, ProblemException problem, Duration took) {
+    private DiscoveryReport failed(Optional<DiscoveryReport> before, ProblemException problem, Duration took) {
         return before.map(DiscoveryReportBuilder::builder)
                 .orElseGet(DiscoveryReportBuilder::builder)
                 .lastFailureTime(clock.instant().truncatedTo(ChronoUnit.SECONDS))
                 .durationMilliseconds(Math.max(0, took.toMillis()))
-                .message(Sentences.fitted("scan failed (" + problem.reason() + "): " + problem.sentence()))
+                .message(StatusText.truncate("scan failed (" + problem.reason() + "): " + problem.userMessage()))
                 .build();
     }
 
     /** Writes the report and keeps the probe's part of the status. */
-    private void write(EtcdBackupDestination looked, DiscoveryReport report) {
+    private void write(EtcdBackupDestination scanned, DiscoveryReport report) {
         for (int i = 1; ; i++) {
-            Optional<EtcdBackupDestination> live = live(looked);
+            Optional<EtcdBackupDestination> live = live(scanned);
             if (live.isEmpty()) {
                 return;
             }
@@ -149,7 +149,7 @@ public final class DiscoveryReconciler implements Reconciler<EtcdBackupDestinati
                 client.resource(live.get()).updateStatus();
                 return;
             } catch (KubernetesClientException e) {
-                if (e.getCode() != HttpURLConnection.HTTP_CONFLICT || i == TRIES) {
+                if (e.getCode() != HttpURLConnection.HTTP_CONFLICT || i == MAX_TRIES) {
                     throw e;
                 }
             }
@@ -157,14 +157,15 @@ public final class DiscoveryReconciler implements Reconciler<EtcdBackupDestinati
     }
 
     /** Returns the time until the next scan; zero if it is due. */
-    static Duration left(EtcdBackupDestination live, Duration interval, Instant now) {
+    static Duration untilNextScan(EtcdBackupDestination live, Duration interval, Instant now) {
         Optional<DiscoveryReport> report = report(live);
         Optional<Duration> again = report.filter(
                         run -> live.getMetadata().getGeneration().equals(run.observedGeneration()))
                 .filter(run -> run.lastRunTime() != null)
-                .map(run -> new Recorded(Objects.requireNonNull(run.lastRunTime())).left(pause(run, interval), now));
-        Optional<Duration> soon = report.flatMap(run ->
-                Optional.ofNullable(run.lastFailureTime()).map(end -> new Recorded(end).left(afterFailure(run), now)));
+                .map(run -> new RecordedTime(Objects.requireNonNull(run.lastRunTime()))
+                        .remaining(delay(run, interval), now));
+        Optional<Duration> soon = report.flatMap(run -> Optional.ofNullable(run.lastFailureTime())
+                .map(end -> new RecordedTime(end).remaining(afterFailure(run), now)));
         return soon.or(() -> again).orElse(Duration.ZERO);
     }
 
@@ -172,12 +173,12 @@ public final class DiscoveryReconciler implements Reconciler<EtcdBackupDestinati
         return Optional.ofNullable(destination.getStatus()).map(EtcdBackupDestinationStatus::discovery);
     }
 
-    private Optional<EtcdBackupDestination> live(EtcdBackupDestination seen) {
+    private Optional<EtcdBackupDestination> live(EtcdBackupDestination cached) {
         return Optional.ofNullable(client.resources(EtcdBackupDestination.class)
-                        .withName(seen.getMetadata().getName())
+                        .withName(cached.getMetadata().getName())
                         .get())
                 .filter(found ->
-                        seen.getMetadata().getUid().equals(found.getMetadata().getUid()))
+                        cached.getMetadata().getUid().equals(found.getMetadata().getUid()))
                 .filter(found -> found.getMetadata().getDeletionTimestamp() == null);
     }
 }

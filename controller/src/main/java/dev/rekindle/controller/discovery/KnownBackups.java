@@ -3,7 +3,7 @@ package dev.rekindle.controller.discovery;
 import dev.rekindle.api.backup.BackupAttempt;
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.backup.EtcdBackupStatus;
-import dev.rekindle.controller.backup.Discovered;
+import dev.rekindle.controller.backup.DiscoveryLabels;
 import dev.rekindle.objectstore.ObjectKey;
 import java.util.Collections;
 import java.util.HashSet;
@@ -22,7 +22,7 @@ final class KnownBackups {
     private final String destination;
     private final Set<String> keys = new HashSet<>();
     private final Set<Writer> writers = new HashSet<>();
-    private final Map<ObjectKey, EtcdBackup> unsettled = new LinkedHashMap<>();
+    private final Map<ObjectKey, EtcdBackup> awaitingStatus = new LinkedHashMap<>();
 
     private record Writer(String namespace, String uid) {}
 
@@ -37,13 +37,13 @@ final class KnownBackups {
     }
 
     private void add(EtcdBackup backup) {
-        if (Discovered.awaitsStatus(backup)) {
+        if (DiscoveryLabels.awaitsStatus(backup)) {
             // The controller died before it wrote the status, so the object must be read again.
-            Discovered.key(backup, destination).ifPresent(key -> unsettled.put(key, backup));
+            DiscoveryLabels.key(backup, destination).ifPresent(key -> awaitingStatus.put(key, backup));
             return;
         }
-        if (!Discovered.isRefuted(backup)) {
-            writers.add(new Writer(backup.getMetadata().getNamespace(), Discovered.writer(backup)));
+        if (!DiscoveryLabels.hasFailedVerification(backup)) {
+            writers.add(new Writer(backup.getMetadata().getNamespace(), DiscoveryLabels.writer(backup)));
         }
         Optional.ofNullable(backup.getStatus()).stream()
                 .flatMap(status -> status.copies().stream())
@@ -68,8 +68,8 @@ final class KnownBackups {
     }
 
     /** Returns this destination's discovered backups that have no status yet. */
-    Map<ObjectKey, EtcdBackup> unsettled() {
-        return Collections.unmodifiableMap(unsettled);
+    Map<ObjectKey, EtcdBackup> awaitingStatus() {
+        return Collections.unmodifiableMap(awaitingStatus);
     }
 
     /**

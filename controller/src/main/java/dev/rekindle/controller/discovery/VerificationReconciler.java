@@ -13,12 +13,12 @@ import dev.rekindle.backup.encoding.Decoding;
 import dev.rekindle.backup.encoding.EncodingException;
 import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.bbolt.SnapshotCorruptException;
-import dev.rekindle.controller.backup.Discovered;
-import dev.rekindle.controller.backup.DiscoveredStory;
+import dev.rekindle.controller.backup.DiscoveredStatusTransitions;
+import dev.rekindle.controller.backup.DiscoveryLabels;
 import dev.rekindle.controller.destination.Destinations;
 import dev.rekindle.controller.destination.OpenDestination;
-import dev.rekindle.controller.kube.LeanStore;
 import dev.rekindle.controller.kube.NamespaceLimit;
+import dev.rekindle.controller.kube.TrimmingItemStore;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.status.Problems;
 import dev.rekindle.objectstore.ByteRange;
@@ -48,84 +48,84 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Verifies a discovered backup when a user sets {@link Discovered#VERIFY}. An interrupted verification starts over. */
+/** Verifies a discovered backup when a user sets {@link DiscoveryLabels#VERIFY}. An interrupted verification starts over. */
 public final class VerificationReconciler implements Reconciler<EtcdBackup> {
     private static final Logger LOG = LoggerFactory.getLogger(VerificationReconciler.class);
-    private static final Duration AGAIN = Duration.ofSeconds(30);
-    private static final Duration TURN = Duration.ofSeconds(3);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(30);
+    private static final Duration PERMIT_RETRY = Duration.ofSeconds(3);
 
     /** Each verification needs about 40 MiB. */
-    private static final int AT_ONCE = 2;
+    private static final int CONCURRENCY = 2;
 
-    private static final int TRIES = 5;
+    private static final int MAX_TRIES = 5;
 
     private final KubernetesClient client;
-    private final StoredBytes bytes;
+    private final ObjectVerifier verifier;
     private final InstantSource clock;
-    private final Semaphore turns;
-    private final NamespaceLimit limit = new NamespaceLimit(AT_ONCE - 1);
+    private final Semaphore permits;
+    private final NamespaceLimit limit = new NamespaceLimit(CONCURRENCY - 1);
 
     /** Creates the reconciler. The caller closes the client. */
     public VerificationReconciler(KubernetesClient client, Destinations destinations, InstantSource clock) {
-        this(client, destinations, clock, new Semaphore(AT_ONCE));
+        this(client, destinations, clock, new Semaphore(CONCURRENCY));
     }
 
-    VerificationReconciler(KubernetesClient client, Destinations destinations, InstantSource clock, Semaphore turns) {
+    VerificationReconciler(KubernetesClient client, Destinations destinations, InstantSource clock, Semaphore permits) {
         this.client = client;
-        this.bytes = new StoredBytes(destinations);
+        this.verifier = new ObjectVerifier(destinations);
         this.clock = clock;
-        this.turns = turns;
+        this.permits = permits;
     }
 
     /** Watches only discovered backups, including changes of their annotations. */
     public static void configure(ControllerConfigurationOverrider<EtcdBackup> controller) {
-        new LeanStore<EtcdBackup>().configure(controller);
+        new TrimmingItemStore<EtcdBackup>().configure(controller);
         controller
                 .withName("verification")
-                .withLabelSelector(Discovered.LABEL)
+                .withLabelSelector(DiscoveryLabels.LABEL)
                 .withGenerationAware(false)
                 .watchingAllNamespaces();
     }
 
     @Override
-    public UpdateControl<EtcdBackup> reconcile(EtcdBackup seen, Context<EtcdBackup> context) {
-        return Discovered.verifyRequest(seen).isEmpty()
+    public UpdateControl<EtcdBackup> reconcile(EtcdBackup cached, Context<EtcdBackup> context) {
+        return DiscoveryLabels.verifyRequest(cached).isEmpty()
                 ? UpdateControl.noUpdate()
-                : limit.tryRun(seen, () -> verify(seen))
-                        .orElseGet(() -> UpdateControl.<EtcdBackup>noUpdate().rescheduleAfter(TURN));
+                : limit.tryRun(cached, () -> verify(cached))
+                        .orElseGet(() -> UpdateControl.<EtcdBackup>noUpdate().rescheduleAfter(PERMIT_RETRY));
     }
 
-    UpdateControl<EtcdBackup> verify(EtcdBackup seen) {
+    UpdateControl<EtcdBackup> verify(EtcdBackup cached) {
         UpdateControl<EtcdBackup> nothing = UpdateControl.noUpdate();
 
         // All reconcilers share one thread pool, so do not block here.
-        if (!turns.tryAcquire()) {
-            return nothing.rescheduleAfter(TURN);
+        if (!permits.tryAcquire()) {
+            return nothing.rescheduleAfter(PERMIT_RETRY);
         }
         try {
-            Optional<EtcdBackup> live = live(seen);
-            Optional<String> request = live.flatMap(Discovered::verifyRequest);
-            return live.isEmpty() || request.isEmpty() || answer(live.get(), request.get())
+            Optional<EtcdBackup> live = live(cached);
+            Optional<String> request = live.flatMap(DiscoveryLabels::verifyRequest);
+            return live.isEmpty() || request.isEmpty() || verifyAndReport(live.get(), request.get())
                     ? nothing
-                    : nothing.rescheduleAfter(AGAIN);
+                    : nothing.rescheduleAfter(RETRY_DELAY);
         } finally {
-            turns.release();
+            permits.release();
         }
     }
 
     /** Returns false if the verification must be retried. */
-    private boolean answer(EtcdBackup asked, String request) {
-        StoredBytes.Verdict verdict = bytes.look(asked);
-        if (verdict instanceof StoredBytes.Verdict.Unknown(ProblemException problem) && isPassing(problem)) {
+    private boolean verifyAndReport(EtcdBackup backup, String request) {
+        ObjectVerifier.Verdict verdict = verifier.verify(backup);
+        if (verdict instanceof ObjectVerifier.Verdict.Unknown(ProblemException problem) && isTransient(problem)) {
             LOG.atWarn()
-                    .addKeyValue("backup", name(asked))
-                    .log("cannot be verified yet ({}): {}", problem.reason(), problem.sentence());
+                    .addKeyValue("backup", name(backup))
+                    .log("cannot be verified yet ({}): {}", problem.reason(), problem.userMessage());
             return false;
         }
-        return write(asked, request, verdict);
+        return write(backup, request, verdict);
     }
 
-    private static boolean isPassing(ProblemException problem) {
+    private static boolean isTransient(ProblemException problem) {
         return problem.reason() == Reason.INTERRUPTED
                 || switch (problem.reason().meaning()) {
                     case PROGRESS, RETRIED -> true;
@@ -133,29 +133,31 @@ public final class VerificationReconciler implements Reconciler<EtcdBackup> {
                 };
     }
 
-    private boolean write(EtcdBackup asked, String request, StoredBytes.Verdict verdict) {
+    private boolean write(EtcdBackup backup, String request, ObjectVerifier.Verdict verdict) {
         for (int i = 1; ; i++) {
-            Optional<EtcdBackup> live = live(asked);
+            Optional<EtcdBackup> live = live(backup);
             if (live.isEmpty()) {
                 return true;
             }
-            var story = new DiscoveredStory(live.get(), clock.instant());
-            EtcdBackup told = switch (verdict) {
-                case StoredBytes.Verdict.Proved(var manifest, var report) -> story.proved(request, manifest, report);
-                case StoredBytes.Verdict.Refuted(var layer, var problem) -> story.refuted(request, layer, problem);
-                case StoredBytes.Verdict.Unknown(var problem) -> story.unproved(request, problem);
+            var transitions = new DiscoveredStatusTransitions(live.get(), clock.instant());
+            EtcdBackup updated = switch (verdict) {
+                case ObjectVerifier.Verdict.Verified(var manifest, var report) ->
+                    transitions.verified(request, manifest, report);
+                case ObjectVerifier.Verdict.Invalid(var layer, var problem) ->
+                    transitions.verificationFailed(request, layer, problem);
+                case ObjectVerifier.Verdict.Unknown(var problem) -> transitions.unverifiable(request, problem);
             };
             try {
-                client.resource(told).updateStatus();
+                client.resource(updated).updateStatus();
                 LOG.atInfo()
-                        .addKeyValue("backup", name(asked))
-                        .log("verified: {}", told.getStatus().message());
+                        .addKeyValue("backup", name(backup))
+                        .log("verified: {}", updated.getStatus().message());
                 return true;
             } catch (KubernetesClientException e) {
                 if (e.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {
                     return true;
                 }
-                if (e.getCode() != HttpURLConnection.HTTP_CONFLICT || i == TRIES) {
+                if (e.getCode() != HttpURLConnection.HTTP_CONFLICT || i == MAX_TRIES) {
                     throw e;
                 }
             }
@@ -163,13 +165,13 @@ public final class VerificationReconciler implements Reconciler<EtcdBackup> {
     }
 
     /** Reads the backup; empty if it is deleted, is being deleted or has no discovered object. */
-    private Optional<EtcdBackup> live(EtcdBackup seen) {
+    private Optional<EtcdBackup> live(EtcdBackup cached) {
         return Optional.ofNullable(client.resources(EtcdBackup.class)
-                        .inNamespace(seen.getMetadata().getNamespace())
-                        .withName(seen.getMetadata().getName())
+                        .inNamespace(cached.getMetadata().getNamespace())
+                        .withName(cached.getMetadata().getName())
                         .get())
                 .filter(found ->
-                        seen.getMetadata().getUid().equals(found.getMetadata().getUid()))
+                        cached.getMetadata().getUid().equals(found.getMetadata().getUid()))
                 .filter(found -> found.getMetadata().getDeletionTimestamp() == null)
                 .filter(found -> Optional.ofNullable(found.getStatus())
                         .filter(status -> status.discovered() != null)
@@ -182,28 +184,28 @@ public final class VerificationReconciler implements Reconciler<EtcdBackup> {
     }
 
     /** Reads a backup's whole object and compares it with its manifest. Thread-safe. */
-    static final class StoredBytes {
+    static final class ObjectVerifier {
         private static final int BUFFER_BYTES = 1 << 20;
         private static final long ROW_BUDGET_BYTES = 32L << 20;
 
         private final Destinations destinations;
 
-        StoredBytes(Destinations destinations) {
+        ObjectVerifier(Destinations destinations) {
             this.destinations = destinations;
         }
 
         sealed interface Verdict {
-            record Proved(Manifest manifest, SnapshotReport report) implements Verdict {}
+            record Verified(Manifest manifest, SnapshotReport report) implements Verdict {}
 
             /** The object is missing or differs from its manifest. */
-            record Refuted(Layer layer, ProblemException problem) implements Verdict {}
+            record Invalid(Layer layer, ProblemException problem) implements Verdict {}
 
             /** The object could not be read. */
             record Unknown(ProblemException problem) implements Verdict {}
         }
 
         /** Verifies the exact version that the status names. */
-        Verdict look(EtcdBackup backup) {
+        Verdict verify(EtcdBackup backup) {
             StoredObjectReport stored =
                     Objects.requireNonNull(backup.getStatus().object());
             try (OpenDestination open =
@@ -211,37 +213,37 @@ public final class VerificationReconciler implements Reconciler<EtcdBackup> {
                 Optional<CatalogueEntry> entry =
                         new CatalogueReader(open.store(), open.verifier()).readOne(new ObjectKey(stored.key()));
                 if (entry.isEmpty()) {
-                    return refuted(Layer.STORE, Reason.OBJECT_NOT_FOUND, stored.key() + " no longer exists");
+                    return invalid(Layer.STORE, Reason.OBJECT_NOT_FOUND, stored.key() + " no longer exists");
                 }
                 StoredObject object = entry.get().object().orElseThrow();
                 if (!object.version().value().equals(stored.version())) {
-                    return refuted(
+                    return invalid(
                             Layer.STORE,
                             Reason.OBJECT_CHANGED,
                             stored.key() + " has changed since discovery: expected version " + stored.version()
                                     + ", found " + object.version());
                 }
                 if (!entry.get().signatureCheck().permits()) {
-                    return refuted(
+                    return invalid(
                             Layer.MANIFEST,
                             Reason.SIGNATURE_INVALID,
                             entry.get().explanation());
                 }
                 if (!(entry.get().state() instanceof BackupState.Complete(var manifest))
-                        || !manifest.backup().uid().equals(Optional.of(Discovered.writer(backup)))) {
-                    return refuted(
+                        || !manifest.backup().uid().equals(Optional.of(DiscoveryLabels.writer(backup)))) {
+                    return invalid(
                             Layer.MANIFEST,
                             Reason.OBJECT_CHANGED,
                             "the manifest of " + stored.key() + " has changed since discovery: "
                                     + entry.get().explanation());
                 }
-                return scanned(open.store(), object, manifest, open.dataKey(manifest));
+                return scan(open.store(), object, manifest, open.dataKey(manifest));
             } catch (ProblemException | IOException | RuntimeException e) {
-                return judged(e);
+                return classify(e);
             }
         }
 
-        private static Verdict scanned(ObjectStore store, StoredObject object, Manifest manifest, Optional<DataKey> key)
+        private static Verdict scan(ObjectStore store, StoredObject object, Manifest manifest, Optional<DataKey> key)
                 throws IOException {
             var scanner = new SnapshotScanner(ScanOptions.snapshot().collectingRows(ROW_BUDGET_BYTES));
             ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
@@ -256,33 +258,33 @@ public final class VerificationReconciler implements Reconciler<EtcdBackup> {
             String differences =
                     manifest.verify(report).stream().map(Object::toString).collect(Collectors.joining("; "));
             return differences.isEmpty()
-                    ? new Verdict.Proved(manifest, report)
-                    : refuted(
+                    ? new Verdict.Verified(manifest, report)
+                    : invalid(
                             Layer.MANIFEST,
                             Reason.OBJECT_CHANGED,
                             "the object does not match its manifest: " + differences);
         }
 
-        private static Verdict judged(Exception failure) {
+        private static Verdict classify(Exception failure) {
             ProblemException problem = Problems.of(failure, Reason.OBJECT_NOT_FOUND);
             return switch (failure) {
-                case SnapshotCorruptException _ -> new Verdict.Refuted(Layer.STRUCTURE, problem);
+                case SnapshotCorruptException _ -> new Verdict.Invalid(Layer.STRUCTURE, problem);
                 case ObjectStoreException store
                 when store.kind() == ObjectStoreException.Kind.NOT_FOUND
                         || store.kind() == ObjectStoreException.Kind.CHANGED ->
-                    new Verdict.Refuted(Layer.STORE, problem);
+                    new Verdict.Invalid(Layer.STORE, problem);
                 case EncodingException damaged
                 when damaged.reason() == EncodingException.Reason.OBJECT_DAMAGED ->
-                    refuted(Layer.STORE, Reason.OBJECT_CHANGED, String.valueOf(damaged.getMessage()));
+                    invalid(Layer.STORE, Reason.OBJECT_CHANGED, String.valueOf(damaged.getMessage()));
                 default ->
                     problem.reason() == Reason.DECRYPTION_FAILED
-                            ? new Verdict.Refuted(Layer.STORE, problem)
+                            ? new Verdict.Invalid(Layer.STORE, problem)
                             : new Verdict.Unknown(problem);
             };
         }
 
-        private static Verdict refuted(Layer layer, Reason reason, String sentence) {
-            return new Verdict.Refuted(layer, new ProblemException(reason, sentence));
+        private static Verdict invalid(Layer layer, Reason reason, String sentence) {
+            return new Verdict.Invalid(layer, new ProblemException(reason, sentence));
         }
     }
 }

@@ -49,7 +49,7 @@ public final class EtcdContainer {
     }
 
     /** Returns the container named {@code etcd}, else the first. */
-    static Optional<EtcdContainer> likeliest(Pod pod) {
+    static Optional<EtcdContainer> findDefault(Pod pod) {
         return named(pod, "etcd").or(() -> containers(pod).findFirst().flatMap(first -> named(pod, first.getName())));
     }
 

@@ -10,7 +10,7 @@ import dev.rekindle.backup.etcd.Endpoint;
 import dev.rekindle.backup.etcd.EtcdException;
 import dev.rekindle.backup.member.MemberDiscovery;
 import dev.rekindle.controller.kube.EtcdClusters;
-import dev.rekindle.controller.kube.Pages;
+import dev.rekindle.controller.kube.PagedList;
 import dev.rekindle.controller.kube.PrivateFiles;
 import dev.rekindle.controller.kube.Secrets;
 import dev.rekindle.controller.status.ProblemException;
@@ -36,14 +36,14 @@ public final class EtcdSources {
 
     private final KubernetesClient client;
     private final AddressPolicy addresses;
-    private final Connections connections;
+    private final ConnectionOptionsFactory connections;
 
     /** Creates a resolver that rejects URLs in the denied ranges. The caller owns the client. */
     public EtcdSources(KubernetesClient client, List<Cidr> denied) {
         this.addresses =
                 new AddressPolicy(AddressPolicy.Loopback.ALLOWED, AddressPolicy.PrivateNetworks.ALLOWED, denied);
         this.client = client;
-        this.connections = new Connections(new Secrets(client));
+        this.connections = new ConnectionOptionsFactory(new Secrets(client));
     }
 
     /** Returns the name under which the source's backups are stored. */
@@ -65,7 +65,7 @@ public final class EtcdSources {
      * @throws ProblemException {@code SourceUnreachable} if the object or its pods do not exist, {@code
      *     SecretNotFound}, {@code BadRequest}
      */
-    public FoundEtcd find(BackupSource source, String namespace, Optional<String> survivor, PrivateFiles files)
+    public ResolvedEtcd find(BackupSource source, String namespace, Optional<String> survivor, PrivateFiles files)
             throws ProblemException {
         if (source.endpoints() != null) {
             return endpoints(source, source.endpoints(), namespace, survivor, files);
@@ -78,12 +78,12 @@ public final class EtcdSources {
                     .withName(name)
                     .get();
             if (set == null) {
-                throw absent("StatefulSet", name, namespace);
+                throw notFound("StatefulSet", name, namespace);
             }
             String uid = set.getMetadata().getUid();
             Members members = new Members(
                     "StatefulSet " + name,
-                    only(survivor, pods(namespace, Set.of(uid))),
+                    filterSurvivor(survivor, pods(namespace, Set.of(uid))),
                     Optional.of(source.statefulSet().container()));
             return pods(source, namespace, uid, members, files);
         }
@@ -94,7 +94,7 @@ public final class EtcdSources {
                 .get();
         if (cluster == null) {
             throw EtcdClusters.areServed(client, namespace)
-                    ? absent(EtcdClusters.KIND, name, namespace)
+                    ? notFound(EtcdClusters.KIND, name, namespace)
                     : new ProblemException(
                             Reason.SOURCE_UNREACHABLE,
                             "the API server does not serve the kind EtcdCluster of " + EtcdClusters.API_VERSION
@@ -103,7 +103,7 @@ public final class EtcdSources {
         String uid = cluster.getMetadata().getUid();
         Members members = new Members(
                 EtcdClusters.KIND + " " + name,
-                only(survivor, pods(namespace, withSets(namespace, uid, name))),
+                filterSurvivor(survivor, pods(namespace, ownerUids(namespace, uid, name))),
                 Optional.empty());
         return pods(source, namespace, uid, members, files);
     }
@@ -111,7 +111,7 @@ public final class EtcdSources {
     /** The pods of an owner. */
     private record Members(String owner, List<Pod> pods, Optional<String> container) {}
 
-    private static List<Pod> only(Optional<String> survivor, List<Pod> pods) throws ProblemException {
+    private static List<Pod> filterSurvivor(Optional<String> survivor, List<Pod> pods) throws ProblemException {
         List<Pod> wanted = pods.stream()
                 .filter(pod -> survivor.isEmpty()
                         || survivor.get().equals(pod.getMetadata().getName()))
@@ -128,7 +128,7 @@ public final class EtcdSources {
         return wanted;
     }
 
-    private FoundEtcd endpoints(
+    private ResolvedEtcd endpoints(
             BackupSource source, EndpointsSource named, String namespace, Optional<String> survivor, PrivateFiles files)
             throws ProblemException {
         if (survivor.isPresent() && !named.urls().contains(survivor.get())) {
@@ -144,19 +144,19 @@ public final class EtcdSources {
             case ADVERTISED -> MemberDiscovery.ADVERTISED;
             case NAMED_ONLY -> MemberDiscovery.NAMED_ONLY;
         };
-        ConnectionOptions connection = connections.named(source.tls(), source.auth(), namespace, files);
+        ConnectionOptions connection = connections.fromSpec(source.tls(), source.auth(), namespace, files);
         var guard = new ConnectionOptions.Guard(Optional.of(addresses), Map.of(), MAX_MESSAGE_BYTES);
-        return new FoundEtcd(named.name(), Optional.empty(), urls, connection.withGuard(guard), discovery);
+        return new ResolvedEtcd(named.name(), Optional.empty(), urls, connection.withGuard(guard), discovery);
     }
 
     /** Uses only the owner's pods as members, whatever URLs they advertise. */
-    private FoundEtcd pods(BackupSource source, String namespace, String uid, Members members, PrivateFiles files)
+    private ResolvedEtcd pods(BackupSource source, String namespace, String uid, Members members, PrivateFiles files)
             throws ProblemException {
         List<EtcdContainer> containers = members.pods().stream()
                 .flatMap(pod -> members
                         .container()
                         .map(name -> EtcdContainer.named(pod, name))
-                        .orElseGet(() -> EtcdContainer.likeliest(pod))
+                        .orElseGet(() -> EtcdContainer.findDefault(pod))
                         .stream())
                 .toList();
         if (containers.isEmpty() && !members.pods().isEmpty()) {
@@ -177,11 +177,11 @@ public final class EtcdSources {
                             + "; check why they do not start");
         }
         ConnectionOptions connection = source.tls() == null
-                ? connections.found(containers.getFirst(), source.auth(), files)
-                : connections.named(source.tls(), source.auth(), namespace, files);
+                ? connections.fromPod(containers.getFirst(), source.auth(), files)
+                : connections.fromSpec(source.tls(), source.auth(), namespace, files);
         var guard = new ConnectionOptions.Guard(
                 Optional.empty(), PodEndpoint.serverNames(containers, source.tls() != null), MAX_MESSAGE_BYTES);
-        return new FoundEtcd(
+        return new ResolvedEtcd(
                 name(source), Optional.of(uid), endpoints, connection.withGuard(guard), MemberDiscovery.NAMED_ONLY);
     }
 
@@ -189,7 +189,7 @@ public final class EtcdSources {
      * Returns the UIDs that can own the pods. Depending on its layout, etcd-operator owns them directly or through a
      * StatefulSet of the same name.
      */
-    private Set<String> withSets(String namespace, String uid, String name) {
+    private Set<String> ownerUids(String namespace, String uid, String name) {
         var owners = new HashSet<>(Set.of(uid));
         StatefulSet set = client.apps()
                 .statefulSets()
@@ -203,7 +203,7 @@ public final class EtcdSources {
     }
 
     private List<Pod> pods(String namespace, Set<String> owners) {
-        return Pages.of(client.pods().inNamespace(namespace))
+        return PagedList.of(client.pods().inNamespace(namespace))
                 .filter(pod -> isOwnedBy(pod.getMetadata().getOwnerReferences(), owners))
                 .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
                 .toList();
@@ -216,7 +216,7 @@ public final class EtcdSources {
                                 owner -> Boolean.TRUE.equals(owner.getController()) && owners.contains(owner.getUid()));
     }
 
-    private static ProblemException absent(String kind, String name, String namespace) {
+    private static ProblemException notFound(String kind, String name, String namespace) {
         return new ProblemException(
                 Reason.SOURCE_UNREACHABLE,
                 "there is no " + kind + " " + name + " in namespace " + namespace + "; create it, or name another");
@@ -229,21 +229,21 @@ public final class EtcdSources {
      * @param uid of the EtcdCluster or StatefulSet; empty for plain endpoints
      * @param discovery whether members may be contacted at their advertised URLs
      */
-    public record FoundEtcd(
+    public record ResolvedEtcd(
             String cluster,
             Optional<String> uid,
             List<Endpoint> endpoints,
             ConnectionOptions connection,
             MemberDiscovery discovery) {
 
-        public FoundEtcd {
+        public ResolvedEtcd {
             endpoints = List.copyOf(endpoints);
         }
     }
 
     /** Names the field or Secret to fix when etcd rejects a source's login or certificates. */
     public static final class SourceProblems {
-        private static final String AGAIN = ", and create another EtcdBackup";
+        private static final String RETRY_ADVICE = ", and create another EtcdBackup";
 
         private SourceProblems() {}
 
@@ -251,23 +251,24 @@ public final class EtcdSources {
         public static ProblemException of(BackupSource source, EtcdException failure) {
             ProblemException problem = Problems.of(failure, Reason.SOURCE_UNREACHABLE);
             return switch (problem.reason()) {
-                case SOURCE_NOT_PERMITTED -> with(problem, login(source.auth()));
-                case SOURCE_TLS_FAILED -> with(problem, certificates(source.tls()));
+                case SOURCE_NOT_PERMITTED -> withAdvice(problem, loginAdvice(source.auth()));
+                case SOURCE_TLS_FAILED -> withAdvice(problem, tlsAdvice(source.tls()));
                 default -> problem;
             };
         }
 
-        private static ProblemException with(ProblemException problem, String remedy) {
-            return new ProblemException(problem.reason(), problem.sentence() + "; " + remedy + AGAIN, problem);
+        private static ProblemException withAdvice(ProblemException problem, String remedy) {
+            return new ProblemException(
+                    problem.reason(), problem.userMessage() + "; " + remedy + RETRY_ADVICE, problem);
         }
 
-        private static String login(@Nullable EtcdAuth auth) {
+        private static String loginAdvice(@Nullable EtcdAuth auth) {
             return auth == null
                     ? "name a Secret with username and password in source.auth.secret"
                     : "correct the login in Secret " + auth.secret().name();
         }
 
-        private static String certificates(@Nullable EtcdTls tls) {
+        private static String tlsAdvice(@Nullable EtcdTls tls) {
             return tls == null
                     ? "name a Secret with ca.crt, tls.crt and tls.key in source.tls.secret"
                     : "correct the certificates in Secret " + tls.secret().name();

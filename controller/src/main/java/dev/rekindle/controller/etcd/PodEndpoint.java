@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /** Derives the client endpoint of an etcd pod. Default schemes and ports apply only if its settings name none. */
 final class PodEndpoint {
-    private static final int USUAL_PORT = 2379;
+    private static final int DEFAULT_PORT = 2379;
     private static final Pattern URL =
             Pattern.compile("(https?)://(\\[[0-9A-Fa-f:.]+]|[^:/,\\s\\[\\]]*)(?::([0-9]{1,5}))?");
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?");
@@ -48,9 +48,9 @@ final class PodEndpoint {
                 .filter(named -> reachable.isEmpty() || reachable.stream().anyMatch(one -> one.port() == named.port()))
                 .or(() -> reachable.stream().findFirst())
                 .or(() -> listening.stream().findFirst());
-        boolean certified = etcd.setting("cert-file").isPresent();
-        Scheme scheme = url.map(ClientUrl::scheme).orElse(certified || tls ? Scheme.HTTPS : Scheme.HTTP);
-        int port = url.map(ClientUrl::port).orElseGet(() -> declared(etcd));
+        boolean hasCertificate = etcd.setting("cert-file").isPresent();
+        Scheme scheme = url.map(ClientUrl::scheme).orElse(hasCertificate || tls ? Scheme.HTTPS : Scheme.HTTP);
+        int port = url.map(ClientUrl::port).orElseGet(() -> declaredPort(etcd));
         return address(etcd).map(host -> new Endpoint(scheme, host, port));
     }
 
@@ -78,14 +78,14 @@ final class PodEndpoint {
                 .map(address -> address.contains(":") ? "[" + address + "]" : address);
     }
 
-    private static int declared(EtcdContainer etcd) {
+    private static int declaredPort(EtcdContainer etcd) {
         List<ContainerPort> ports = etcd.container().getPorts();
         return ports.stream()
                 .filter(port -> PORT_NAMES.contains(String.valueOf(port.getName())))
                 .findFirst()
                 .or(() -> ports.size() == 1 ? Optional.of(ports.getFirst()) : Optional.empty())
                 .map(ContainerPort::getContainerPort)
-                .orElse(USUAL_PORT);
+                .orElse(DEFAULT_PORT);
     }
 
     private static List<ClientUrl> urls(EtcdContainer etcd, String flag) {
@@ -98,7 +98,7 @@ final class PodEndpoint {
             if (!parts.lookingAt()) {
                 return Stream.empty();
             }
-            int port = parts.group(3) == null ? USUAL_PORT : Integer.parseInt(parts.group(3));
+            int port = parts.group(3) == null ? DEFAULT_PORT : Integer.parseInt(parts.group(3));
             return Stream.of(
                     new ClientUrl(parts.group(1).equals("https") ? Scheme.HTTPS : Scheme.HTTP, parts.group(2), port));
         });

@@ -14,38 +14,38 @@ import okhttp3.OkHttpClient;
 /**
  * Creates Kubernetes clients that detect dead connections, for example after a power loss. A dead watch otherwise looks
  * like an idle one (docs/decisions/0015). The clients also tolerate resources written by a later release ({@link
- * UnknownValues}).
+ * UnknownEnumValues}).
  */
 public final class ApiClients {
     /**
      * The timeouts of a client.
      *
      * @param ping the ping interval; a connection is replaced if it does not respond before the next ping
-     * @param answer the limit for a response including its body, for which fabric8 has none; watches are exempt
+     * @param response the limit for a response including its body, for which fabric8 has none; watches are exempt
      */
-    public record Patience(Duration ping, Duration answer) {
-        public static final Patience USUAL = new Patience(Duration.ofSeconds(10), Duration.ofMinutes(1));
+    public record ClientTimeouts(Duration ping, Duration response) {
+        public static final ClientTimeouts DEFAULT = new ClientTimeouts(Duration.ofSeconds(10), Duration.ofMinutes(1));
     }
 
     private ApiClients() {}
 
     /** Creates a client, which the caller must close. */
     public static KubernetesClient of(Config config) {
-        return of(config, Patience.USUAL);
+        return of(config, ClientTimeouts.DEFAULT);
     }
 
     /** Creates a client with custom timeouts. */
-    public static KubernetesClient of(Config config, Patience patience) {
+    public static KubernetesClient of(Config config, ClientTimeouts timeouts) {
         return new KubernetesClientBuilder()
-                .withKubernetesSerialization(UnknownValues.serialization())
+                .withKubernetesSerialization(UnknownEnumValues.serialization())
                 .withHttpClientFactory(new OkHttpClientFactory() {
                     @Override
                     protected void additionalConfig(OkHttpClient.Builder builder) {
-                        builder.callTimeout(patience.answer()).eventListener(new LongWatches());
+                        builder.callTimeout(timeouts.response()).eventListener(new LongWatches());
                     }
                 })
                 .withConfig(new ConfigBuilder(config)
-                        .withWebsocketPingInterval(patience.ping().toMillis())
+                        .withWebsocketPingInterval(timeouts.ping().toMillis())
                         .build())
                 .build();
     }

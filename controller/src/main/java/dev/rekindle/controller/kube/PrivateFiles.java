@@ -11,7 +11,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * A private temporary directory for keys and certificates, deleted on close. {@link #sweep} deletes the leftovers of a
+ * A private temporary directory for keys and certificates, deleted on close. {@link #deleteLeftovers} deletes the leftovers of a
  * killed process at the next start.
  */
 public final class PrivateFiles implements AutoCloseable {
@@ -25,7 +25,7 @@ public final class PrivateFiles implements AutoCloseable {
     }
 
     /** Creates the directory in an existing one. Throws {@link UncheckedIOException} if that is not writable. */
-    public static PrivateFiles below(Path work) {
+    public static PrivateFiles createIn(Path work) {
         try {
             return new PrivateFiles(Files.createTempDirectory(
                     work, PREFIX, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"))));
@@ -36,7 +36,7 @@ public final class PrivateFiles implements AutoCloseable {
     }
 
     /** Deletes the leftovers of earlier processes. Call it before the directory is used. */
-    public static void sweep(Path work) throws IOException {
+    public static void deleteLeftovers(Path work) throws IOException {
         try (DirectoryStream<Path> left = Files.newDirectoryStream(work, PREFIX + "*")) {
             for (Path directory : left) {
                 try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {

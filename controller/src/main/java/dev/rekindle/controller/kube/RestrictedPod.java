@@ -16,7 +16,7 @@ import java.util.Optional;
  * from the image or from the platform.
  */
 public final class RestrictedPod {
-    private static final long GROUP_OF_THE_IMAGE = 65532;
+    private static final long IMAGE_GID = 65532;
 
     private RestrictedPod() {}
 
@@ -35,7 +35,7 @@ public final class RestrictedPod {
      */
     public static PodSecurityContext podWithVolume(boolean usersAreAssigned) {
         return pod().edit()
-                .withFsGroup(usersAreAssigned ? null : GROUP_OF_THE_IMAGE)
+                .withFsGroup(usersAreAssigned ? null : IMAGE_GID)
                 .withFsGroupChangePolicy("OnRootMismatch")
                 .build();
     }
@@ -64,17 +64,17 @@ public final class RestrictedPod {
         return tolerations.stream()
                 .map(one -> new TolerationBuilder()
                         .withKey(one.key())
-                        .withOperator(spelled(one.operator().name()))
+                        .withOperator(camelCase(one.operator().name()))
                         .withValue(one.value())
                         .withEffect(Optional.ofNullable(one.effect())
-                                .map(effect -> spelled(effect.name()))
+                                .map(effect -> camelCase(effect.name()))
                                 .orElse(null))
                         .build())
                 .toList();
     }
 
     /** Converts {@code NO_SCHEDULE} to {@code NoSchedule}. */
-    private static String spelled(String name) {
+    private static String camelCase(String name) {
         var text = new StringBuilder();
         for (String word : name.split("_", -1)) {
             text.append(word.charAt(0)).append(word.substring(1).toLowerCase(Locale.ROOT));

@@ -2,7 +2,7 @@ package dev.rekindle.controller.kube;
 
 import dev.rekindle.api.Reason;
 import dev.rekindle.controller.status.ProblemException;
-import dev.rekindle.objectstore.text.TypedText;
+import dev.rekindle.objectstore.text.UserInput;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -60,11 +60,11 @@ public final class Secrets {
 
     /** The values of a Secret or ConfigMap. Messages and {@link #toString} never show a value. */
     public static final class SecretValues {
-        private final String place;
+        private final String displayName;
         private final Map<String, byte[]> values;
 
-        SecretValues(String place, Map<String, byte[]> values) {
-            this.place = place;
+        SecretValues(String displayName, Map<String, byte[]> values) {
+            this.displayName = displayName;
             this.values = new TreeMap<>(values);
         }
 
@@ -86,18 +86,18 @@ public final class Secrets {
             return optional(key)
                     .orElseThrow(() -> new ProblemException(
                             Reason.SECRET_NOT_FOUND,
-                            place + " has no value " + key + "; it has "
+                            displayName + " has no value " + key + "; it has "
                                     + (values.isEmpty() ? "none" : String.join(", ", values.keySet())) + "; add it"));
         }
 
         /** Returns a required value as text, without the surrounding white space that editors and shells add. */
         public String text(String key) throws ProblemException {
-            return present(key, TypedText.value(TypedText.decode(bytes(key))));
+            return present(key, UserInput.value(UserInput.decode(bytes(key))));
         }
 
         /** Returns a password. Keeps all white space except a trailing line break. */
         public String password(String key) throws ProblemException {
-            return present(key, TypedText.withoutLineEnd(TypedText.decode(bytes(key))));
+            return present(key, UserInput.withoutLineEnd(UserInput.decode(bytes(key))));
         }
 
         private String present(String key, String text) throws ProblemException {
@@ -117,17 +117,18 @@ public final class Secrets {
 
         /** Returns the error for an invalid value. {@code what} completes the message, as in "is not a PEM file". */
         public ProblemException unusable(String key, String what) {
-            return new ProblemException(Reason.SECRET_NOT_FOUND, "the value " + key + " of " + place + " " + what);
+            return new ProblemException(
+                    Reason.SECRET_NOT_FOUND, "the value " + key + " of " + displayName + " " + what);
         }
 
         /** Returns the kind and name for messages, such as {@code Secret team-a/prod-client-tls}. */
-        public String place() {
-            return place;
+        public String displayName() {
+            return displayName;
         }
 
         @Override
         public String toString() {
-            return place + values.keySet();
+            return displayName + values.keySet();
         }
     }
 }

@@ -5,7 +5,7 @@ import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.EtcdRestoreStatus;
 import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.backup.lineage.RestoredClusters;
-import dev.rekindle.controller.kube.Pages;
+import dev.rekindle.controller.kube.PagedList;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.HashSet;
 import java.util.Optional;
@@ -17,7 +17,7 @@ public final class KnownRestores {
 
     /** Reads the restored clusters of a namespace from the API server. */
     public static RestoredClusters in(KubernetesClient client, String namespace) {
-        return of(Pages.of(client.resources(EtcdRestore.class).inNamespace(namespace)));
+        return of(PagedList.of(client.resources(EtcdRestore.class).inNamespace(namespace)));
     }
 
     /** Counts only completed and rolled-back restores. After any other outcome, the serving cluster is unknown. */

@@ -31,7 +31,7 @@ final class DestinationSamples {
 
     private DestinationSamples() {}
 
-    static Stream<Sample> of(List<EtcdBackupDestination> destinations, List<EtcdBackup> backups) {
+    static Stream<MetricSample> of(List<EtcdBackupDestination> destinations, List<EtcdBackup> backups) {
         Map<String, List<Stored>> stored = backups.stream()
                 .filter(backup -> backup.getStatus() != null)
                 .flatMap(Stored::of)
@@ -43,11 +43,11 @@ final class DestinationSamples {
         return destinations.stream().flatMap(destination -> {
             String name = destination.getMetadata().getName();
             return Stream.of(
-                            tried(destination, name),
-                            lookedThrough(destination, name),
-                            holds(stored.getOrDefault(name, List.of()), name),
+                            probeSamples(destination, name),
+                            discoverySamples(destination, name),
+                            storageSamples(stored.getOrDefault(name, List.of()), name),
                             byNamespace(stored.getOrDefault(name, List.of()), name),
-                            copied(copies.getOrDefault(name, List.of()), name))
+                            copySamples(copies.getOrDefault(name, List.of()), name))
                     .flatMap(samples -> samples);
         });
     }
@@ -64,7 +64,7 @@ final class DestinationSamples {
         }
     }
 
-    private static Stream<Sample> tried(EtcdBackupDestination destination, String name) {
+    private static Stream<MetricSample> probeSamples(EtcdBackupDestination destination, String name) {
         Optional<EtcdBackupDestinationStatus> status = Optional.ofNullable(destination.getStatus());
         List<String> labels = List.of(name);
         boolean ready = status.stream()
@@ -74,11 +74,11 @@ final class DestinationSamples {
         Instant last = status.map(EtcdBackupDestinationStatus::lastProbeTime).orElseGet(() -> created(destination));
         return Stream.of(
                         Stream.of(
-                                Sample.of(Metric.DESTINATION_AVAILABLE, labels, ready),
-                                Sample.of(Metric.DESTINATION_TRIED, labels, last)),
+                                MetricSample.of(Metric.DESTINATION_AVAILABLE, labels, ready),
+                                MetricSample.of(Metric.DESTINATION_PROBED, labels, last)),
                         status
                                 .map(EtcdBackupDestinationStatus::clockSkewMilliseconds)
-                                .map(skew -> new Sample(Metric.DESTINATION_SKEW, labels, skew / MILLIS))
+                                .map(skew -> new MetricSample(Metric.DESTINATION_SKEW, labels, skew / MILLIS))
                                 .stream(),
                         status.stream()
                                 .flatMap(found -> found.findings().stream())
@@ -86,7 +86,7 @@ final class DestinationSamples {
                 .flatMap(samples -> samples);
     }
 
-    private static Stream<Sample> lookedThrough(EtcdBackupDestination destination, String name) {
+    private static Stream<MetricSample> discoverySamples(EtcdBackupDestination destination, String name) {
         if (destination.getSpec().discovery() == null) {
             return Stream.empty();
         }
@@ -94,59 +94,59 @@ final class DestinationSamples {
                 Optional.ofNullable(destination.getStatus()).map(EtcdBackupDestinationStatus::discovery);
         List<String> labels = List.of(name);
         return Stream.of(
-                Sample.of(
-                        Metric.DISCOVERY_WHOLE,
+                MetricSample.of(
+                        Metric.DISCOVERY_COMPLETED,
                         labels,
                         report.map(DiscoveryReport::lastRunTime).orElseGet(() -> created(destination))),
-                Sample.of(Metric.DISCOVERY_FAILED, labels, report.map(DiscoveryReport::lastFailureTime)));
+                MetricSample.of(Metric.DISCOVERY_FAILED, labels, report.map(DiscoveryReport::lastFailureTime)));
     }
 
     private static Instant created(EtcdBackupDestination destination) {
         return Instant.parse(destination.getMetadata().getCreationTimestamp());
     }
 
-    private static Stream<Sample> check(Finding finding, String name) {
+    private static Stream<MetricSample> check(Finding finding, String name) {
         List<String> labels = List.of(name, finding.check());
         return switch (finding.verdict()) {
-            case GOOD -> Stream.of(new Sample(Metric.DESTINATION_CHECK, labels, 1));
-            case WARNING -> Stream.of(new Sample(Metric.DESTINATION_CHECK, labels, WARNED));
-            case BAD -> Stream.of(new Sample(Metric.DESTINATION_CHECK, labels, 0));
+            case GOOD -> Stream.of(new MetricSample(Metric.DESTINATION_CHECK, labels, 1));
+            case WARNING -> Stream.of(new MetricSample(Metric.DESTINATION_CHECK, labels, WARNED));
+            case BAD -> Stream.of(new MetricSample(Metric.DESTINATION_CHECK, labels, 0));
             case UNKNOWN -> Stream.empty();
         };
     }
 
-    private static Stream<Sample> holds(List<Stored> stored, String name) {
+    private static Stream<MetricSample> storageSamples(List<Stored> stored, String name) {
         List<String> labels = List.of(name);
         long bytes = stored.stream().mapToLong(one -> one.object().size()).sum();
         return Stream.concat(
                 Stream.of(
-                        new Sample(Metric.OBJECTS, labels, stored.size()),
-                        new Sample(Metric.STORED_BYTES, labels, bytes)),
+                        new MetricSample(Metric.OBJECTS, labels, stored.size()),
+                        new MetricSample(Metric.STORED_BYTES, labels, bytes)),
                 stored.stream()
                         .flatMap(one -> one.time().stream())
                         .min(Instant::compareTo)
-                        .map(time -> Sample.of(Metric.OLDEST, labels, time))
+                        .map(time -> MetricSample.of(Metric.OLDEST, labels, time))
                         .stream());
     }
 
-    private static Stream<Sample> byNamespace(List<Stored> stored, String name) {
+    private static Stream<MetricSample> byNamespace(List<Stored> stored, String name) {
         return stored.stream()
                 .collect(Collectors.groupingBy(
                         Stored::namespace,
                         Collectors.summingLong(one -> one.object().size())))
                 .entrySet()
                 .stream()
-                .map(sum -> new Sample(
+                .map(sum -> new MetricSample(
                         Metric.NAMESPACE_BYTES,
                         List.of(name, sum.getKey()),
                         sum.getValue().doubleValue()));
     }
 
-    private static Stream<Sample> copied(List<CopyReport> copies, String name) {
+    private static Stream<MetricSample> copySamples(List<CopyReport> copies, String name) {
         return COPY_PHASES.stream()
-                .map(phase -> new Sample(
+                .map(phase -> new MetricSample(
                         Metric.COPIES,
-                        List.of(name, Sample.labelValue(phase)),
+                        List.of(name, MetricSample.labelValue(phase)),
                         copies.stream().filter(copy -> copy.phase() == phase).count()));
     }
 }

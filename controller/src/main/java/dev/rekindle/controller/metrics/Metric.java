@@ -38,49 +38,49 @@ public enum Metric {
             Type.GAUGE,
             Origin.API,
             "0 while spec.suspend is true, else 1.",
-            Of.SCHEDULE),
+            LabelNames.SCHEDULE),
     SCHEDULE_STALLED(
             "etcd_backup_schedule_stalled",
             Type.GAUGE,
             Origin.API,
             "1 while the schedule is invalid or its EtcdBackups are rejected, so no backups are taken.",
-            Of.SCHEDULE),
+            LabelNames.SCHEDULE),
     SCHEDULE_INTERVAL(
             "etcd_backup_schedule_interval_seconds",
             Type.GAUGE,
             Origin.API,
             "Longest interval between two scheduled runs, including weekends; absent if the schedule is invalid.",
-            Of.SCHEDULE),
+            LabelNames.SCHEDULE),
     SCHEDULE_NEXT(
             "etcd_backup_schedule_next_timestamp_seconds",
             Type.GAUGE,
             Origin.API,
             "Time of the next run; absent if there is none.",
-            Of.SCHEDULE),
+            LabelNames.SCHEDULE),
     SCHEDULE_BACKUPS(
             "etcd_backup_schedule_backups",
             Type.GAUGE,
             Origin.API,
             "Number of existing completed EtcdBackups of the schedule.",
-            Of.SCHEDULE),
+            LabelNames.SCHEDULE),
     SCHEDULE_ACTIVE(
             "etcd_backup_schedule_active",
             Type.GAUGE,
             Origin.API,
             "Number of waiting or running EtcdBackups of the schedule.",
-            Of.SCHEDULE),
+            LabelNames.SCHEDULE),
     LAST_EXECUTION(
             "etcd_backup_job_last_execution_status",
             Type.GAUGE,
             Origin.API,
             "1 if the latest finished run completed, 0 if it failed; absent until a run has finished.",
-            Of.SCHEDULE),
+            LabelNames.SCHEDULE),
     LAST_SUCCESS(
             "etcd_backup_job_last_success_timestamp_seconds",
             Type.GAUGE,
             Origin.API,
             "Completion time of the latest backup, or the schedule's creation time if there is none.",
-            Of.SCHEDULE),
+            LabelNames.SCHEDULE),
     LAST_VERIFIED(
             "etcd_backup_job_last_verified_timestamp_seconds",
             Type.GAUGE,
@@ -105,47 +105,52 @@ public enum Metric {
             Type.GAUGE,
             Origin.API,
             "Snapshot size of the latest existing backup, as sent by etcd.",
-            Of.SCHEDULE),
-    LAST_REVISION("etcd_backup_last_revision", Type.GAUGE, Origin.API, "Revision of the latest backup.", Of.SCHEDULE),
+            LabelNames.SCHEDULE),
+    LAST_REVISION(
+            "etcd_backup_last_revision", Type.GAUGE, Origin.API, "Revision of the latest backup.", LabelNames.SCHEDULE),
     LAST_KEYS(
-            "etcd_backup_last_keys", Type.GAUGE, Origin.API, "Number of live keys in the latest backup.", Of.SCHEDULE),
+            "etcd_backup_last_keys",
+            Type.GAUGE,
+            Origin.API,
+            "Number of live keys in the latest backup.",
+            LabelNames.SCHEDULE),
     LAST_DURATION(
             "etcd_backup_last_duration_seconds",
             Type.GAUGE,
             Origin.API,
             "Duration of the latest backup, including time in the queue.",
-            Of.SCHEDULE),
+            LabelNames.SCHEDULE),
     MEMBERS_DIFFERING(
             "etcd_backup_source_members_differing",
             Type.GAUGE,
             Origin.API,
             "Members whose hash differed from the snapshot's in the latest finished run; at least 1 if it failed for that reason.",
-            Of.SCHEDULE),
+            LabelNames.SCHEDULE),
     MISSED(
             "etcd_backup_missed_intervals_total",
             Type.COUNTER,
             Origin.API,
             "Runs missed since the schedule was created. Most are detected at controller startup, "
                     + "so they do not appear as an increase of the series.",
-            Of.SCHEDULE),
+            LabelNames.SCHEDULE),
     LAST_MISSED(
             "etcd_backup_last_missed_timestamp_seconds",
             Type.GAUGE,
             Origin.API,
             "Scheduled time of the latest missed run, which may be detected much later; 0 if there is none.",
-            Of.SCHEDULE),
+            LabelNames.SCHEDULE),
     GC_DELETED(
             "etcd_backup_gc_deleted_total",
             Type.COUNTER,
             Origin.API,
             "Backups deleted by retention since the schedule was created.",
-            Of.SCHEDULE),
+            LabelNames.SCHEDULE),
     GC_BLOCKED(
             "etcd_backup_gc_blocked",
             Type.GAUGE,
             Origin.API,
             "Backups past retention that still exist, because retention holds them or the store blocks their deletion.",
-            Of.SCHEDULE),
+            LabelNames.SCHEDULE),
 
     BACKUPS("etcd_backup_runs", Type.GAUGE, Origin.API, "Number of EtcdBackups by status.phase.", "phase"),
     BACKUPS_ENDED(
@@ -174,9 +179,13 @@ public enum Metric {
             Type.GAUGE,
             Origin.API,
             "Objects of completed EtcdBackups in the destination, including copies; other objects are not counted.",
-            Of.DESTINATION),
+            LabelNames.DESTINATION),
     STORED_BYTES(
-            "etcd_backup_stored_bytes", Type.GAUGE, Origin.API, "Stored bytes of all EtcdBackups.", Of.DESTINATION),
+            "etcd_backup_stored_bytes",
+            Type.GAUGE,
+            Origin.API,
+            "Stored bytes of all EtcdBackups.",
+            LabelNames.DESTINATION),
     NAMESPACE_BYTES(
             "etcd_backup_namespace_stored_bytes",
             Type.GAUGE,
@@ -189,7 +198,7 @@ public enum Metric {
             Type.GAUGE,
             Origin.API,
             "Completion time of the oldest EtcdBackup in the destination; absent if there is none.",
-            Of.DESTINATION),
+            LabelNames.DESTINATION),
     COPIES(
             "etcd_backup_copies",
             Type.GAUGE,
@@ -202,7 +211,7 @@ public enum Metric {
             Type.GAUGE,
             Origin.API,
             "1 if the last probe found the destination usable for backups, else 0; 0 before the first probe.",
-            Of.DESTINATION),
+            LabelNames.DESTINATION),
     DESTINATION_CHECK(
             "etcd_backup_destination_check",
             Type.GAUGE,
@@ -210,30 +219,30 @@ public enum Metric {
             "Result of each check in the last probe: 1 good, 0.5 warning, 0 bad; absent if unknown.",
             "destination",
             "check"),
-    DESTINATION_TRIED(
+    DESTINATION_PROBED(
             "etcd_backup_destination_last_probe_timestamp_seconds",
             Type.GAUGE,
             Origin.API,
             "Time of the last probe, or the destination's creation time if there was none.",
-            Of.DESTINATION),
-    DISCOVERY_WHOLE(
+            LabelNames.DESTINATION),
+    DISCOVERY_COMPLETED(
             "etcd_backup_destination_last_discovery_timestamp_seconds",
             Type.GAUGE,
             Origin.API,
             "Time of the last complete discovery run, or the destination's creation time if there was none; absent without spec.discovery.",
-            Of.DESTINATION),
+            LabelNames.DESTINATION),
     DISCOVERY_FAILED(
             "etcd_backup_destination_last_discovery_failure_timestamp_seconds",
             Type.GAUGE,
             Origin.API,
             "Time of the last failed discovery run; 0 if the latest run succeeded; absent without spec.discovery.",
-            Of.DESTINATION),
+            LabelNames.DESTINATION),
     DESTINATION_SKEW(
             "etcd_backup_destination_clock_skew_seconds",
             Type.GAUGE,
             Origin.API,
             "How far the store's clock is ahead of the controller's; absent if unknown.",
-            Of.DESTINATION),
+            LabelNames.DESTINATION),
 
     POLICY_READY(
             "etcd_backup_policy_ready",
@@ -275,19 +284,19 @@ public enum Metric {
             Origin.API,
             "1 if the latest finished restore of this target completed, 0 if it was refused, failed or was rolled back; "
                     + "excludes dry runs and cancelled restores.",
-            Of.TARGET),
+            LabelNames.TARGET),
     RESTORE_TIME(
             "etcd_restore_last_completion_timestamp_seconds",
             Type.GAUGE,
             Origin.API,
             "End time of the latest finished restore of this target.",
-            Of.TARGET),
+            LabelNames.TARGET),
     RESTORE_RUNNING(
             "etcd_restore_running_since_timestamp_seconds",
             Type.GAUGE,
             Origin.API,
             "Start time of the restore that has locked the target; absent if there is none.",
-            Of.TARGET);
+            LabelNames.TARGET);
 
     /** The Prometheus metric type. */
     public enum Type {
@@ -346,11 +355,11 @@ public enum Metric {
     }
 
     /** Shared label sets. */
-    private static final class Of {
+    private static final class LabelNames {
         static final String SCHEDULE = "namespace,schedule,cluster";
         static final String DESTINATION = "destination";
         static final String TARGET = "namespace,target";
 
-        private Of() {}
+        private LabelNames() {}
     }
 }

@@ -21,7 +21,7 @@ final class RunSamples {
 
     private RunSamples() {}
 
-    static Stream<Sample> of(List<EtcdBackup> backups, List<EtcdRestore> restores) {
+    static Stream<MetricSample> of(List<EtcdBackup> backups, List<EtcdRestore> restores) {
         return Stream.of(
                         phases(Metric.BACKUPS, BackupPhase.values(), backups, RunSamples::phase),
                         phases(Metric.RESTORES, RestorePhase.values(), restores, RunSamples::phase),
@@ -41,14 +41,15 @@ final class RunSamples {
                 : restore.getStatus().phase();
     }
 
-    private static <R, P extends Enum<P>> Stream<Sample> phases(
+    private static <R, P extends Enum<P>> Stream<MetricSample> phases(
             Metric metric, P[] phases, List<R> resources, Function<R, P> phase) {
         Map<P, Long> counts = resources.stream().collect(Collectors.groupingBy(phase, Collectors.counting()));
         return Arrays.stream(phases)
-                .map(one -> new Sample(metric, List.of(Sample.labelValue(one)), counts.getOrDefault(one, 0L)));
+                .map(one ->
+                        new MetricSample(metric, List.of(MetricSample.labelValue(one)), counts.getOrDefault(one, 0L)));
     }
 
-    private static Stream<Sample> targets(List<EtcdRestore> restores) {
+    private static Stream<MetricSample> targets(List<EtcdRestore> restores) {
         Map<List<String>, List<EtcdRestore>> byTarget = restores.stream()
                 .filter(restore -> !restore.getSpec().dryRun())
                 .filter(restore ->
@@ -59,27 +60,27 @@ final class RunSamples {
         return byTarget.entrySet().stream().flatMap(target -> target(target.getKey(), target.getValue()));
     }
 
-    private static Stream<Sample> target(List<String> labels, List<EtcdRestore> restores) {
-        Stream<Sample> last = restores.stream()
+    private static Stream<MetricSample> target(List<String> labels, List<EtcdRestore> restores) {
+        Stream<MetricSample> last = restores.stream()
                 .map(EtcdRestore::getStatus)
                 .filter(status -> Boolean.TRUE.equals(status.terminal()) && status.completionTime() != null)
                 .filter(status -> status.phase() != RestorePhase.CANCELLED)
                 .max(Comparator.comparing(status -> Objects.requireNonNull(status.completionTime())))
                 .stream()
                 .flatMap(status -> Stream.of(
-                        Sample.of(Metric.RESTORE_STATUS, labels, status.phase() == RestorePhase.COMPLETED),
-                        Sample.of(Metric.RESTORE_TIME, labels, Objects.requireNonNull(status.completionTime()))));
-        Stream<Sample> running = restores.stream()
+                        MetricSample.of(Metric.RESTORE_STATUS, labels, status.phase() == RestorePhase.COMPLETED),
+                        MetricSample.of(Metric.RESTORE_TIME, labels, Objects.requireNonNull(status.completionTime()))));
+        Stream<MetricSample> running = restores.stream()
                 .map(EtcdRestore::getStatus)
-                .filter(RunSamples::holds)
+                .filter(RunSamples::holdsLock)
                 .flatMap(status -> Optional.ofNullable(status.startTime()).stream())
                 .min(Instant::compareTo)
-                .map(time -> Sample.of(Metric.RESTORE_RUNNING, labels, time))
+                .map(time -> MetricSample.of(Metric.RESTORE_RUNNING, labels, time))
                 .stream();
         return Stream.concat(last, running);
     }
 
-    private static boolean holds(EtcdRestoreStatus status) {
+    private static boolean holdsLock(EtcdRestoreStatus status) {
         return !Boolean.TRUE.equals(status.terminal())
                 && (status.phase() == RestorePhase.RESTORING
                         || status.phase() == RestorePhase.PROVING

@@ -9,7 +9,7 @@ import dev.rekindle.api.policy.EtcdBackupPolicy;
 import dev.rekindle.api.policy.EtcdBackupPolicyStatus;
 import dev.rekindle.api.schedule.EtcdBackupScheduleSpec;
 import dev.rekindle.controller.etcd.EtcdSources;
-import dev.rekindle.controller.schedule.ScheduleFacts;
+import dev.rekindle.controller.schedule.ScheduleStatistics;
 import dev.rekindle.controller.schedule.SpecTimetable.LongestInterval;
 import dev.rekindle.controller.status.Conditions;
 import java.util.List;
@@ -33,58 +33,64 @@ final class ScheduleSamples {
 
     private ScheduleSamples() {}
 
-    static Stream<Sample> of(List<ScheduleFacts> schedules, LongestInterval intervals) {
-        return schedules.stream().flatMap(facts -> Stream.concat(now(facts, intervals), soFar(facts)));
+    static Stream<MetricSample> of(List<ScheduleStatistics> schedules, LongestInterval intervals) {
+        return schedules.stream()
+                .flatMap(facts -> Stream.concat(currentSamples(facts, intervals), historySamples(facts)));
     }
 
-    private static Stream<Sample> now(ScheduleFacts facts, LongestInterval intervals) {
+    private static Stream<MetricSample> currentSamples(ScheduleStatistics facts, LongestInterval intervals) {
         EtcdBackupScheduleSpec spec = facts.schedule().getSpec();
         List<String> labels = labels(facts);
         return Stream.of(
                         Stream.of(
-                                Sample.of(Metric.SCHEDULE_ENABLED, labels, !spec.suspend()),
-                                Sample.of(Metric.SCHEDULE_STALLED, labels, facts.isStalled()),
-                                new Sample(Metric.SCHEDULE_BACKUPS, labels, facts.completed()),
-                                new Sample(Metric.SCHEDULE_ACTIVE, labels, facts.active()),
-                                new Sample(Metric.MEMBERS_DIFFERING, labels, facts.differingMembers()),
-                                new Sample(Metric.GC_BLOCKED, labels, facts.blocked())),
+                                MetricSample.of(Metric.SCHEDULE_ENABLED, labels, !spec.suspend()),
+                                MetricSample.of(Metric.SCHEDULE_STALLED, labels, facts.isStalled()),
+                                new MetricSample(Metric.SCHEDULE_BACKUPS, labels, facts.completed()),
+                                new MetricSample(Metric.SCHEDULE_ACTIVE, labels, facts.active()),
+                                new MetricSample(Metric.MEMBERS_DIFFERING, labels, facts.differingMembers()),
+                                new MetricSample(Metric.GC_BLOCKED, labels, facts.blocked())),
                         intervals
                                 .of(spec)
-                                .map(gap -> new Sample(Metric.SCHEDULE_INTERVAL, labels, gap.toMillis() / MILLIS))
+                                .map(gap -> new MetricSample(Metric.SCHEDULE_INTERVAL, labels, gap.toMillis() / MILLIS))
                                 .stream(),
-                        facts.next().map(time -> Sample.of(Metric.SCHEDULE_NEXT, labels, time)).stream(),
+                        facts.next().map(time -> MetricSample.of(Metric.SCHEDULE_NEXT, labels, time)).stream(),
                         facts.newest().stream().flatMap(status -> newest(status, labels)))
                 .flatMap(samples -> samples);
     }
 
-    private static Stream<Sample> soFar(ScheduleFacts facts) {
+    private static Stream<MetricSample> historySamples(ScheduleStatistics facts) {
         List<String> labels = labels(facts);
         return Stream.of(
                         Stream.of(
-                                Sample.of(Metric.LAST_SUCCESS, labels, facts.lastSuccess()),
-                                new Sample(Metric.MISSED, labels, facts.missed()),
-                                Sample.of(Metric.LAST_MISSED, labels, facts.lastMissed()),
-                                new Sample(Metric.GC_DELETED, labels, facts.removed())),
-                        facts.succeededLast().map(well -> Sample.of(Metric.LAST_EXECUTION, labels, well)).stream(),
+                                MetricSample.of(Metric.LAST_SUCCESS, labels, facts.lastSuccess()),
+                                new MetricSample(Metric.MISSED, labels, facts.missed()),
+                                MetricSample.of(Metric.LAST_MISSED, labels, facts.lastMissed()),
+                                new MetricSample(Metric.GC_DELETED, labels, facts.removed())),
+                        facts
+                                .succeededLast()
+                                .map(succeeded -> MetricSample.of(Metric.LAST_EXECUTION, labels, succeeded))
+                                .stream(),
                         LEVELS.entrySet().stream()
-                                .map(level -> Sample.of(
+                                .map(level -> MetricSample.of(
                                         Metric.LAST_VERIFIED,
                                         with(labels, level.getKey()),
-                                        facts.lastProved(level.getValue()))),
+                                        facts.lastVerified(level.getValue()))),
                         facts.schedule().getSpec().template().copies().stream()
-                                .map(name -> Sample.of(Metric.LAST_COPIED, with(labels, name), facts.lastCopied(name))))
+                                .map(name -> MetricSample.of(
+                                        Metric.LAST_COPIED, with(labels, name), facts.lastCopied(name))))
                 .flatMap(samples -> samples);
     }
 
-    private static Stream<Sample> newest(EtcdBackupStatus status, List<String> labels) {
+    private static Stream<MetricSample> newest(EtcdBackupStatus status, List<String> labels) {
         Optional<SnapshotReport> snapshot = Optional.ofNullable(status.snapshot());
         return Stream.of(
-                        snapshot.map(found -> new Sample(Metric.LAST_SIZE, labels, found.size())),
-                        snapshot.map(found -> new Sample(Metric.LAST_REVISION, labels, found.revision())),
-                        snapshot.map(SnapshotReport::liveKeys).map(keys -> new Sample(Metric.LAST_KEYS, labels, keys)),
+                        snapshot.map(found -> new MetricSample(Metric.LAST_SIZE, labels, found.size())),
+                        snapshot.map(found -> new MetricSample(Metric.LAST_REVISION, labels, found.revision())),
+                        snapshot.map(SnapshotReport::liveKeys)
+                                .map(keys -> new MetricSample(Metric.LAST_KEYS, labels, keys)),
                         Optional.ofNullable(status.timings())
                                 .map(BackupTimings::totalMilliseconds)
-                                .map(millis -> new Sample(Metric.LAST_DURATION, labels, millis / MILLIS)))
+                                .map(millis -> new MetricSample(Metric.LAST_DURATION, labels, millis / MILLIS)))
                 .flatMap(Optional::stream);
     }
 
@@ -92,7 +98,7 @@ final class ScheduleSamples {
         return Stream.concat(labels.stream(), Stream.of(further)).toList();
     }
 
-    private static List<String> labels(ScheduleFacts facts) {
+    private static List<String> labels(ScheduleStatistics facts) {
         return List.of(
                 facts.schedule().getMetadata().getNamespace(),
                 facts.schedule().getMetadata().getName(),
@@ -100,24 +106,25 @@ final class ScheduleSamples {
     }
 
     /** Returns the metrics of a policy. No other metric covers an etcd that has no schedule yet. */
-    static Stream<Sample> ofPolicy(EtcdBackupPolicy policy) {
+    static Stream<MetricSample> ofPolicy(EtcdBackupPolicy policy) {
         boolean ready = Optional.ofNullable(policy.getStatus())
-                .flatMap(status -> Conditions.holding(status.conditions()))
+                .flatMap(status -> Conditions.active(status.conditions()))
                 .filter(condition -> condition.type().equals(Condition.READY))
                 .isPresent();
         return Stream.of(
-                Sample.of(Metric.POLICY_READY, List.of(policy.getMetadata().getName()), ready),
+                MetricSample.of(
+                        Metric.POLICY_READY, List.of(policy.getMetadata().getName()), ready),
                 count(policy, "backed-up", EtcdBackupPolicyStatus::backedUp),
                 count(policy, "awaited", EtcdBackupPolicyStatus::awaited),
                 count(policy, "opted-out", EtcdBackupPolicyStatus::optedOut),
                 count(policy, "troubled", EtcdBackupPolicyStatus::troubled));
     }
 
-    private static Sample count(
-            EtcdBackupPolicy policy, String standing, Function<EtcdBackupPolicyStatus, @Nullable Integer> of) {
-        return new Sample(
+    private static MetricSample count(
+            EtcdBackupPolicy policy, String state, Function<EtcdBackupPolicyStatus, @Nullable Integer> of) {
+        return new MetricSample(
                 Metric.POLICY_ETCDS,
-                List.of(policy.getMetadata().getName(), standing),
+                List.of(policy.getMetadata().getName(), state),
                 Optional.ofNullable(policy.getStatus()).map(of).orElse(0));
     }
 }

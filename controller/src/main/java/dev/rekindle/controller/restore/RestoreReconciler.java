@@ -2,8 +2,8 @@ package dev.rekindle.controller.restore;
 
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.controller.kube.NamespaceLimit;
-import dev.rekindle.controller.restore.run.Restoration;
-import dev.rekindle.controller.restore.run.StatusStore;
+import dev.rekindle.controller.restore.steps.RestoreStateMachine;
+import dev.rekindle.controller.restore.steps.RestoreStatusStore;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -25,24 +25,27 @@ public final class RestoreReconciler implements Reconciler<EtcdRestore>, Cleaner
     public static final String FINALIZER = "rekindle.dev/restore";
 
     /** The reconcile interval for a restore that a later release started. */
-    private static final Duration LEFT = Duration.ofMinutes(5);
+    private static final Duration UNSUPPORTED_RETRY = Duration.ofMinutes(5);
 
-    private static final Duration NEXT_TURN = Duration.ofSeconds(1);
+    private static final Duration BUSY_RETRY = Duration.ofSeconds(1);
 
     /** Started restores have their own limit, so that many dry runs cannot keep an etcd down. */
     private final NamespaceLimit preflights = new NamespaceLimit(6);
 
-    private final NamespaceLimit begun = new NamespaceLimit(10);
-    private final StatusStore statuses;
-    private final FirstLook firstLook;
-    private final Restoration restoration;
+    private final NamespaceLimit started = new NamespaceLimit(10);
+    private final RestoreStatusStore statuses;
+    private final PreflightStep preflight;
+    private final RestoreStateMachine stateMachine;
     private final EventSource<?, EtcdRestore> podEvents;
 
     RestoreReconciler(
-            StatusStore statuses, FirstLook firstLook, Restoration restoration, EventSource<?, EtcdRestore> podEvents) {
+            RestoreStatusStore statuses,
+            PreflightStep preflight,
+            RestoreStateMachine stateMachine,
+            EventSource<?, EtcdRestore> podEvents) {
         this.statuses = statuses;
-        this.firstLook = firstLook;
-        this.restoration = restoration;
+        this.preflight = preflight;
+        this.stateMachine = stateMachine;
         this.podEvents = podEvents;
     }
 
@@ -54,9 +57,9 @@ public final class RestoreReconciler implements Reconciler<EtcdRestore>, Cleaner
     @Override
     public UpdateControl<EtcdRestore> reconcile(EtcdRestore cached, Context<EtcdRestore> context)
             throws InterruptedException {
-        return (hasToken(cached) ? begun : preflights)
+        return (hasToken(cached) ? started : preflights)
                 .tryRun(cached, () -> reconcileLive(cached))
-                .orElseGet(() -> UpdateControl.<EtcdRestore>noUpdate().rescheduleAfter(NEXT_TURN));
+                .orElseGet(() -> UpdateControl.<EtcdRestore>noUpdate().rescheduleAfter(BUSY_RETRY));
     }
 
     private UpdateControl<EtcdRestore> reconcileLive(EtcdRestore cached) throws InterruptedException {
@@ -71,56 +74,56 @@ public final class RestoreReconciler implements Reconciler<EtcdRestore>, Cleaner
     @Override
     public DeleteControl cleanup(EtcdRestore cached, Context<EtcdRestore> context) throws InterruptedException {
         try {
-            return begun.tryRun(cached, () -> leave(cached))
-                    .orElseGet(() -> DeleteControl.noFinalizerRemoval().rescheduleAfter(NEXT_TURN));
+            return started.tryRun(cached, () -> cleanUpLive(cached))
+                    .orElseGet(() -> DeleteControl.noFinalizerRemoval().rescheduleAfter(BUSY_RETRY));
         } catch (KubernetesClientException e) {
             // Deleting a namespace may remove the controller's permissions first. It also deletes everything the
             // restore left.
             if (e.getCode() == HttpURLConnection.HTTP_FORBIDDEN
-                    && isGoing(context.getClient(), cached.getMetadata().getNamespace())) {
+                    && isTerminating(context.getClient(), cached.getMetadata().getNamespace())) {
                 return DeleteControl.defaultDelete();
             }
             throw e;
         }
     }
 
-    private static boolean isGoing(KubernetesClient client, String namespace) {
+    private static boolean isTerminating(KubernetesClient client, String namespace) {
         Namespace found = client.namespaces().withName(namespace).get();
         return found == null || found.getMetadata().getDeletionTimestamp() != null;
     }
 
-    private DeleteControl leave(EtcdRestore cached) throws InterruptedException {
+    private DeleteControl cleanUpLive(EtcdRestore cached) throws InterruptedException {
         Optional<EtcdRestore> live = live(cached);
         if (live.isEmpty() || !hasToken(live.get())) {
             return DeleteControl.defaultDelete();
         }
-        Optional<Duration> delay = restoration.advance(live.get());
+        Optional<Duration> delay = stateMachine.advance(live.get());
         if (delay.isPresent()) {
             return DeleteControl.noFinalizerRemoval().rescheduleAfter(delay.get());
         }
-        restoration.release(live.get());
+        stateMachine.cleanup(live.get());
         return DeleteControl.defaultDelete();
     }
 
     private Optional<Duration> advance(EtcdRestore restore) throws InterruptedException {
-        if (StatusStore.isTerminal(restore)) {
+        if (RestoreStatusStore.isTerminal(restore)) {
             return Optional.empty();
         }
         if (!hasToken(restore)) {
-            return firstLook.take(restore);
+            return preflight.run(restore);
         }
-        if (isOfALaterRelease(restore)) {
-            statuses.leave(restore);
-            return Optional.of(LEFT);
+        if (isFromLaterRelease(restore)) {
+            statuses.reportLaterRelease(restore);
+            return Optional.of(UNSUPPORTED_RETRY);
         }
-        return restoration.advance(restore);
+        return stateMachine.advance(restore);
     }
 
     /**
      * Returns whether a later release started the restore with values unknown to this one. Continuing differently could
      * harm the etcd, but a cancel is still honoured.
      */
-    private static boolean isOfALaterRelease(EtcdRestore restore) {
+    private static boolean isFromLaterRelease(EtcdRestore restore) {
         boolean hasUnknownRole = Optional.ofNullable(restore.getStatus().preflight()).stream()
                 .flatMap(report -> report.roles().stream())
                 .anyMatch(one -> one.role() == null);

@@ -8,12 +8,12 @@ import dev.rekindle.api.schedule.RetentionReport;
 import dev.rekindle.backup.catalogue.CatalogueEntry;
 import dev.rekindle.controller.destination.Destinations;
 import dev.rekindle.controller.destination.OpenDestination;
-import dev.rekindle.controller.schedule.RetentionOutlook.BackupsInUse;
-import dev.rekindle.controller.schedule.ScheduleResources.ScheduleId;
+import dev.rekindle.controller.schedule.RetentionDecisions.BackupsInUse;
+import dev.rekindle.controller.schedule.ScheduleClient.ScheduleId;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.status.Problems;
-import dev.rekindle.controller.status.Recorded;
-import dev.rekindle.controller.status.Sentences;
+import dev.rekindle.controller.status.RecordedTime;
+import dev.rekindle.controller.status.StatusText;
 import dev.rekindle.objectstore.StoredObject;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -43,16 +43,15 @@ final class RetentionPass {
     /**
      * The delay after a conflict, or while the store is busy or a restore uses a backup. Each retry lists the store.
      */
-    private static final Duration SOON = Duration.ofSeconds(30);
+    private static final Duration BUSY_RETRY = Duration.ofSeconds(30);
 
     private final KubernetesClient client;
-    private final ScheduleResources resources;
+    private final ScheduleClient resources;
     private final Destinations destinations;
     private final RetentionPlanner planner;
     private final InstantSource clock;
 
-    RetentionPass(
-            KubernetesClient client, ScheduleResources resources, Destinations destinations, InstantSource clock) {
+    RetentionPass(KubernetesClient client, ScheduleClient resources, Destinations destinations, InstantSource clock) {
         this.client = client;
         this.resources = resources;
         this.destinations = destinations;
@@ -61,129 +60,134 @@ final class RetentionPass {
     }
 
     /** Runs a pass if one is due. Returns a requeue delay if it must be retried before the next backup. */
-    Optional<Duration> run(EtcdBackupSchedule schedule, OwnBackups own) {
+    Optional<Duration> run(EtcdBackupSchedule schedule, ScheduledBackups own) {
         Retention retention = schedule.getSpec().retention();
-        Optional<LastPass> last = LastPass.of(schedule, clock.instant());
+        Optional<PreviousRetentionPass> last = PreviousRetentionPass.of(schedule, clock.instant());
         boolean isDue = !own.completed().isEmpty()
-                && last.filter(pass -> !pass.asksForAnother(own)).isEmpty();
+                && last.filter(pass -> !pass.isNextPassDue(own)).isEmpty();
         if (retention == null || !isDue) {
             return Optional.empty();
         }
         try {
-            RetentionOutlook outlook = planner.plan(schedule, own, retention, last);
-            RetentionReport report = report(schedule, own, outlook, retention, last);
-            EtcdBackupSchedule told =
-                    resources.write(schedule, new ScheduleStory(schedule, own, clock.instant()).with(report));
-            return carryOut(told, outlook, report, retention);
+            RetentionDecisions decisions = planner.plan(schedule, own, retention, last);
+            RetentionReport report = report(schedule, own, decisions, retention, last);
+            EtcdBackupSchedule updated = resources.writeStatus(
+                    schedule, new ScheduleStatusTransitions(schedule, own, clock.instant()).withRetention(report));
+            return execute(updated, decisions, report, retention);
         } catch (ProblemException | IOException e) {
             ProblemException problem = Problems.of(e, Reason.BUCKET_NOT_FOUND);
-            return Optional.of(problem.reason() == Reason.QUEUED ? SOON : problem(schedule, own, last, problem));
+            return Optional.of(problem.reason() == Reason.QUEUED ? BUSY_RETRY : problem(schedule, own, last, problem));
         }
     }
 
     private RetentionReport report(
             EtcdBackupSchedule schedule,
-            OwnBackups own,
-            RetentionOutlook outlook,
+            ScheduledBackups own,
+            RetentionDecisions decisions,
             Retention retention,
-            Optional<LastPass> last) {
+            Optional<PreviousRetentionPass> last) {
         return RetentionReportBuilder.builder()
                 .plannedTime(now())
                 .observedGeneration(schedule.getMetadata().getGeneration())
                 .after(own.completed().getFirst().name())
-                .message(Sentences.fitted(outlook.sentence(retention) + leaving(own)))
-                .decisions(outlook.told())
-                .notes(outlook.notes())
+                .message(StatusText.truncate(decisions.summary(retention) + pendingDeletions(own)))
+                .decisions(decisions.forStatus())
+                .notes(decisions.notes())
                 .removed(last.map(pass -> pass.removed(own)).orElse(0L))
                 .build();
     }
 
     /** Describes pending deletions, such as those that wait for an object lock. */
-    private static String leaving(OwnBackups own) {
-        return own.leaving().stream()
+    private static String pendingDeletions(ScheduledBackups own) {
+        return own.deleting().stream()
                 .findFirst()
-                .map(backup -> "; " + own.leaving().size() + " still being deleted, such as " + backup.name() + ": "
+                .map(backup -> "; " + own.deleting().size() + " still being deleted, such as " + backup.name() + ": "
                         + backup.obstacle().orElse("being deleted"))
                 .orElse("");
     }
 
-    private Optional<Duration> carryOut(
-            EtcdBackupSchedule told, RetentionOutlook outlook, RetentionReport report, Retention retention)
+    private Optional<Duration> execute(
+            EtcdBackupSchedule updated, RetentionDecisions decisions, RetentionReport report, Retention retention)
             throws ProblemException, IOException {
-        ScheduleId id = ScheduleId.of(told);
+        ScheduleId id = ScheduleId.of(updated);
         boolean done = true;
-        for (OwnBackup backup : outlook.staying()) {
-            done &= resources.putBack(id, backup);
+        for (ScheduledBackup backup : decisions.kept()) {
+            done &= resources.revertDeletion(id, backup);
         }
         if (retention.dryRun()) {
-            return done ? Optional.empty() : Optional.of(SOON);
+            return done ? Optional.empty() : Optional.of(BUSY_RETRY);
         }
-        Set<String> sound = outlook.deletions().isEmpty() ? Set.of() : sound(id, outlook);
+        Set<String> intactDestinations = decisions.deletions().isEmpty() ? Set.of() : intactDestinations(id, decisions);
         BackupsInUse inUse =
-                outlook.deletions().isEmpty() ? new BackupsInUse(List.of()) : BackupsInUse.of(client, id.namespace());
-        for (OwnBackup backup : outlook.deletions()) {
-            if (inUse.by(backup).isEmpty() && sound.contains(backup.destination())) {
+                decisions.deletions().isEmpty() ? new BackupsInUse(List.of()) : BackupsInUse.of(client, id.namespace());
+        for (ScheduledBackup backup : decisions.deletions()) {
+            if (inUse.reasonToKeep(backup).isEmpty() && intactDestinations.contains(backup.destination())) {
                 LOG.atInfo()
                         .addKeyValue("schedule", id)
                         .log(
                                 "deleting {} with its object: {}",
                                 backup.name(),
-                                Objects.requireNonNull(outlook.decisions().get(backup))
+                                Objects.requireNonNull(decisions.decisions().get(backup))
                                         .reason());
-                done &= resources.remove(id, backup);
+                done &= resources.deleteWithObject(id, backup);
             } else {
                 done = false;
             }
         }
         if (!done) {
-            return Optional.of(SOON);
+            return Optional.of(BUSY_RETRY);
         }
-        OwnBackups left = resources.backups(id);
+        ScheduledBackups left = resources.backups(id);
         RetentionReport acted = RetentionReportBuilder.builder(report)
                 .actedTime(now())
-                .removed(LastPass.removed(report, left))
+                .removed(PreviousRetentionPass.removed(report, left))
                 .build();
-        resources.write(told, new ScheduleStory(told, left, clock.instant()).with(acted));
+        resources.writeStatus(
+                updated, new ScheduleStatusTransitions(updated, left, clock.instant()).withRetention(acted));
         return Optional.empty();
     }
 
     /**
      * Returns the destinations whose newest verified backups are unchanged since planning. Deletions depend on them.
      */
-    private Set<String> sound(ScheduleId schedule, RetentionOutlook outlook) {
-        return outlook.deletions().stream()
-                .map(OwnBackup::destination)
+    private Set<String> intactDestinations(ScheduleId schedule, RetentionDecisions decisions) {
+        return decisions.deletions().stream()
+                .map(ScheduledBackup::destination)
                 .distinct()
-                .filter(name -> stands(schedule, name, outlook.mainstays().getOrDefault(name, List.of())))
+                .filter(name ->
+                        areUnchanged(schedule, name, decisions.requiredBackups().getOrDefault(name, List.of())))
                 .collect(Collectors.toSet());
     }
 
     /** Returns false for an unreachable destination, which delays only its own deletions. The next plan reports why. */
-    private boolean stands(ScheduleId schedule, String destination, List<CatalogueEntry> mainstays) {
+    private boolean areUnchanged(ScheduleId schedule, String destination, List<CatalogueEntry> requiredBackups) {
         try (OpenDestination open = destinations.open(destination, schedule.namespace());
-                var _ = destinations.enter(open)) {
-            boolean stand = true;
-            for (CatalogueEntry mainstay : mainstays) {
-                for (StoredObject part : mainstay.parts().toList()) {
-                    stand &= open.store().stands(part);
+                var _ = destinations.acquirePermit(open)) {
+            boolean unchanged = true;
+            for (CatalogueEntry required : requiredBackups) {
+                for (StoredObject part : required.parts().toList()) {
+                    unchanged &= open.store().stands(part);
                 }
             }
-            return stand;
+            return unchanged;
         } catch (ProblemException | IOException e) {
             LOG.atWarn()
                     .addKeyValue("schedule", schedule)
                     .log(
                             "retention deletes nothing from {}: {}",
                             destination,
-                            Problems.of(e, Reason.BUCKET_NOT_FOUND).sentence());
+                            Problems.of(e, Reason.BUCKET_NOT_FOUND).userMessage());
             return false;
         }
     }
 
     private Duration problem(
-            EtcdBackupSchedule schedule, OwnBackups own, Optional<LastPass> last, ProblemException problem) {
-        String message = Sentences.fitted(
-                "cannot list the store (" + problem.reason() + "); no backups were deleted: " + problem.sentence());
+            EtcdBackupSchedule schedule,
+            ScheduledBackups own,
+            Optional<PreviousRetentionPass> last,
+            ProblemException problem) {
+        String message = StatusText.truncate(
+                "cannot list the store (" + problem.reason() + "); no backups were deleted: " + problem.userMessage());
         LOG.atWarn().addKeyValue("schedule", ScheduleId.of(schedule)).log("retention {}", message);
         RetentionReport report = last.map(pass -> RetentionReportBuilder.builder(pass.report()))
                 .orElseGet(() ->
@@ -195,7 +199,7 @@ final class RetentionPass {
                         schedule.getMetadata().getNamespace(),
                         schedule.getMetadata().getName())
                 .orElse(schedule);
-        resources.write(live, new ScheduleStory(live, own, clock.instant()).with(report));
+        resources.writeStatus(live, new ScheduleStatusTransitions(live, own, clock.instant()).withRetention(report));
         return PROBLEM_RETRY;
     }
 
@@ -204,13 +208,13 @@ final class RetentionPass {
     }
 
     /** The retention pass recorded in a schedule's status, and its consequences for the next pass. */
-    record LastPass(EtcdBackupSchedule schedule, RetentionReport report, Instant now) {
+    record PreviousRetentionPass(EtcdBackupSchedule schedule, RetentionReport report, Instant now) {
 
         /** Returns empty before the first pass. */
-        static Optional<LastPass> of(EtcdBackupSchedule schedule, Instant now) {
+        static Optional<PreviousRetentionPass> of(EtcdBackupSchedule schedule, Instant now) {
             return Optional.ofNullable(schedule.getStatus())
                     .flatMap(status -> Optional.ofNullable(status.retention()))
-                    .map(report -> new LastPass(schedule, report, now));
+                    .map(report -> new PreviousRetentionPass(schedule, report, now));
         }
 
         /**
@@ -219,39 +223,39 @@ final class RetentionPass {
          *
          * @param own must include a completed backup
          */
-        boolean asksForAnother(OwnBackups own) {
+        boolean isNextPassDue(ScheduledBackups own) {
             boolean isDryRun = Optional.ofNullable(schedule.getSpec().retention())
                     .filter(Retention::dryRun)
                     .isPresent();
-            return isOfAnOlderBackup(own) || !isOfThisSpec() || isFullSince() || (!isDryRun && isUnfinished());
+            return hasNewerBackup(own) || !matchesSpec() || storeFilledSince() || (!isDryRun && isUnfinished());
         }
 
         /** Returns whether the spec is unchanged since this pass. */
-        boolean isOfThisSpec() {
+        boolean matchesSpec() {
             return schedule.getMetadata().getGeneration().equals(report.observedGeneration());
         }
 
         /**
          * Returns the names of the backups that may be deleted now. Resuming this pass does not delete its new candidates.
          */
-        Set<String> announced(OwnBackups own) {
+        Set<String> deletable(ScheduledBackups own) {
             return named(
                     report,
-                    isOfAnOlderBackup(own) || isFullSince()
+                    hasNewerBackup(own) || storeFilledSince()
                             ? Set.of(RetentionAction.CANDIDATE, RetentionAction.DELETE)
                             : Set.of(RetentionAction.DELETE));
         }
 
-        private boolean isOfAnOlderBackup(OwnBackups own) {
+        private boolean hasNewerBackup(ScheduledBackups own) {
             return !own.completed().getFirst().name().equals(report.after());
         }
 
-        private boolean isFullSince() {
+        private boolean storeFilledSince() {
             return Optional.ofNullable(schedule.getStatus().lastFailure())
                     .filter(failed -> Reason.STORE_FULL.toString().equals(failed.reason()))
                     .filter(failed -> failed.completionTime() != null
                             && (failed.completionTime().isAfter(report.plannedTime())
-                                    || new Recorded(report.plannedTime()).liesAhead(now)))
+                                    || new RecordedTime(report.plannedTime()).isInFuture(now)))
                     .isPresent();
         }
 
@@ -262,16 +266,17 @@ final class RetentionPass {
         }
 
         /** Returns how many backups this and all earlier passes have deleted. */
-        long removed(OwnBackups own) {
+        long removed(ScheduledBackups own) {
             return report.actedTime() == null ? removed(report, own) : Objects.requireNonNullElse(report.removed(), 0L);
         }
 
         /** Adds the planned deletions that have happened to the total of earlier passes. */
-        static long removed(RetentionReport plan, OwnBackups own) {
-            Set<String> there = own.completed().stream().map(OwnBackup::name).collect(Collectors.toSet());
+        static long removed(RetentionReport plan, ScheduledBackups own) {
+            Set<String> existing =
+                    own.completed().stream().map(ScheduledBackup::name).collect(Collectors.toSet());
             return Objects.requireNonNullElse(plan.removed(), 0L)
                     + named(plan, Set.of(RetentionAction.DELETE)).stream()
-                            .filter(name -> !there.contains(name))
+                            .filter(name -> !existing.contains(name))
                             .count();
         }
 

@@ -12,15 +12,15 @@ import dev.rekindle.backup.catalogue.CatalogueReader;
 import dev.rekindle.backup.lineage.RestoredClusters;
 import dev.rekindle.backup.retention.Candidates;
 import dev.rekindle.backup.retention.CopiedBackups;
-import dev.rekindle.backup.retention.Passes;
+import dev.rekindle.backup.retention.DeletionConfirmation;
 import dev.rekindle.backup.retention.RetentionPlan;
 import dev.rekindle.backup.retention.RetentionPolicy;
 import dev.rekindle.controller.destination.Destinations;
 import dev.rekindle.controller.destination.OpenDestination;
 import dev.rekindle.controller.lineage.KnownRestores;
-import dev.rekindle.controller.schedule.RetentionOutlook.BackupsInUse;
-import dev.rekindle.controller.schedule.RetentionOutlook.LastCopies;
-import dev.rekindle.controller.schedule.RetentionPass.LastPass;
+import dev.rekindle.controller.schedule.RetentionDecisions.BackupsInUse;
+import dev.rekindle.controller.schedule.RetentionDecisions.CopyRetentionGuard;
+import dev.rekindle.controller.schedule.RetentionPass.PreviousRetentionPass;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.status.Problems;
 import dev.rekindle.objectstore.ObjectKey;
@@ -47,59 +47,65 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides which of a schedule's backups to keep, from the contents of their stores. Changes nothing. */
 record RetentionPlanner(KubernetesClient client, Destinations destinations, InstantSource clock) {
-    RetentionOutlook plan(EtcdBackupSchedule schedule, OwnBackups own, Retention retention, Optional<LastPass> last)
+    RetentionDecisions plan(
+            EtcdBackupSchedule schedule,
+            ScheduledBackups own,
+            Retention retention,
+            Optional<PreviousRetentionPass> last)
             throws ProblemException, IOException {
         RetentionPolicy policy = policy(schedule.getSpec(), retention);
-        Optional<LastPass> same = last.filter(LastPass::isOfThisSpec);
-        Set<String> removable = same.map(pass -> pass.announced(own)).orElse(Set.of());
+        Optional<PreviousRetentionPass> same = last.filter(PreviousRetentionPass::matchesSpec);
+        Set<String> removable = same.map(pass -> pass.deletable(own)).orElse(Set.of());
         Instant planned = same.map(pass -> pass.report().plannedTime()).orElse(Instant.EPOCH);
-        List<OwnBackup> completed = own.completed();
+        List<ScheduledBackup> completed = own.completed();
         RestoredClusters restored =
                 KnownRestores.in(client, schedule.getMetadata().getNamespace());
-        var looks = new HashMap<String, RetentionOutlook.Look>();
+        var plans = new HashMap<String, RetentionDecisions.DestinationPlan>();
         for (var group : completed.stream()
-                .collect(Collectors.groupingBy(OwnBackup::destination))
+                .collect(Collectors.groupingBy(ScheduledBackup::destination))
                 .entrySet()) {
             String destination = group.getKey();
             try {
-                looks.put(destination, planned(schedule, destination, group.getValue(), (store, entries) -> {
+                plans.put(destination, planned(schedule, destination, group.getValue(), (store, entries) -> {
                     var candidates = new Candidates(planned, marks(group.getValue(), entries, removable));
                     Optional<Duration> skew = storeClockSkew(destination);
                     Instant now = clock.instant();
                     return CopiedBackups.plan(
                             store,
                             entries.values(),
-                            all -> RetentionPlan.of(policy, all, now, skew, new Passes.Second(candidates), restored));
+                            all -> RetentionPlan.of(
+                                    policy, all, now, skew, new DeletionConfirmation.TwoPasses(candidates), restored));
                 }));
             } catch (ProblemException | IOException e) {
                 if (destination.equals(completed.getFirst().destination())) {
                     throw e; // all deletions depend on the newest backup
                 }
                 ProblemException problem = Problems.of(e, Reason.BUCKET_NOT_FOUND);
-                looks.put(
+                plans.put(
                         destination,
-                        new RetentionOutlook.Look.Closed(problem.sentence() + " (" + problem.reason() + ")"));
+                        new RetentionDecisions.DestinationPlan.Unlistable(
+                                problem.userMessage() + " (" + problem.reason() + ")"));
             }
         }
-        return RetentionOutlook.of(
+        return RetentionDecisions.of(
                 completed,
-                looks,
-                new RetentionOutlook.Claims(
+                plans,
+                new RetentionDecisions.KeepReasons(
                         BackupsInUse.of(client, schedule.getMetadata().getNamespace()),
-                        LastCopies.of(
+                        CopyRetentionGuard.of(
                                 completed,
                                 schedule.getSpec().template().copies(),
                                 policy.guards().minVerified())));
     }
 
     /** Returns the manifests of the backups that the previous pass selected for deletion. */
-    private static Set<Candidates.Mark> marks(
-            List<OwnBackup> backups, Map<String, CatalogueEntry> entries, Set<String> removable) {
+    private static Set<Candidates.ManifestVersion> marks(
+            List<ScheduledBackup> backups, Map<String, CatalogueEntry> entries, Set<String> removable) {
         return backups.stream()
                 .filter(backup -> removable.contains(backup.name()))
                 .flatMap(backup -> Optional.ofNullable(entries.get(backup.uid())).stream())
                 .flatMap(entry -> entry.manifest().stream())
-                .map(manifest -> new Candidates.Mark(manifest.key(), manifest.version()))
+                .map(manifest -> new Candidates.ManifestVersion(manifest.key(), manifest.version()))
                 .collect(Collectors.toSet());
     }
 
@@ -109,19 +115,19 @@ record RetentionPlanner(KubernetesClient client, Destinations destinations, Inst
         RetentionPlan plan(ObjectStore store, Map<String, CatalogueEntry> entries) throws IOException;
     }
 
-    private RetentionOutlook.Look.Planned planned(
-            EtcdBackupSchedule schedule, String destination, List<OwnBackup> backups, Planner planner)
+    private RetentionDecisions.DestinationPlan.Planned planned(
+            EtcdBackupSchedule schedule, String destination, List<ScheduledBackup> backups, Planner planner)
             throws ProblemException, IOException {
         try (OpenDestination open =
                         destinations.open(destination, schedule.getMetadata().getNamespace());
-                var _ = destinations.enter(open)) {
+                var _ = destinations.acquirePermit(open)) {
             Map<String, CatalogueEntry> entries = readEntries(open, backups);
             RetentionPlan plan = planner.plan(open.store(), entries);
             Map<ObjectKey, CatalogueEntry> seen = plan.decisions().stream()
-                    .map(RetentionPlan.Decided::entry)
+                    .map(RetentionPlan.PlannedEntry::entry)
                     .collect(Collectors.toMap(CatalogueEntry::key, Function.identity(), (first, _) -> first));
             entries.replaceAll((_, entry) -> seen.getOrDefault(entry.key(), entry));
-            return new RetentionOutlook.Look.Planned(entries, plan);
+            return new RetentionDecisions.DestinationPlan.Planned(entries, plan);
         }
     }
 
@@ -138,25 +144,25 @@ record RetentionPlanner(KubernetesClient client, Destinations destinations, Inst
      * Finds backups in their store by the EtcdBackup UID in each manifest. Omits backups that are not stored at the
      * key in their status, and ignores all other objects.
      */
-    private static Map<String, CatalogueEntry> readEntries(OpenDestination destination, List<OwnBackup> backups)
+    private static Map<String, CatalogueEntry> readEntries(OpenDestination destination, List<ScheduledBackup> backups)
             throws IOException {
         var reader = new CatalogueReader(destination.store(), destination.verifier());
-        var wanted = new HashMap<String, OwnBackup>();
+        var wanted = new HashMap<String, ScheduledBackup>();
         Set<String> directories = new HashSet<>();
-        for (OwnBackup backup : backups) {
+        for (ScheduledBackup backup : backups) {
             wanted.put(backup.uid(), backup);
             directories.add(directory(backup.key()));
         }
         var found = new HashMap<String, CatalogueEntry>();
         for (String directory : directories) {
             for (CatalogueEntry entry : reader.read(new ObjectPrefix(directory)).entries()) {
-                uid(entry).filter(uid -> isAsSaid(entry, wanted.get(uid))).ifPresent(uid -> found.put(uid, entry));
+                uid(entry).filter(uid -> matchesStatus(entry, wanted.get(uid))).ifPresent(uid -> found.put(uid, entry));
             }
         }
         return found;
     }
 
-    private static boolean isAsSaid(CatalogueEntry entry, @Nullable OwnBackup backup) {
+    private static boolean matchesStatus(CatalogueEntry entry, @Nullable ScheduledBackup backup) {
         return backup != null
                 && entry.object()
                         .filter(object -> object.key().value().equals(backup.key()))
@@ -175,7 +181,7 @@ record RetentionPlanner(KubernetesClient client, Destinations destinations, Inst
 
     /** Uses the schedule's time zone for days. Falls back to UTC, so that an unknown zone does not block retention. */
     private static RetentionPolicy policy(EtcdBackupScheduleSpec spec, Retention retention) {
-        RetentionPolicy.Guards usual = RetentionPolicy.Guards.DEFAULTS;
+        RetentionPolicy.Guards defaults = RetentionPolicy.Guards.DEFAULTS;
         return new RetentionPolicy(
                 new RetentionPolicy.Keep(
                         count(retention.keepLast()),
@@ -192,8 +198,8 @@ record RetentionPlanner(KubernetesClient client, Destinations destinations, Inst
                 new RetentionPolicy.Guards(
                         retention.minVerified(),
                         DurationText.parse(retention.minAge()),
-                        usual.clockSkewLimit(),
-                        usual.maxDeletesPerRun()));
+                        defaults.clockSkewLimit(),
+                        defaults.maxDeletesPerRun()));
     }
 
     private static int count(@Nullable Integer given) {

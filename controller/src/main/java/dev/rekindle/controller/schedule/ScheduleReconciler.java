@@ -8,13 +8,13 @@ import dev.rekindle.api.schedule.EtcdBackupScheduleStatus;
 import dev.rekindle.api.schema.DurationText;
 import dev.rekindle.backup.timetable.Timetable;
 import dev.rekindle.controller.destination.Destinations;
-import dev.rekindle.controller.schedule.Agenda.Memory;
-import dev.rekindle.controller.schedule.OwnBackups.CopyOutlook;
-import dev.rekindle.controller.schedule.ScheduleResources.ScheduleId;
+import dev.rekindle.controller.schedule.ScheduleClient.ScheduleId;
+import dev.rekindle.controller.schedule.ScheduleDecision.ScheduleCursor;
+import dev.rekindle.controller.schedule.ScheduledBackups.CopySummary;
+import dev.rekindle.controller.status.ApiRejection;
 import dev.rekindle.controller.status.Conditions;
 import dev.rekindle.controller.status.ProblemException;
-import dev.rekindle.controller.status.Problems.NamespaceRights;
-import dev.rekindle.controller.status.Refusal;
+import dev.rekindle.controller.status.Problems.NamespacePermissions;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
@@ -42,10 +42,10 @@ public final class ScheduleReconciler implements Reconciler<EtcdBackupSchedule> 
     private static final Logger LOG = LoggerFactory.getLogger(ScheduleReconciler.class);
 
     /** Limits how long a forward clock jump stays undetected, since it does not wake a timer. */
-    private static final Duration LONGEST_SLEEP = Duration.ofMinutes(5);
+    private static final Duration MAX_SLEEP = Duration.ofMinutes(5);
 
-    private static final Duration SHORTEST_SLEEP = Duration.ofMillis(100);
-    private static final Duration SOON = Duration.ofSeconds(1);
+    private static final Duration MIN_SLEEP = Duration.ofMillis(100);
+    private static final Duration CONFLICT_RETRY = Duration.ofSeconds(1);
 
     /** The retry delay after the API server rejects a backup. */
     private static final Duration REFUSAL_RETRY = Duration.ofMinutes(1);
@@ -55,14 +55,14 @@ public final class ScheduleReconciler implements Reconciler<EtcdBackupSchedule> 
 
     private static final Duration EARLY = Duration.ofMinutes(10);
 
-    private final ScheduleResources resources;
+    private final ScheduleClient resources;
     private final RetentionPass retention;
     private final InstantSource clock;
     private final SimpleInboundEventSource<EtcdBackupSchedule> backups = new SimpleInboundEventSource<>("backups");
 
     /** Creates the reconciler. The caller keeps ownership of the client. */
     public ScheduleReconciler(KubernetesClient client, Destinations destinations, InstantSource clock) {
-        this.resources = new ScheduleResources(client);
+        this.resources = new ScheduleClient(client);
         this.retention = new RetentionPass(client, resources, destinations, clock);
         this.clock = clock;
     }
@@ -74,12 +74,12 @@ public final class ScheduleReconciler implements Reconciler<EtcdBackupSchedule> 
     }
 
     /** Triggers the schedule of a backup that has just finished, was just copied, or is being deleted. */
-    public void heard(EtcdBackup backup) {
-        boolean justOver = Optional.ofNullable(backup.getStatus()).stream()
-                .flatMap(CopyOutlook::ends)
-                .anyMatch(end -> end.isAfter(clock.instant().minus(LONGEST_SLEEP)));
-        if (justOver || backup.getMetadata().getDeletionTimestamp() != null) {
-            Marks.schedule(backup)
+    public void onBackupEvent(EtcdBackup backup) {
+        boolean justFinished = Optional.ofNullable(backup.getStatus()).stream()
+                .flatMap(CopySummary::endTimes)
+                .anyMatch(end -> end.isAfter(clock.instant().minus(MAX_SLEEP)));
+        if (justFinished || backup.getMetadata().getDeletionTimestamp() != null) {
+            ScheduleLabels.schedule(backup)
                     .ifPresent(name -> backups.propagateEvent(
                             new ResourceID(name, backup.getMetadata().getNamespace())));
         }
@@ -88,13 +88,14 @@ public final class ScheduleReconciler implements Reconciler<EtcdBackupSchedule> 
     @Override
     public UpdateControl<EtcdBackupSchedule> reconcile(EtcdBackupSchedule seen, Context<EtcdBackupSchedule> context) {
         UpdateControl<EtcdBackupSchedule> nothing = UpdateControl.noUpdate();
-        return look(seen.getMetadata().getNamespace(), seen.getMetadata().getName())
+        return reconcileOnce(
+                        seen.getMetadata().getNamespace(), seen.getMetadata().getName())
                 .map(nothing::rescheduleAfter)
                 .orElse(nothing);
     }
 
     /** Reconciles once. Returns the requeue delay, or empty to wait for an event. */
-    Optional<Duration> look(String namespace, String name) {
+    Optional<Duration> reconcileOnce(String namespace, String name) {
         Optional<EtcdBackupSchedule> live = resources
                 .live(namespace, name)
                 .filter(schedule -> schedule.getMetadata().getDeletionTimestamp() == null);
@@ -102,156 +103,164 @@ public final class ScheduleReconciler implements Reconciler<EtcdBackupSchedule> 
             return Optional.empty();
         }
         try {
-            return look(live.get());
+            return reconcileOnce(live.get());
         } catch (KubernetesClientException e) {
             if (e.getCode() == HttpURLConnection.HTTP_CONFLICT) {
-                return Optional.of(SOON); // changed concurrently; read it again
+                return Optional.of(CONFLICT_RETRY); // changed concurrently; read it again
             }
             throw e;
         }
     }
 
-    private Optional<Duration> look(EtcdBackupSchedule schedule) {
+    private Optional<Duration> reconcileOnce(EtcdBackupSchedule schedule) {
         ScheduleId id = ScheduleId.of(schedule);
-        OwnBackups own = resources.backups(id);
-        if (doubts(id, own)) {
-            return Optional.of(SOON);
+        ScheduledBackups own = resources.backups(id);
+        if (annotateFutureBackups(id, own)) {
+            return Optional.of(CONFLICT_RETRY);
         }
-        Turn turn = turn(schedule, own);
+        SchedulingResult advance = advance(schedule, own);
         Optional<Duration> left = removeFailed(schedule, own);
-        Optional<Duration> again = retention.run(turn.schedule(), own);
-        return earlier(turn.again(), earlier(left, again));
+        Optional<Duration> again = retention.run(advance.schedule(), own);
+        return earlier(advance.requeueAfter(), earlier(left, again));
     }
 
     /**
      * Annotates backups that were taken while the clock was ahead, since they occupy the time and name of a future run.
      * Returns whether there were any.
      */
-    private boolean doubts(ScheduleId id, OwnBackups own) {
+    private boolean annotateFutureBackups(ScheduleId id, ScheduledBackups own) {
         Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
-        List<OwnBackup> ahead = own.ahead(now);
-        for (OwnBackup backup : ahead) {
+        List<ScheduledBackup> ahead = own.withFutureTimes(now);
+        for (ScheduledBackup backup : ahead) {
             LOG.atWarn()
                     .addKeyValue("schedule", id)
                     .log(
                             "{} was taken while the clock was ahead; another backup will be taken at its scheduled time",
                             backup.name());
-            resources.doubt(id, backup, now);
+            resources.annotateTakenBefore(id, backup, now);
         }
         return !ahead.isEmpty();
     }
 
     /** Deletes failed backups beyond the history limit. Requeues after a conflict, which may not cause an event. */
-    private Optional<Duration> removeFailed(EtcdBackupSchedule schedule, OwnBackups own) {
+    private Optional<Duration> removeFailed(EtcdBackupSchedule schedule, ScheduledBackups own) {
         ScheduleId id = ScheduleId.of(schedule);
         boolean done = true;
         int limit = schedule.getSpec().failedHistoryLimit();
-        for (OwnBackup failed : own.failed().stream().skip(limit).toList()) {
+        for (ScheduledBackup failed : own.failed().stream().skip(limit).toList()) {
             LOG.atInfo()
                     .addKeyValue("schedule", id)
                     .log("deleting failed backup {}: failedHistoryLimit", failed.name());
-            done &= resources.delete(id, failed.name(), failed.read().version());
+            done &= resources.delete(id, failed.name(), failed.metadata().version());
         }
-        return done ? Optional.empty() : Optional.of(SOON);
+        return done ? Optional.empty() : Optional.of(CONFLICT_RETRY);
     }
 
     /** The updated schedule and its requeue delay. */
-    private record Turn(EtcdBackupSchedule schedule, Optional<Duration> again) {}
+    private record SchedulingResult(EtcdBackupSchedule schedule, Optional<Duration> requeueAfter) {}
 
-    private Turn turn(EtcdBackupSchedule schedule, OwnBackups own) {
+    private SchedulingResult advance(EtcdBackupSchedule schedule, ScheduledBackups own) {
         Instant now = clock.instant();
-        var story = new ScheduleStory(schedule, own, now);
+        var transitions = new ScheduleStatusTransitions(schedule, own, now);
         EtcdBackupScheduleSpec spec = schedule.getSpec();
         Timetable timetable;
         try {
             timetable = SpecTimetable.of(spec.schedule(), spec.timeZone());
         } catch (ProblemException e) {
-            return new Turn(resources.write(schedule, story.invalid(e)), Optional.empty());
+            return new SchedulingResult(resources.writeStatus(schedule, transitions.invalid(e)), Optional.empty());
         }
         if (spec.suspend()) {
-            return new Turn(resources.write(schedule, story.suspended()), Optional.empty());
+            return new SchedulingResult(resources.writeStatus(schedule, transitions.suspended()), Optional.empty());
         }
-        Memory memory = Memory.of(schedule, now);
-        var situation = new Agenda.Situation(
-                memory.countsFrom(),
-                memory.handled(),
-                spec.immediate() ? memory.beginning(schedule, now) : Optional.empty(),
+        ScheduleCursor cursor = ScheduleCursor.of(schedule, now);
+        var state = new ScheduleDecision.ScheduleState(
+                cursor.countsFrom(),
+                cursor.handled(),
+                spec.immediate() ? cursor.immediateFrom(schedule, now) : Optional.empty(),
                 Optional.ofNullable(spec.startingDeadline()).map(DurationText::parse),
                 own.taken(),
                 spec.concurrency() == Concurrency.FORBID && !own.active().isEmpty());
-        Agenda agenda = Agenda.of(timetable, situation, now);
-        return switch (agenda.step()) {
-            case Agenda.Step.Take(Instant time) ->
-                take(schedule, ScheduleResources.newBackup(schedule, own, time), memory, agenda);
-            case Agenda.Step.Rest(), Agenda.Step.Wait _ ->
-                new Turn(resources.write(schedule, story.going(memory, agenda)), sleep(agenda, now));
+        ScheduleDecision decision = ScheduleDecision.of(timetable, state, now);
+        return switch (decision.step()) {
+            case ScheduleDecision.Step.Take(Instant time) ->
+                createBackup(schedule, ScheduleClient.newBackup(schedule, own, time), cursor, decision);
+            case ScheduleDecision.Step.Idle(), ScheduleDecision.Step.Wait _ ->
+                new SchedulingResult(
+                        resources.writeStatus(schedule, transitions.running(cursor, decision)), sleep(decision, now));
         };
     }
 
-    private Turn take(EtcdBackupSchedule schedule, EtcdBackup backup, Memory memory, Agenda agenda) {
+    private SchedulingResult createBackup(
+            EtcdBackupSchedule schedule, EtcdBackup backup, ScheduleCursor cursor, ScheduleDecision decision) {
         ScheduleId id = ScheduleId.of(schedule);
         String name = backup.getMetadata().getName();
         Instant now = clock.instant();
         try {
             switch (resources.create(id, backup)) {
-                case DONE -> LOG.atInfo().addKeyValue("schedule", id).log("created {}", name);
-                case THERE -> {}
-                case TAKEN -> {
+                case CREATED -> LOG.atInfo().addKeyValue("schedule", id).log("created {}", name);
+                case ALREADY_EXISTS -> {}
+                case NAME_CONFLICT -> {
                     LOG.atWarn().addKeyValue("schedule", id).log("another EtcdBackup already has the name {}", name);
-                    var missed = new Agenda.Missed.Newest(
-                            OwnBackup.moment(backup),
+                    var missed = new ScheduleDecision.Missed.Newest(
+                            ScheduledBackup.scheduledTime(backup),
                             "EtcdBackup/" + name + " already exists and does not belong to this schedule");
                     return write(
                             schedule,
-                            memory,
-                            new Agenda(
-                                    agenda.step(),
-                                    agenda.handled(),
-                                    new Agenda.Missed(agenda.missed().count() + 1, Optional.of(missed)),
-                                    agenda.next()));
+                            cursor,
+                            new ScheduleDecision(
+                                    decision.step(),
+                                    decision.handled(),
+                                    new ScheduleDecision.Missed(
+                                            decision.missed().count() + 1, Optional.of(missed)),
+                                    decision.next()));
                 }
             }
         } catch (KubernetesClientException e) {
-            if (!Refusal.isForAPerson(e)) {
+            if (!ApiRejection.needsUserAction(e)) {
                 throw e;
             }
-            var open = new Agenda(new Agenda.Step.Rest(), memory.countsFrom(), Agenda.Missed.NONE, agenda.next());
-            var story = new ScheduleStory(schedule, resources.backups(id), now);
-            EtcdBackupScheduleStatus status = story.refused(memory, open, refusal(name, e));
+            var open = new ScheduleDecision(
+                    new ScheduleDecision.Step.Idle(),
+                    cursor.countsFrom(),
+                    ScheduleDecision.Missed.NONE,
+                    decision.next());
+            var transitions = new ScheduleStatusTransitions(schedule, resources.backups(id), now);
+            EtcdBackupScheduleStatus status = transitions.refused(cursor, open, refusal(name, e));
             if (!status.equals(schedule.getStatus())) {
                 LOG.atWarn().addKeyValue("schedule", id).log("{}", status.message());
             }
-            return new Turn(resources.write(schedule, status), Optional.of(untilRetry(status, now)));
+            return new SchedulingResult(resources.writeStatus(schedule, status), Optional.of(untilRetry(status, now)));
         }
-        return write(schedule, memory, agenda);
+        return write(schedule, cursor, decision);
     }
 
-    private static String refusal(String backup, KubernetesClientException answer) {
+    private static String refusal(String backup, KubernetesClientException failure) {
         return "EtcdBackup/" + backup + " was rejected and will be retried within a minute: "
-                + NamespaceRights.missing(answer)
-                        .map(ProblemException::sentence)
-                        .orElseGet(() -> Refusal.said(answer));
+                + NamespacePermissions.missing(failure)
+                        .map(ProblemException::userMessage)
+                        .orElseGet(() -> ApiRejection.message(failure));
     }
 
     /** Backs off if the rejection persists, because each retry lists the schedule's backups. */
     static Duration untilRetry(EtcdBackupScheduleStatus refused, Instant now) {
-        return Conditions.holding(refused.conditions())
+        return Conditions.active(refused.conditions())
                         .filter(since -> since.lastTransitionTime().plus(EARLY).isBefore(now))
                         .isPresent()
                 ? REFUSAL_RETRY
                 : EARLY_RETRY;
     }
 
-    private Turn write(EtcdBackupSchedule schedule, Memory memory, Agenda agenda) {
+    private SchedulingResult write(EtcdBackupSchedule schedule, ScheduleCursor cursor, ScheduleDecision decision) {
         Instant now = clock.instant();
-        var story = new ScheduleStory(schedule, resources.backups(ScheduleId.of(schedule)), now);
-        return new Turn(resources.write(schedule, story.going(memory, agenda)), sleep(agenda, now));
+        var transitions = new ScheduleStatusTransitions(schedule, resources.backups(ScheduleId.of(schedule)), now);
+        return new SchedulingResult(
+                resources.writeStatus(schedule, transitions.running(cursor, decision)), sleep(decision, now));
     }
 
-    private static Optional<Duration> sleep(Agenda agenda, Instant now) {
-        Duration left = agenda.next().map(time -> Duration.between(now, time)).orElse(LONGEST_SLEEP);
-        Duration least = left.compareTo(SHORTEST_SLEEP) < 0 ? SHORTEST_SLEEP : left;
-        return Optional.of(least.compareTo(LONGEST_SLEEP) < 0 ? least : LONGEST_SLEEP);
+    private static Optional<Duration> sleep(ScheduleDecision decision, Instant now) {
+        Duration left = decision.next().map(time -> Duration.between(now, time)).orElse(MAX_SLEEP);
+        Duration least = left.compareTo(MIN_SLEEP) < 0 ? MIN_SLEEP : left;
+        return Optional.of(least.compareTo(MAX_SLEEP) < 0 ? least : MAX_SLEEP);
     }
 
     private static Optional<Duration> earlier(Optional<Duration> one, Optional<Duration> other) {

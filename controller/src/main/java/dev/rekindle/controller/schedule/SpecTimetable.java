@@ -45,12 +45,12 @@ public final class SpecTimetable {
         private static final Instant FROM = Instant.parse("2026-01-02T00:00:00Z");
 
         /** More than the minutes of a day. */
-        private static final int MOST_RUNS = 1_500;
+        private static final int MAX_RUNS = 1_500;
 
         /** Covers every month of a monthly schedule. */
-        private static final Instant ENOUGH = FROM.plus(Duration.ofDays(400));
+        private static final Instant UNTIL = FROM.plus(Duration.ofDays(400));
 
-        private final ConcurrentHashMap<Key, Optional<Duration>> known = new ConcurrentHashMap<>();
+        private final ConcurrentHashMap<Key, Optional<Duration>> cache = new ConcurrentHashMap<>();
 
         private record Key(String schedule, String timeZone) {
             static Key of(EtcdBackupScheduleSpec spec) {
@@ -59,22 +59,22 @@ public final class SpecTimetable {
         }
 
         /** Evicts all results except those for these specs. */
-        public void keep(Collection<EtcdBackupScheduleSpec> specs) {
+        public void retainOnly(Collection<EtcdBackupScheduleSpec> specs) {
             Set<Key> used = specs.stream().map(Key::of).collect(Collectors.toSet());
-            known.keySet().retainAll(used);
+            cache.keySet().retainAll(used);
         }
 
         /** Returns the longest interval, or empty if the schedule is invalid. */
         public Optional<Duration> of(EtcdBackupScheduleSpec spec) {
-            return known.computeIfAbsent(Key.of(spec), LongestInterval::counted);
+            return cache.computeIfAbsent(Key.of(spec), LongestInterval::compute);
         }
 
-        private static Optional<Duration> counted(Key key) {
+        private static Optional<Duration> compute(Key key) {
             try {
                 Timetable timetable = SpecTimetable.of(key.schedule(), key.timeZone());
                 Duration longest = Duration.ZERO;
                 Optional<Instant> run = timetable.next(FROM);
-                for (int i = 0; i < MOST_RUNS && run.isPresent() && run.get().isBefore(ENOUGH); i++) {
+                for (int i = 0; i < MAX_RUNS && run.isPresent() && run.get().isBefore(UNTIL); i++) {
                     Instant before = run.get();
                     run = timetable.next(before);
                     Duration gap =

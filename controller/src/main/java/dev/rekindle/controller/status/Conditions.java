@@ -17,7 +17,7 @@ import java.util.Set;
  * @param now the time to record for a transition
  */
 public record Conditions(List<Condition> before, long generation, Instant now) {
-    private static final Set<String> THE_THREE = Set.of(Condition.READY, Condition.RECONCILING, Condition.STALLED);
+    private static final Set<String> KSTATUS_TYPES = Set.of(Condition.READY, Condition.RECONCILING, Condition.STALLED);
 
     public Conditions {
         before = List.copyOf(before);
@@ -25,7 +25,7 @@ public record Conditions(List<Condition> before, long generation, Instant now) {
     }
 
     /** Returns Ready for a success reason, Stalled for a failure reason, and Reconciling for any other. */
-    public List<Condition> by(Reason reason, String message) {
+    public List<Condition> forReason(Reason reason, String message) {
         return switch (reason.meaning()) {
             case PROGRESS, RETRIED -> progressing(reason, message);
             case SUCCESS -> ready(reason, message);
@@ -55,27 +55,27 @@ public record Conditions(List<Condition> before, long generation, Instant now) {
                 .map(Condition::lastTransitionTime)
                 .findFirst()
                 .orElse(now);
-        return new Condition(type, status, generation, since, reason.toString(), Sentences.fitted(message));
+        return new Condition(type, status, generation, since, reason.toString(), StatusText.truncate(message));
     }
 
     /** Returns the kstatus condition that is true; empty before the first reconciliation. */
-    public static Optional<Condition> holding(List<Condition> conditions) {
+    public static Optional<Condition> active(List<Condition> conditions) {
         return conditions.stream()
                 .filter(condition -> condition.status() == ConditionStatus.TRUE)
-                .filter(condition -> THE_THREE.contains(condition.type()))
+                .filter(condition -> KSTATUS_TYPES.contains(condition.type()))
                 .findFirst();
     }
 
-    private List<Condition> all(String holds, Reason reason, String message) {
+    private List<Condition> all(String activeType, Reason reason, String message) {
         return List.of(
-                one(Condition.READY, holds, reason, message),
-                one(Condition.RECONCILING, holds, reason, message),
-                one(Condition.STALLED, holds, reason, message));
+                one(Condition.READY, activeType, reason, message),
+                one(Condition.RECONCILING, activeType, reason, message),
+                one(Condition.STALLED, activeType, reason, message));
     }
 
     /** Ready always has the message. The other two have it only while they are true, so that kubectl describe does not repeat it. */
-    private Condition one(String type, String holds, Reason reason, String message) {
-        return type.equals(holds)
+    private Condition one(String type, String activeType, Reason reason, String message) {
+        return type.equals(activeType)
                 ? condition(type, ConditionStatus.TRUE, reason, message)
                 : condition(type, ConditionStatus.FALSE, reason, type.equals(Condition.READY) ? message : "");
     }

@@ -25,7 +25,7 @@ public final class ProblemException extends Exception {
     }
 
     /** Returns the user-facing message. */
-    public String sentence() {
+    public String userMessage() {
         return String.valueOf(getMessage());
     }
 }

@@ -32,29 +32,30 @@ public final class Problems {
     public static ProblemException of(Exception failure, Reason absent) {
         return switch (failure) {
             case ProblemException problem -> problem;
-            case ObjectStoreException e -> new ProblemException(reason(e, absent), said(e) + field(e), e);
+            case ObjectStoreException e -> new ProblemException(reason(e, absent), messageOf(e) + field(e), e);
             case EtcdException e
             when e.survivor().isPresent() ->
                 new ProblemException(
                         Reason.NO_LEADER,
-                        said(e)
+                        messageOf(e)
                                 + "; bring members back, or back up a remaining member with an EtcdBackup that names its pod in spec.survivor",
                         e);
             case EtcdException e
             when hasCause(e, ForbiddenAddressException.class) ->
                 new ProblemException(
                         Reason.ADDRESS_REFUSED,
-                        said(e) + "; name an etcd of this cluster in source.statefulSet or source.etcdCluster",
+                        messageOf(e) + "; name an etcd of this cluster in source.statefulSet or source.etcdCluster",
                         e);
-            case EtcdException e -> new ProblemException(reason(e.kind()), said(e), e);
-            case BackupException e -> new ProblemException(reason(e.reason()), said(e), e);
-            case SnapshotCorruptException e -> new ProblemException(Reason.SNAPSHOT_CORRUPT, said(e), e);
-            case EncodingException e -> new ProblemException(reason(e.reason()), said(e), e);
-            case CopyException e -> new ProblemException(reason(e.reason()), said(e), e);
-            case ManifestException e -> new ProblemException(Reason.SIGNATURE_INVALID, said(e), e);
-            case IOException e -> new ProblemException(Reason.DISK_FAILED, "the disk failed: " + said(e), e);
+            case EtcdException e -> new ProblemException(reason(e.kind()), messageOf(e), e);
+            case BackupException e -> new ProblemException(reason(e.reason()), messageOf(e), e);
+            case SnapshotCorruptException e -> new ProblemException(Reason.SNAPSHOT_CORRUPT, messageOf(e), e);
+            case EncodingException e -> new ProblemException(reason(e.reason()), messageOf(e), e);
+            case CopyException e -> new ProblemException(reason(e.reason()), messageOf(e), e);
+            case ManifestException e -> new ProblemException(Reason.SIGNATURE_INVALID, messageOf(e), e);
+            case IOException e -> new ProblemException(Reason.DISK_FAILED, "the disk failed: " + messageOf(e), e);
             case KubernetesClientException e ->
-                NamespaceRights.missing(e).orElseGet(() -> new ProblemException(Reason.INTERNAL, kubernetes(e), e));
+                NamespacePermissions.missing(e)
+                        .orElseGet(() -> new ProblemException(Reason.INTERNAL, kubernetes(e), e));
             default ->
                 new ProblemException(
                         Reason.INTERNAL,
@@ -134,7 +135,7 @@ public final class Problems {
 
     /** Omits the response body, which may quote the request. */
     private static String kubernetes(KubernetesClientException failure) {
-        return NoAnswer.is(failure)
+        return ApiUnreachable.is(failure)
                 ? "the Kubernetes API is unreachable; check the API server"
                 : "the Kubernetes API answered " + failure.getCode()
                         + Optional.ofNullable(failure.getStatus())
@@ -156,13 +157,13 @@ public final class Problems {
         return false;
     }
 
-    private static String said(Exception failure) {
-        return Sentences.fitted(String.valueOf(failure.getMessage()));
+    private static String messageOf(Exception failure) {
+        return StatusText.truncate(String.valueOf(failure.getMessage()));
     }
 
     /** Detects requests that got no response from the API server. */
-    public static final class NoAnswer {
-        private NoAnswer() {}
+    public static final class ApiUnreachable {
+        private ApiUnreachable() {}
 
         /** Returns whether the connection failed or timed out. fabric8 reports that with the code -1. */
         public static boolean is(KubernetesClientException failure) {
@@ -171,7 +172,7 @@ public final class Problems {
     }
 
     /** Distinguishes a namespace that has not granted Rekindle access from an installation that lacks permissions. */
-    public static final class NamespaceRights {
+    public static final class NamespacePermissions {
         /** The API groups that {@code config/namespace} covers. The installation grants all other permissions. */
         private static final Set<String> GROUPS = Set.of("", "apps", "operator.etcd.io");
 
@@ -183,27 +184,27 @@ public final class Problems {
         private static final Pattern REFUSED = Pattern.compile(
                 "'backup-access\\.rekindle\\.dev'.* needs the verb .* in namespace (?<namespace>[-a-z0-9]+)");
 
-        private NamespaceRights() {}
+        private NamespacePermissions() {}
 
         /** Returns a problem with the command to run, if the failure means that a namespace has not granted access. */
         public static Optional<ProblemException> missing(KubernetesClientException failure) {
             return failure.getCode() == HttpURLConnection.HTTP_FORBIDDEN
-                    ? namespace(Refusal.said(failure))
-                            .map(name -> new ProblemException(Reason.NAMESPACE_NOT_ENABLED, sentence(name), failure))
+                    ? namespace(ApiRejection.message(failure))
+                            .map(name -> new ProblemException(Reason.NAMESPACE_NOT_ENABLED, message(name), failure))
                     : Optional.empty();
         }
 
-        private static String sentence(String namespace) {
+        private static String message(String namespace) {
             return "Rekindle has no rights in namespace " + namespace + "; run: kubectl apply -n " + namespace
                     + " -k config/namespace";
         }
 
-        private static Optional<String> namespace(String answer) {
-            Matcher refused = REFUSED.matcher(answer);
+        private static Optional<String> namespace(String response) {
+            Matcher refused = REFUSED.matcher(response);
             if (refused.find()) {
                 return Optional.of(refused.group("namespace"));
             }
-            Matcher denied = DENIED.matcher(answer);
+            Matcher denied = DENIED.matcher(response);
             return denied.find() && GROUPS.contains(denied.group("group")) && !isInstalledIn(denied)
                     ? Optional.of(denied.group("namespace"))
                     : Optional.empty();

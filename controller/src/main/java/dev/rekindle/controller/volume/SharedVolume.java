@@ -1,6 +1,6 @@
 package dev.rekindle.controller.volume;
 
-import dev.rekindle.controller.status.Sentences.Sizes;
+import dev.rekindle.controller.status.StatusText.Sizes;
 import dev.rekindle.objectstore.ByteRange;
 import dev.rekindle.objectstore.Metadata;
 import dev.rekindle.objectstore.ObjectKey;
@@ -33,7 +33,7 @@ import java.util.Optional;
  * files, so backups without an EtcdBackup count too.
  */
 record SharedVolume(ObjectStore store, Path root) implements ObjectStore {
-    private void requireRoom(ObjectKey key, long bytes) throws ObjectStoreException {
+    private void requireSpace(ObjectKey key, long bytes) throws ObjectStoreException {
         long free = root.toFile().getUsableSpace() - bytes;
         if (free >= root.toFile().getTotalSpace() / 4) {
             return;
@@ -87,7 +87,7 @@ record SharedVolume(ObjectStore store, Path root) implements ObjectStore {
     private record LimitedUpload(Upload upload, SharedVolume volume) implements Upload {
         @Override
         public void write(ByteBuffer bytes) throws ObjectStoreException {
-            volume.requireRoom(key(), bytes.remaining());
+            volume.requireSpace(key(), bytes.remaining());
             upload.write(bytes);
         }
 

@@ -3,7 +3,7 @@ package dev.rekindle.controller.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.backup.EtcdBackup;
-import dev.rekindle.controller.backup.Discovered;
+import dev.rekindle.controller.backup.DiscoveryLabels;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -31,11 +31,11 @@ class KnownBackupsTest {
 
     @Test
     void labelOrAnnotationAloneMeansAwaitingStatus() {
-        assertThat(Discovered.awaitsStatus(backup("labels: {rekindle.dev/discovered: offsite}", "")))
+        assertThat(DiscoveryLabels.awaitsStatus(backup("labels: {rekindle.dev/discovered: offsite}", "")))
                 .isTrue();
-        assertThat(Discovered.awaitsStatus(backup("annotations: {rekindle.dev/discovered-key: a/b/c.db}", "")))
+        assertThat(DiscoveryLabels.awaitsStatus(backup("annotations: {rekindle.dev/discovered-key: a/b/c.db}", "")))
                 .isTrue();
-        assertThat(Discovered.awaitsStatus(backup("", ""))).isFalse();
+        assertThat(DiscoveryLabels.awaitsStatus(backup("", ""))).isFalse();
     }
 
     private static EtcdBackup backup(String marks, String status) {

@@ -10,7 +10,7 @@ import dev.rekindle.backup.etcd.Endpoint;
 import dev.rekindle.backup.etcd.EtcdConnection;
 import dev.rekindle.backup.etcd.EtcdException;
 import dev.rekindle.backup.etcd.RangeQuery;
-import dev.rekindle.controller.Definitions;
+import dev.rekindle.controller.InstalledCrds;
 import dev.rekindle.controller.etcd.EtcdSources.SourceProblems;
 import dev.rekindle.controller.kube.PrivateFiles;
 import dev.rekindle.controller.status.ProblemException;
@@ -35,8 +35,9 @@ class EtcdSourcesTest {
     @Test
     void distinguishesMissingCrdFromMissingCluster(KubernetesApi api, TestNamespace namespace, @TempDir Path work) {
         KubernetesClient client = api.client();
-        Definitions.install(client);
-        assertThat(problem(client, namespace, work).sentence()).startsWith("there is no EtcdCluster prod in namespace");
+        InstalledCrds.install(client);
+        assertThat(problem(client, namespace, work).userMessage())
+                .startsWith("there is no EtcdCluster prod in namespace");
         try {
             client.apiextensions()
                     .v1()
@@ -46,16 +47,16 @@ class EtcdSourcesTest {
             Await.until(
                     "the kind to be missed",
                     Duration.ofMinutes(1),
-                    () -> problem(client, namespace, work).sentence().contains("install etcd-operator"));
+                    () -> problem(client, namespace, work).userMessage().contains("install etcd-operator"));
 
             assertThat(problem(client, namespace, work).reason()).isEqualTo(Reason.SOURCE_UNREACHABLE);
         } finally {
-            Definitions.install(client);
+            InstalledCrds.install(client);
         }
     }
 
     private static ProblemException problem(KubernetesClient client, TestNamespace namespace, Path work) {
-        try (PrivateFiles files = PrivateFiles.below(work)) {
+        try (PrivateFiles files = PrivateFiles.createIn(work)) {
             new EtcdSources(client, List.of())
                     .find(source("etcdCluster: {name: prod}"), namespace.name(), Optional.empty(), files);
         } catch (ProblemException problem) {

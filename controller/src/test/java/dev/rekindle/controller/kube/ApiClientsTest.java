@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class ApiClientsTest {
     @Test
     void httpWatchOutlastsResponseTimeout(KubernetesApi api, TestNamespace namespace) {
-        var patience = new ApiClients.Patience(Duration.ofSeconds(30), Duration.ofSeconds(1));
+        var patience = new ApiClients.ClientTimeouts(Duration.ofSeconds(30), Duration.ofSeconds(1));
         try (KubernetesClient client = ApiClients.of(api.server().config(api.admin()), patience)) {
             // The API server ends it after three seconds.
             assertThat(client.raw("/api/v1/namespaces?watch=true&timeoutSeconds=3&fieldSelector=metadata.name="

@@ -72,8 +72,8 @@ public final class Queries {
     }
 
     /** Asserts that the scrape has every queried metric and label, except the given metrics. */
-    public static void assertAnsweredBy(Scrape scrape, Set<String> notNow) throws IOException {
-        Map<String, TreeSet<String>> said = scrape.labels();
+    public static void assertCoveredBy(Scrape scrape, Set<String> absentMetrics) throws IOException {
+        Map<String, TreeSet<String>> scraped = scrape.labels();
         Map<String, String> queries = new TreeMap<>(alerts());
         queries.putAll(dashboard());
         // These come from the metrics file of `rekindle keep`, which has its own tests.
@@ -89,18 +89,18 @@ public final class Queries {
             while (selector.find()) {
                 any = true;
                 String name = selector.group(1);
-                if (notNow.contains(name)) {
+                if (absentMetrics.contains(name)) {
                     labels.addAll(listed(name));
                     continue;
                 }
-                if (!said.containsKey(name)) {
+                if (!scraped.containsKey(name)) {
                     unanswered.add(where + ": there is no " + name);
                     continue;
                 }
-                labels.addAll(said.get(name));
+                labels.addAll(scraped.get(name));
                 Matcher matcher = MATCHER.matcher(selector.group(2) == null ? "" : selector.group(2));
                 while (matcher.find()) {
-                    if (!said.get(name).contains(matcher.group(1))) {
+                    if (!scraped.get(name).contains(matcher.group(1))) {
                         unanswered.add(where + ": " + name + " has no label " + matcher.group(1));
                     }
                 }
@@ -118,7 +118,7 @@ public final class Queries {
             }
         });
         assertThat(unanswered).isEmpty();
-        System.out.println(queries.size() + " queries of alerts and dashboard are answered by " + said.size()
+        System.out.println(queries.size() + " queries of alerts and dashboard are answered by " + scraped.size()
                 + " names in " + scrape.series().size() + " series");
     }
 

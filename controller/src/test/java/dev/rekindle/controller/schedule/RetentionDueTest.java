@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
-import dev.rekindle.controller.schedule.RetentionPass.LastPass;
+import dev.rekindle.controller.schedule.RetentionPass.PreviousRetentionPass;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;
 import java.util.List;
@@ -59,8 +59,8 @@ class RetentionDueTest {
                 spec: {source: {statefulSet: {name: etcd}}, destination: {name: x}}
                 status: {phase: Completed, object: {destination: x, key: a/b/c.db, size: 1, sha256: "00"}}
                 """.formatted(newest), EtcdBackup.class);
-        return LastPass.of(schedule, Instant.parse("2026-11-27T05:00:00Z"))
+        return PreviousRetentionPass.of(schedule, Instant.parse("2026-11-27T05:00:00Z"))
                 .orElseThrow()
-                .asksForAnother(new OwnBackups(List.of(OwnBackup.of(backup))));
+                .isNextPassDue(new ScheduledBackups(List.of(ScheduledBackup.of(backup))));
     }
 }

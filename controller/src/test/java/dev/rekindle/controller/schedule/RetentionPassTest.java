@@ -7,7 +7,7 @@ import dev.rekindle.api.backup.DeletionPolicy;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.schedule.RetentionAction;
 import dev.rekindle.api.schedule.RetentionReport;
-import dev.rekindle.controller.schedule.RetentionOutlook.BackupsInUse;
+import dev.rekindle.controller.schedule.RetentionDecisions.BackupsInUse;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.kubernetes.ApiServer;
@@ -32,24 +32,24 @@ class RetentionPassTest {
     void deletesOnlyExpiredBackupsWithTheirObjects(
             KubernetesApi api, TestNamespace namespace, @ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start();
-                ScheduleScene scene = new ScheduleScene(api, namespace)) {
-            String destination = scene.site.destination(bucket);
-            scene.takeBackups();
-            scene.site.backup("by-hand", destination, etcd.clientUrl());
-            scene.site.awaitEnd("by-hand");
-            scene.create(destination, etcd.clientUrl(), "retention: {keepLast: 2, minAge: 0s}");
+                ScheduleFixture fixture = new ScheduleFixture(api, namespace)) {
+            String destination = fixture.site.destination(bucket);
+            fixture.takeBackups();
+            fixture.site.backup("by-hand", destination, etcd.clientUrl());
+            fixture.site.awaitEnd("by-hand");
+            fixture.create(destination, etcd.clientUrl(), "retention: {keepLast: 2, minAge: 0s}");
 
-            takes(scene, 1);
-            takes(scene, 2);
-            takes(scene, 3);
-            assertThat(actions(scene))
+            takes(fixture, 1);
+            takes(fixture, 2);
+            takes(fixture, 3);
+            assertThat(actions(fixture))
                     .containsExactly(RetentionAction.CANDIDATE, RetentionAction.KEEP, RetentionAction.KEEP);
-            takes(scene, 4);
-            gone(scene, 1);
-            assertThat(report(scene).removed()).isEqualTo(1);
-            assertThat(report(scene).actedTime()).isNotNull();
-            assertThat(report(scene).decisions().getFirst()).satisfies(first -> {
-                assertThat(first.backup()).isEqualTo(scene.name(1));
+            takes(fixture, 4);
+            gone(fixture, 1);
+            assertThat(report(fixture).removed()).isEqualTo(1);
+            assertThat(report(fixture).actedTime()).isNotNull();
+            assertThat(report(fixture).decisions().getFirst()).satisfies(first -> {
+                assertThat(first.backup()).isEqualTo(fixture.name(1));
                 assertThat(first.action()).isEqualTo(RetentionAction.DELETE);
                 assertThat(first.reason()).contains("no rule keeps it");
             });
@@ -57,65 +57,66 @@ class RetentionPassTest {
             // Crash before each write in turn: run status, plan, annotation, deletion, result.
             int killed = 0;
             for (int hour = 5; hour <= 10; hour++) {
-                scene.to(hour, 0);
-                scene.look();
-                scene.site.await(scene.name(hour), "complete", status -> status.phase() == BackupPhase.COMPLETED);
-                killed += scene.lookAndDie(hour - 5) ? 1 : 0;
-                scene.look();
-                gone(scene, hour - 3);
+                fixture.moveClockTo(hour, 0);
+                fixture.reconcile();
+                fixture.site.await(fixture.name(hour), "complete", status -> status.phase() == BackupPhase.COMPLETED);
+                killed += fixture.reconcileAndCrash(hour - 5) ? 1 : 0;
+                fixture.reconcile();
+                gone(fixture, hour - 3);
             }
             assertThat(killed).isEqualTo(6);
-            assertThat(report(scene).removed()).isEqualTo(7);
-            assertThat(scene.names()).hasSize(4).contains("by-hand");
-            assertThat(keys(bucket)).isEqualTo(objectsOf(scene));
+            assertThat(report(fixture).removed()).isEqualTo(7);
+            assertThat(fixture.names()).hasSize(4).contains("by-hand");
+            assertThat(keys(bucket)).isEqualTo(objectsOf(fixture));
 
             // The default minAge keeps the last 24 hours, and the message reports that.
-            scene.change("{\"spec\": {\"retention\": {\"minAge\": null}}}");
-            scene.look();
-            assertThat(report(scene).message()).isEqualTo("3 backups: 2 kept, 1 held until it is 24h old (minAge)");
-            scene.change("{\"spec\": {\"retention\": {\"minAge\": \"0s\"}}}");
+            fixture.change("{\"spec\": {\"retention\": {\"minAge\": null}}}");
+            fixture.reconcile();
+            assertThat(report(fixture).message()).isEqualTo("3 backups: 2 kept, 1 held until it is 24h old (minAge)");
+            fixture.change("{\"spec\": {\"retention\": {\"minAge\": \"0s\"}}}");
 
             // A failed backup deletes nothing, and a changed rule deletes nothing immediately.
-            scene.change("{\"spec\": {\"retention\": {\"keepLast\": 1, \"dryRun\": true}}}");
-            scene.look();
-            assertThat(actions(scene))
+            fixture.change("{\"spec\": {\"retention\": {\"keepLast\": 1, \"dryRun\": true}}}");
+            fixture.reconcile();
+            assertThat(actions(fixture))
                     .containsExactly(RetentionAction.CANDIDATE, RetentionAction.CANDIDATE, RetentionAction.KEEP);
-            takes(scene, 11);
-            assertThat(report(scene).message()).contains("dryRun: nothing is deleted");
-            assertThat(scene.names()).hasSize(5);
+            takes(fixture, 11);
+            assertThat(report(fixture).message()).contains("dryRun: nothing is deleted");
+            assertThat(fixture.names()).hasSize(5);
 
             // A backup that a restore may read is kept.
-            scene.site.apply("""
+            fixture.site.apply("""
                     apiVersion: rekindle.dev/v1alpha1
                     kind: EtcdRestore
                     metadata: {name: back, namespace: %s}
                     spec:
                       source: {backup: {name: %s}}
                       target: {statefulSet: {name: etcd}}
-                    """.formatted(scene.site.namespace(), scene.name(8)));
-            scene.change("{\"spec\": {\"retention\": {\"dryRun\": false}}}");
-            scene.look();
-            takes(scene, 12);
-            gone(scene, 9);
-            assertThat(scene.names()).contains(scene.name(8));
-            assertThat(report(scene).decisions())
+                    """.formatted(fixture.site.namespace(), fixture.name(8)));
+            fixture.change("{\"spec\": {\"retention\": {\"dryRun\": false}}}");
+            fixture.reconcile();
+            takes(fixture, 12);
+            gone(fixture, 9);
+            assertThat(fixture.names()).contains(fixture.name(8));
+            assertThat(report(fixture).decisions())
                     .anySatisfy(one -> assertThat(one.reason()).contains("EtcdRestore/back may still read it"));
 
             // So is one that a clone into another namespace may read.
-            scene.site.apply("""
+            fixture.site.apply("""
                     apiVersion: rekindle.dev/v1alpha1
                     kind: EtcdRestore
                     metadata: {name: clone, namespace: default}
                     spec:
                       source: {latest: {cluster: etcd, namespace: %s}}
                       target: {statefulSet: {name: etcd}}
-                    """.formatted(scene.site.namespace()));
-            assertThat(BackupsInUse.of(scene.site.client(), scene.site.namespace())
+                    """.formatted(fixture.site.namespace()));
+            assertThat(BackupsInUse.of(fixture.site.client(), fixture.site.namespace())
                             .open())
                     .extracting(restore -> restore.getMetadata().getName())
                     .containsExactlyInAnyOrder("back", "clone");
-            assertThat(BackupsInUse.of(scene.site.client(), "elsewhere").open()).isEmpty();
-            scene.site
+            assertThat(BackupsInUse.of(fixture.site.client(), "elsewhere").open())
+                    .isEmpty();
+            fixture.site
                     .client()
                     .resources(EtcdRestore.class)
                     .inNamespace("default")
@@ -124,17 +125,17 @@ class RetentionPassTest {
 
             // An overwritten backup does not justify deleting another.
             String newest = Objects.requireNonNull(
-                            scene.site.get(scene.name(12)).getStatus().object())
+                            fixture.site.get(fixture.name(12)).getStatus().object())
                     .key();
-            scene.to(13, 0);
-            scene.look();
-            scene.site.await(scene.name(13), "complete", status -> status.phase() == BackupPhase.COMPLETED);
+            fixture.moveClockTo(13, 0);
+            fixture.reconcile();
+            fixture.site.await(fixture.name(13), "complete", status -> status.phase() == BackupPhase.COMPLETED);
             String lost = Objects.requireNonNull(
-                            scene.site.get(scene.name(13)).getStatus().object())
+                            fixture.site.get(fixture.name(13)).getStatus().object())
                     .key();
             bucket.server().requests().put(bucket.name(), "production/" + lost, new byte[] {1});
-            scene.look();
-            assertThat(report(scene).notes().getFirst()).contains("nothing is deleted", scene.name(13));
+            fixture.reconcile();
+            assertThat(report(fixture).notes().getFirst()).contains("nothing is deleted", fixture.name(13));
             assertThat(keys(bucket)).contains("production/" + newest);
         }
     }
@@ -144,45 +145,46 @@ class RetentionPassTest {
     void resumedPassKeepsItsNewCandidates(
             KubernetesApi api, TestNamespace namespace, @ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start();
-                ScheduleScene scene = new ScheduleScene(api, namespace)) {
-            scene.takeBackups();
-            scene.create(scene.site.destination(bucket), etcd.clientUrl(), "retention: {keepLast: 1, minAge: 0s}");
-            takes(scene, 1);
-            takes(scene, 2);
-            scene.to(3, 0);
-            scene.lookWhileSomebodyChanges(scene.name(1));
-            scene.site.await(scene.name(3), "complete", status -> status.phase() == BackupPhase.COMPLETED);
-            scene.lookWhileSomebodyChanges(scene.name(1));
-            assertThat(actions(scene))
+                ScheduleFixture fixture = new ScheduleFixture(api, namespace)) {
+            fixture.takeBackups();
+            fixture.create(fixture.site.destination(bucket), etcd.clientUrl(), "retention: {keepLast: 1, minAge: 0s}");
+            takes(fixture, 1);
+            takes(fixture, 2);
+            fixture.moveClockTo(3, 0);
+            fixture.reconcileWithConflict(fixture.name(1));
+            fixture.site.await(fixture.name(3), "complete", status -> status.phase() == BackupPhase.COMPLETED);
+            fixture.reconcileWithConflict(fixture.name(1));
+            assertThat(actions(fixture))
                     .containsExactly(RetentionAction.DELETE, RetentionAction.CANDIDATE, RetentionAction.KEEP);
 
-            scene.look();
+            fixture.reconcile();
 
-            gone(scene, 1);
-            assertThat(scene.names()).containsExactly(scene.name(2), scene.name(3));
-            takes(scene, 4);
-            gone(scene, 2);
+            gone(fixture, 1);
+            assertThat(fixture.names()).containsExactly(fixture.name(2), fixture.name(3));
+            takes(fixture, 4);
+            gone(fixture, 2);
         }
     }
 
-    private static void takes(ScheduleScene scene, int hour) {
-        scene.to(hour, 0);
-        scene.look();
-        scene.site.await(scene.name(hour), "complete", status -> status.phase() == BackupPhase.COMPLETED);
-        scene.look();
-        assertThat(scene.site.get(scene.name(hour)).getSpec().deletionPolicy()).isEqualTo(DeletionPolicy.RETAIN);
+    private static void takes(ScheduleFixture fixture, int hour) {
+        fixture.moveClockTo(hour, 0);
+        fixture.reconcile();
+        fixture.site.await(fixture.name(hour), "complete", status -> status.phase() == BackupPhase.COMPLETED);
+        fixture.reconcile();
+        assertThat(fixture.site.get(fixture.name(hour)).getSpec().deletionPolicy())
+                .isEqualTo(DeletionPolicy.RETAIN);
     }
 
-    private static void gone(ScheduleScene scene, int hour) {
-        scene.site.awaitGone(scene.name(hour), SOON);
+    private static void gone(ScheduleFixture fixture, int hour) {
+        fixture.site.awaitGone(fixture.name(hour), SOON);
     }
 
-    private static RetentionReport report(ScheduleScene scene) {
-        return Objects.requireNonNull(scene.status().retention());
+    private static RetentionReport report(ScheduleFixture fixture) {
+        return Objects.requireNonNull(fixture.status().retention());
     }
 
-    private static List<RetentionAction> actions(ScheduleScene scene) {
-        return report(scene).decisions().stream()
+    private static List<RetentionAction> actions(ScheduleFixture fixture) {
+        return report(fixture).decisions().stream()
                 .map(RetentionReport.Decided::action)
                 .toList();
     }
@@ -191,9 +193,9 @@ class RetentionPassTest {
         return bucket.server().requests().keys(bucket.name()).stream().sorted().toList();
     }
 
-    private static List<String> objectsOf(ScheduleScene scene) {
-        return scene.backups().stream()
-                .map(ScheduleScene::object)
+    private static List<String> objectsOf(ScheduleFixture fixture) {
+        return fixture.backups().stream()
+                .map(ScheduleFixture::object)
                 .flatMap(object -> Stream.of(object.key(), object.manifestKey()))
                 .map(key -> "production/" + key)
                 .sorted()

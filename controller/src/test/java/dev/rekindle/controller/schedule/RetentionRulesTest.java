@@ -8,7 +8,7 @@ import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.EtcdRestoreStatus;
 import dev.rekindle.api.schedule.RetentionAction;
 import dev.rekindle.api.schedule.RetentionReport;
-import dev.rekindle.controller.schedule.ScheduleResources.ScheduleId;
+import dev.rekindle.controller.schedule.ScheduleClient.ScheduleId;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.kubernetes.ApiServer;
@@ -51,42 +51,42 @@ class RetentionRulesTest {
     void appliesEachRuleAndLimit(
             KubernetesApi api, TestNamespace namespace, @ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start();
-                ScheduleScene scene = new ScheduleScene(api, namespace)) {
-            scene.takeBackups();
-            scene.create(scene.site.destination(bucket), etcd.clientUrl());
-            MOMENTS.forEach(moment -> takes(scene, moment));
+                ScheduleFixture fixture = new ScheduleFixture(api, namespace)) {
+            fixture.takeBackups();
+            fixture.create(fixture.site.destination(bucket), etcd.clientUrl());
+            MOMENTS.forEach(moment -> takes(fixture, moment));
 
-            assertKept(scene, "keepLast: 3", "2031-03-12T04", "2031-03-12T05", "2031-03-12T06");
-            assertKept(scene, "keepHourly: 2", "2031-03-12T05", "2031-03-12T06");
-            assertKept(scene, "keepDaily: 3", "2031-03-05T05", "2031-03-11T05", "2031-03-12T06");
-            assertKept(scene, "keepWeekly: 3", "2031-02-26T05", "2031-03-05T05", "2031-03-12T06");
-            assertKept(scene, "keepMonthly: 12", "2031-01-15T05", "2031-02-26T05", "2031-03-12T06");
-            assertKept(scene, "maxAge: 48h", "2031-03-11T05", "2031-03-12T04", "2031-03-12T05", "2031-03-12T06");
-            assertKept(scene, "maxTotalSize: " + sizeOfTheNewest(scene, 2), "2031-03-12T05", "2031-03-12T06");
+            assertKept(fixture, "keepLast: 3", "2031-03-12T04", "2031-03-12T05", "2031-03-12T06");
+            assertKept(fixture, "keepHourly: 2", "2031-03-12T05", "2031-03-12T06");
+            assertKept(fixture, "keepDaily: 3", "2031-03-05T05", "2031-03-11T05", "2031-03-12T06");
+            assertKept(fixture, "keepWeekly: 3", "2031-02-26T05", "2031-03-05T05", "2031-03-12T06");
+            assertKept(fixture, "keepMonthly: 12", "2031-01-15T05", "2031-02-26T05", "2031-03-12T06");
+            assertKept(fixture, "maxAge: 48h", "2031-03-11T05", "2031-03-12T04", "2031-03-12T05", "2031-03-12T06");
+            assertKept(fixture, "maxTotalSize: " + sizeOfTheNewest(fixture, 2), "2031-03-12T05", "2031-03-12T06");
             assertKept(
-                    scene,
+                    fixture,
                     "keepLast: 1, minVerified: 4",
                     "2031-03-11T05",
                     "2031-03-12T04",
                     "2031-03-12T05",
                     "2031-03-12T06");
             assertKept(
-                    scene,
+                    fixture,
                     "keepLast: 1, keepMonthly: 2, maxAge: 24h",
                     "2031-02-26T05",
                     "2031-03-12T04",
                     "2031-03-12T05",
                     "2031-03-12T06");
-            assertThat(scene.names()).as("a dry run removes nothing").hasSize(MOMENTS.size());
+            assertThat(fixture.names()).as("a dry run removes nothing").hasSize(MOMENTS.size());
 
-            retain(scene, "keepMonthly: 12, dryRun: false");
-            scene.look();
-            takes(scene, "2031-03-12T07");
+            retain(fixture, "keepMonthly: 12, dryRun: false");
+            fixture.reconcile();
+            takes(fixture, "2031-03-12T07");
             List<String> gone = List.of("2031-02-10T05", "2031-03-05T05", "2031-03-11T05", "2031-03-12T04");
-            gone.forEach(moment -> scene.site.awaitGone(name(scene, moment), SOON));
+            gone.forEach(moment -> fixture.site.awaitGone(name(fixture, moment), SOON));
             assertThat(keys(bucket))
-                    .isEqualTo(scene.backups().stream()
-                            .map(ScheduleScene::object)
+                    .isEqualTo(fixture.backups().stream()
+                            .map(ScheduleFixture::object)
                             .flatMap(object ->
                                     List.of(object.key(), Objects.requireNonNull(object.manifestKey())).stream())
                             .map(key -> "production/" + key)
@@ -103,30 +103,30 @@ class RetentionRulesTest {
         any.server().requests().createBucket(name, BucketOption.OBJECT_LOCK);
         var bucket = new S3Bucket(any.server(), name);
         try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start();
-                ScheduleScene scene = new ScheduleScene(api, namespace)) {
-            String destination = scene.site.destination(
+                ScheduleFixture fixture = new ScheduleFixture(api, namespace)) {
+            String destination = fixture.site.destination(
                     bucket, bucket.server().access(), "{from: All}", "  objectLock: {mode: Governance, days: 1}");
-            scene.takeBackups();
-            scene.create(destination, etcd.clientUrl(), "retention: {keepLast: 1, minAge: 0s}");
+            fixture.takeBackups();
+            fixture.create(destination, etcd.clientUrl(), "retention: {keepLast: 1, minAge: 0s}");
 
-            takes(scene, "2031-03-12T04");
-            takes(scene, "2031-03-12T05");
-            takes(scene, "2031-03-12T06");
-            String locked = name(scene, "2031-03-12T04");
-            scene.site.await(
+            takes(fixture, "2031-03-12T04");
+            takes(fixture, "2031-03-12T05");
+            takes(fixture, "2031-03-12T06");
+            String locked = name(fixture, "2031-03-12T04");
+            fixture.site.await(
                     locked,
                     "held by the lock",
                     status -> Optional.ofNullable(status.message())
                             .filter(message -> message.contains("is locked against deletion until 20"))
                             .isPresent());
-            takes(scene, "2031-03-12T07");
-            assertThat(report(scene).message()).contains("still being deleted", "locked");
+            takes(fixture, "2031-03-12T07");
+            assertThat(report(fixture).message()).contains("still being deleted", "locked");
             assertThat(keys(bucket)).as("objects and manifests").hasSize(8);
 
             unlock(bucket);
-            scene.takeBackups(); // otherwise the next reconciliation is minutes away
+            fixture.takeBackups(); // otherwise the next reconciliation is minutes away
             for (String moment : List.of("2031-03-12T04", "2031-03-12T05")) {
-                scene.site.awaitGone(name(scene, moment), SOON);
+                fixture.site.awaitGone(name(fixture, moment), SOON);
             }
             assertThat(keys(bucket)).hasSize(4);
         }
@@ -137,37 +137,37 @@ class RetentionRulesTest {
     void countsOnlyIntactBackupsAsVerified(
             KubernetesApi api, TestNamespace namespace, @ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start();
-                ScheduleScene scene = new ScheduleScene(api, namespace)) {
-            scene.takeBackups();
-            scene.create(
-                    scene.site.destination(bucket),
+                ScheduleFixture fixture = new ScheduleFixture(api, namespace)) {
+            fixture.takeBackups();
+            fixture.create(
+                    fixture.site.destination(bucket),
                     etcd.clientUrl(),
                     "retention: {keepLast: 1, minVerified: 2, minAge: 0s}");
-            takes(scene, "2031-03-12T04");
-            takes(scene, "2031-03-12T05");
+            takes(fixture, "2031-03-12T04");
+            takes(fixture, "2031-03-12T05");
 
-            backsUp(scene, scene.silent());
+            backsUp(fixture, fixture.unreachableUrl());
             for (String moment : List.of("2031-03-12T06", "2031-03-12T07", "2031-03-12T08")) {
-                scene.clock.set(instant(moment).plus(Duration.ofMinutes(1)));
-                scene.look();
-                assertThat(scene.site.awaitEnd(name(scene, moment)).phase()).isEqualTo(BackupPhase.FAILED);
-                scene.look();
+                fixture.clock.set(instant(moment).plus(Duration.ofMinutes(1)));
+                fixture.reconcile();
+                assertThat(fixture.site.awaitEnd(name(fixture, moment)).phase()).isEqualTo(BackupPhase.FAILED);
+                fixture.reconcile();
             }
-            backsUp(scene, etcd.clientUrl());
-            takes(scene, "2031-03-12T09");
-            takes(scene, "2031-03-12T10");
+            backsUp(fixture, etcd.clientUrl());
+            takes(fixture, "2031-03-12T09");
+            takes(fixture, "2031-03-12T10");
             for (String moment : List.of("2031-03-12T09", "2031-03-12T10")) {
-                String key = ScheduleScene.object(scene.site.get(name(scene, moment)))
+                String key = ScheduleFixture.object(fixture.site.get(name(fixture, moment)))
                         .key();
                 bucket.server().requests().put(bucket.name(), "production/" + key, new byte[] {1});
             }
-            takes(scene, "2031-03-12T11");
+            takes(fixture, "2031-03-12T11");
 
-            assertThat(decisions(scene))
-                    .containsEntry(name(scene, "2031-03-12T11"), RetentionAction.KEEP)
-                    .containsEntry(name(scene, "2031-03-12T10"), RetentionAction.HOLD)
-                    .containsEntry(name(scene, "2031-03-12T09"), RetentionAction.HOLD)
-                    .containsEntry(name(scene, "2031-03-12T05"), RetentionAction.KEEP);
+            assertThat(decisions(fixture))
+                    .containsEntry(name(fixture, "2031-03-12T11"), RetentionAction.KEEP)
+                    .containsEntry(name(fixture, "2031-03-12T10"), RetentionAction.HOLD)
+                    .containsEntry(name(fixture, "2031-03-12T09"), RetentionAction.HOLD)
+                    .containsEntry(name(fixture, "2031-03-12T05"), RetentionAction.KEEP);
         }
     }
 
@@ -179,34 +179,34 @@ class RetentionRulesTest {
             KubernetesApi api, TestNamespace namespace, @ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start();
                 EtcdProcess restored = EtcdProcess.of(EtcdVersion.V3_6).start();
-                ScheduleScene scene = new ScheduleScene(api, namespace)) {
+                ScheduleFixture fixture = new ScheduleFixture(api, namespace)) {
             restored.api().put("a", "b");
             restored.api().put("a", "c");
-            scene.takeBackups();
-            scene.create(scene.site.destination(bucket), etcd.clientUrl());
-            takes(scene, "2031-03-12T04");
-            backsUp(scene, restored.clientUrl());
-            takes(scene, "2031-03-12T05");
-            backsUp(scene, etcd.clientUrl());
-            takes(scene, "2031-03-12T06");
-            assertKept(scene, "keepLast: 1", "2031-03-12T04", "2031-03-12T05", "2031-03-12T06");
+            fixture.takeBackups();
+            fixture.create(fixture.site.destination(bucket), etcd.clientUrl());
+            takes(fixture, "2031-03-12T04");
+            backsUp(fixture, restored.clientUrl());
+            takes(fixture, "2031-03-12T05");
+            backsUp(fixture, etcd.clientUrl());
+            takes(fixture, "2031-03-12T06");
+            assertKept(fixture, "keepLast: 1", "2031-03-12T04", "2031-03-12T05", "2031-03-12T06");
 
-            rolledBack(scene, restored);
+            rolledBack(fixture, restored);
 
-            assertKept(scene, "keepLast: 1, minVerified: 1", "2031-03-12T06");
+            assertKept(fixture, "keepLast: 1, minVerified: 1", "2031-03-12T06");
         }
     }
 
-    private static void rolledBack(ScheduleScene scene, EtcdProcess restored) {
+    private static void rolledBack(ScheduleFixture fixture, EtcdProcess restored) {
         EtcdRestore restore = Serialization.unmarshal("""
                 apiVersion: rekindle.dev/v1alpha1
                 kind: EtcdRestore
                 metadata: {name: back}
                 spec: {source: {latest: {cluster: edge}}, target: {statefulSet: {name: edge}}}
                 """, EtcdRestore.class);
-        KubernetesClient client = scene.site.client();
+        KubernetesClient client = fixture.site.client();
         EtcdRestore created =
-                client.resource(restore).inNamespace(scene.site.namespace()).create();
+                client.resource(restore).inNamespace(fixture.site.namespace()).create();
         created.setStatus(Serialization.unmarshal(
                 "phase: RolledBack\nterminal: true\naftermath: {clusterId: "
                         + Long.toHexString(restored.api().maintenance().status().clusterId()) + "}\n",
@@ -214,39 +214,39 @@ class RetentionRulesTest {
         client.resource(created).updateStatus();
     }
 
-    private static void backsUp(ScheduleScene scene, String url) {
+    private static void backsUp(ScheduleFixture fixture, String url) {
         // Use one attempt: the clock is frozen, so a retry would never start.
-        scene.change("{\"spec\": {\"template\": {\"maxAttempts\": 1, \"source\": {\"endpoints\": {\"urls\": [\"" + url
+        fixture.change("{\"spec\": {\"template\": {\"maxAttempts\": 1, \"source\": {\"endpoints\": {\"urls\": [\"" + url
                 + "\"]}}}}}");
     }
 
-    private static Map<String, RetentionAction> decisions(ScheduleScene scene) {
-        return report(scene).decisions().stream()
+    private static Map<String, RetentionAction> decisions(ScheduleFixture fixture) {
+        return report(fixture).decisions().stream()
                 .collect(Collectors.toMap(RetentionReport.Decided::backup, RetentionReport.Decided::action));
     }
 
-    private static void takes(ScheduleScene scene, String moment) {
-        scene.clock.set(instant(moment).plus(Duration.ofMinutes(1)));
-        scene.look();
-        scene.site.await(name(scene, moment), "complete", status -> status.phase() == BackupPhase.COMPLETED);
-        scene.look();
+    private static void takes(ScheduleFixture fixture, String moment) {
+        fixture.clock.set(instant(moment).plus(Duration.ofMinutes(1)));
+        fixture.reconcile();
+        fixture.site.await(name(fixture, moment), "complete", status -> status.phase() == BackupPhase.COMPLETED);
+        fixture.reconcile();
     }
 
-    private static void assertKept(ScheduleScene scene, String rules, String... moments) {
-        retain(scene, rules + ", dryRun: true");
-        scene.look();
-        assertThat(report(scene).decisions().stream()
+    private static void assertKept(ScheduleFixture fixture, String rules, String... moments) {
+        retain(fixture, rules + ", dryRun: true");
+        fixture.reconcile();
+        assertThat(report(fixture).decisions().stream()
                         .filter(one -> one.action() == RetentionAction.KEEP)
                         .map(RetentionReport.Decided::backup)
                         .sorted())
                 .as(rules)
                 .containsExactlyElementsOf(Arrays.stream(moments)
-                        .map(moment -> name(scene, moment))
+                        .map(moment -> name(fixture, moment))
                         .toList());
     }
 
-    private static void retain(ScheduleScene scene, String rules) {
-        scene.change("{\"spec\": {\"retention\": null}}");
+    private static void retain(ScheduleFixture fixture, String rules) {
+        fixture.change("{\"spec\": {\"retention\": null}}");
         String json = Arrays.stream((rules + ", minAge: 0s").split(", "))
                 .map(rule -> rule.split(": "))
                 .map(rule -> "\"" + rule[0] + "\": "
@@ -254,13 +254,13 @@ class RetentionRulesTest {
                                 ? rule[1]
                                 : "\"" + rule[1] + "\""))
                 .collect(Collectors.joining(", "));
-        scene.change("{\"spec\": {\"retention\": {" + json + "}}}");
+        fixture.change("{\"spec\": {\"retention\": {" + json + "}}}");
     }
 
     /** Adds half of the next backup, so that it does not fit. */
-    private static long sizeOfTheNewest(ScheduleScene scene, int count) {
-        List<Long> sizes = scene.backups().reversed().stream()
-                .map((EtcdBackup backup) -> ScheduleScene.object(backup).size())
+    private static long sizeOfTheNewest(ScheduleFixture fixture, int count) {
+        List<Long> sizes = fixture.backups().reversed().stream()
+                .map((EtcdBackup backup) -> ScheduleFixture.object(backup).size())
                 .toList();
         return sizes.subList(0, count).stream().mapToLong(size -> size).sum() + sizes.get(count) / 2;
     }
@@ -272,7 +272,7 @@ class RetentionRulesTest {
                 .versions(bucket.name())
                 .forEach(version -> bucket.server()
                         .requests()
-                        .must(S3Request.of("PUT", "/" + bucket.name() + "/" + version.key())
+                        .sendOrFail(S3Request.of("PUT", "/" + bucket.name() + "/" + version.key())
                                 .query("retention", "")
                                 .query("versionId", version.versionId())
                                 .header("x-amz-bypass-governance-retention", "true")
@@ -280,12 +280,12 @@ class RetentionRulesTest {
                                 .body("<Retention></Retention>")));
     }
 
-    private static RetentionReport report(ScheduleScene scene) {
-        return Objects.requireNonNull(scene.status().retention());
+    private static RetentionReport report(ScheduleFixture fixture) {
+        return Objects.requireNonNull(fixture.status().retention());
     }
 
-    private static String name(ScheduleScene scene, String moment) {
-        return Marks.name(ScheduleId.of(scene.schedule()), instant(moment));
+    private static String name(ScheduleFixture fixture, String moment) {
+        return ScheduleLabels.name(ScheduleId.of(fixture.schedule()), instant(moment));
     }
 
     private static Instant instant(String moment) {

@@ -22,7 +22,7 @@ class SpecTimetableTest {
                 .isThrownBy(() -> SpecTimetable.of(schedule, timeZone))
                 .satisfies(problem -> {
                     assertThat(problem.reason()).isEqualTo(Reason.SCHEDULE_INVALID);
-                    assertThat(problem.sentence()).startsWith(sentence);
+                    assertThat(problem.userMessage()).startsWith(sentence);
                 });
     }
 }

@@ -19,7 +19,7 @@ class ConditionsTest {
     @ParameterizedTest
     @EnumSource(Reason.class)
     void exactlyOneConditionIsTrue(Reason reason) {
-        List<Condition> said = new Conditions(List.of(), 1, EARLY).by(reason, "said");
+        List<Condition> said = new Conditions(List.of(), 1, EARLY).forReason(reason, "said");
 
         assertThat(said).extracting(Condition::type).containsExactly("Ready", "Reconciling", "Stalled");
         assertThat(said).extracting(Condition::reason).containsOnly(reason.toString());
@@ -34,9 +34,9 @@ class ConditionsTest {
 
     @Test
     void keepsTransitionTimeIfStatusIsUnchanged() {
-        List<Condition> before = new Conditions(List.of(), 1, EARLY).by(Reason.QUEUED, "2 come first");
+        List<Condition> before = new Conditions(List.of(), 1, EARLY).forReason(Reason.QUEUED, "2 come first");
 
-        List<Condition> after = new Conditions(before, 2, LATE).by(Reason.RUNNING, "streaming");
+        List<Condition> after = new Conditions(before, 2, LATE).forReason(Reason.RUNNING, "streaming");
 
         assertThat(after).extracting(Condition::lastTransitionTime).containsOnly(EARLY);
         assertThat(after).extracting(Condition::observedGeneration).containsOnly(2L);
@@ -45,9 +45,9 @@ class ConditionsTest {
 
     @Test
     void recordsTransitionTimeInSeconds() {
-        List<Condition> before = new Conditions(List.of(), 1, EARLY).by(Reason.RUNNING, "streaming");
+        List<Condition> before = new Conditions(List.of(), 1, EARLY).forReason(Reason.RUNNING, "streaming");
 
-        List<Condition> after = new Conditions(before, 1, LATE).by(Reason.COMPLETED, "stored");
+        List<Condition> after = new Conditions(before, 1, LATE).forReason(Reason.COMPLETED, "stored");
 
         assertThat(after)
                 .extracting(Condition::lastTransitionTime)
@@ -63,14 +63,14 @@ class ConditionsTest {
 
     @Test
     void truncatesLongMessageToOneLine() {
-        String fitted = Sentences.fitted("first\nsecond " + "x".repeat(5000));
+        String fitted = StatusText.truncate("first\nsecond " + "x".repeat(5000));
 
-        assertThat(fitted).startsWith("first second x").endsWith("… (cut)").hasSize(Sentences.LONGEST);
+        assertThat(fitted).startsWith("first second x").endsWith("… (cut)").hasSize(StatusText.MAX_LENGTH);
     }
 
     @Test
     void neverSplitsSurrogatePair() {
-        String fitted = Sentences.fitted("x".repeat(Sentences.LONGEST - 9) + "\uD83D\uDD25".repeat(100));
+        String fitted = StatusText.truncate("x".repeat(StatusText.MAX_LENGTH - 9) + "\uD83D\uDD25".repeat(100));
 
         assertThat(fitted.chars().filter(c -> Character.isSurrogate((char) c)).count())
                 .isEven();

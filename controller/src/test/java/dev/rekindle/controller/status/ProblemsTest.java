@@ -45,7 +45,7 @@ class ProblemsTest {
                 Problems.of(new ObjectStoreException(kind, "s3://bucket/key: said"), Reason.BUCKET_NOT_FOUND);
 
         assertThat(problem.reason()).isEqualTo(expected);
-        assertThat(problem.sentence()).isEqualTo("s3://bucket/key: said");
+        assertThat(problem.userMessage()).isEqualTo("s3://bucket/key: said");
     }
 
     @ParameterizedTest
@@ -76,7 +76,7 @@ class ProblemsTest {
         EtcdException foreign =
                 EtcdException.foreignCluster(Endpoint.parse("http://127.0.0.1:2379", Endpoint.Scheme.HTTP), 1, 2);
 
-        assertThat(Problems.of(foreign, Reason.BUCKET_NOT_FOUND).sentence())
+        assertThat(Problems.of(foreign, Reason.BUCKET_NOT_FOUND).userMessage())
                 .contains("specify the endpoints of one cluster");
     }
 
@@ -85,7 +85,7 @@ class ProblemsTest {
         ProblemException problem = Problems.of(new IllegalStateException("password=hunter2"), Reason.BUCKET_NOT_FOUND);
 
         assertThat(problem.reason()).isEqualTo(Reason.INTERNAL);
-        assertThat(problem.sentence()).contains("IllegalStateException").doesNotContain("hunter2");
+        assertThat(problem.userMessage()).contains("IllegalStateException").doesNotContain("hunter2");
     }
 
     @Test
@@ -93,7 +93,7 @@ class ProblemsTest {
         KubernetesClientException silent =
                 new KubernetesClientException("An error has occurred.", new IOException("Connection refused"));
 
-        assertThat(Problems.of(silent, Reason.BUCKET_NOT_FOUND).sentence())
+        assertThat(Problems.of(silent, Reason.BUCKET_NOT_FOUND).userMessage())
                 .startsWith("the Kubernetes API is unreachable");
     }
 
@@ -119,7 +119,7 @@ class ProblemsTest {
         ProblemException problem = Problems.of(new KubernetesClientException(answer), Reason.BUCKET_NOT_FOUND);
 
         assertThat(problem.reason()).isEqualTo(expected);
-        assertThat(problem.sentence())
+        assertThat(problem.userMessage())
                 .contains(
                         expected == Reason.INTERNAL
                                 ? "apply config/default again"

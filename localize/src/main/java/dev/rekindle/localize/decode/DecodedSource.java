@@ -28,20 +28,20 @@ public record DecodedSource(SnapshotSource stored, Encoding encoding) implements
     private SnapshotStream decode(SnapshotStream source) throws SnapshotRefusedException {
         String name = describe();
         if (source.size().isPresent() && encoding.storedSize().isPresent()) {
-            StoredBytes.requireSize(
+            DigestCheckedStream.requireSize(
                     name,
                     "stored size",
                     encoding.storedSize().getAsLong(),
                     source.size().getAsLong());
         }
-        SnapshotStream stream = new StoredBytes(name, encoding.storedSize(), encoding.storedSha256(), source);
+        SnapshotStream stream = new DigestCheckedStream(name, encoding.storedSize(), encoding.storedSha256(), source);
         if (encoding.encryption().isPresent()) {
             stream = new DecryptingStream(name, stream, encoding.encryption().get());
         }
         if (encoding.compression() == Encoding.Compression.GZIP) {
             stream = new InflatingStream(name, stream);
         }
-        return new PlainBytes(name, encoding.plainSize(), stream);
+        return new SizeCheckedStream(name, encoding.plainSize(), stream);
     }
 
     @Override
@@ -50,13 +50,13 @@ public record DecodedSource(SnapshotSource stored, Encoding encoding) implements
     }
 
     /** Passes exactly the declared number of bytes, because a small object can decode to more than any volume holds. */
-    private static final class PlainBytes implements SnapshotStream {
+    private static final class SizeCheckedStream implements SnapshotStream {
         private final String name;
         private final long declared;
         private final SnapshotStream decoded;
         private long passed;
 
-        PlainBytes(String name, long declared, SnapshotStream decoded) {
+        SizeCheckedStream(String name, long declared, SnapshotStream decoded) {
             this.name = name;
             this.declared = declared;
             this.decoded = decoded;
@@ -73,7 +73,7 @@ public record DecodedSource(SnapshotSource stored, Encoding encoding) implements
             ByteBuffer allowed = target.slice(start, (int) Math.min(target.remaining(), declared - passed + 1));
             int count = decoded.read(allowed);
             if (count < 0) {
-                StoredBytes.requireSize(name, "decoded size", declared, passed);
+                DigestCheckedStream.requireSize(name, "decoded size", declared, passed);
                 return -1;
             }
             passed += count;

@@ -25,7 +25,7 @@ final class DecryptingStream implements SnapshotStream {
     private static final int NONCE_BYTES = 12;
     private static final int TAG_BYTES = 16;
 
-    private enum Place {
+    private enum SegmentPosition {
         INNER,
         LAST
     }
@@ -95,7 +95,7 @@ final class DecryptingStream implements SnapshotStream {
         if (ended) {
             length = cipherText.position();
         }
-        open(derived, length, ended ? Place.LAST : Place.INNER);
+        decryptSegment(derived, length, ended ? SegmentPosition.LAST : SegmentPosition.INNER);
         index++;
         if (!ended) {
             byte first = cipherText.get(length);
@@ -134,22 +134,23 @@ final class DecryptingStream implements SnapshotStream {
         }
     }
 
-    private void open(SecretKey derived, int length, Place place) throws SnapshotRefusedException {
-        if (decrypts(derived, length, place)) {
+    private void decryptSegment(SecretKey derived, int length, SegmentPosition place) throws SnapshotRefusedException {
+        if (tryDecrypt(derived, length, place)) {
             return;
         }
-        boolean elsewhere = decrypts(derived, length, place == Place.LAST ? Place.INNER : Place.LAST);
+        boolean validAtOtherPosition = tryDecrypt(
+                derived, length, place == SegmentPosition.LAST ? SegmentPosition.INNER : SegmentPosition.LAST);
         plain.clear().limit(0);
-        throw refused(meaning(place, elsewhere), "segment " + index + " authentic", "not authentic");
+        throw refused(explainFailure(place, validAtOtherPosition), "segment " + index + " authentic", "not authentic");
     }
 
     /**
      * Explains a failure. One decrypted segment confirms the key and associated data; before that, an authenticated
      * cipher cannot distinguish wrong ones from damage.
      */
-    private String meaning(Place place, boolean elsewhere) {
-        if (elsewhere) {
-            return place == Place.LAST
+    private String explainFailure(SegmentPosition place, boolean validAtOtherPosition) {
+        if (validAtOtherPosition) {
+            return place == SegmentPosition.LAST
                     ? "it ends after segment " + index + ", which is not the last one: it is truncated"
                     : "it should end with segment " + index + ", but bytes follow: something was appended";
         }
@@ -161,11 +162,11 @@ final class DecryptingStream implements SnapshotStream {
                         + " before it passed, so the key is right: bytes were changed, cut off, appended or moved";
     }
 
-    private boolean decrypts(SecretKey derived, int length, Place place) {
+    private boolean tryDecrypt(SecretKey derived, int length, SegmentPosition place) {
         byte[] nonce = ByteBuffer.allocate(NONCE_BYTES)
                 .put(prefix)
                 .putInt((int) index)
-                .put((byte) (place == Place.LAST ? 1 : 0))
+                .put((byte) (place == SegmentPosition.LAST ? 1 : 0))
                 .array();
         try {
             cipher.init(Cipher.DECRYPT_MODE, derived, new GCMParameterSpec(8 * TAG_BYTES, nonce));

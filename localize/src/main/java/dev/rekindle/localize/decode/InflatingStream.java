@@ -21,7 +21,7 @@ final class InflatingStream implements SnapshotStream {
     private static final int HEADER_BYTES = 10;
     private static final int TRAILER_BYTES = 8;
     /** Magic number, deflate, and no flags, so there is no name, comment or other field to skip. */
-    private static final int BEGINNING = 0x00_08_8b_1f;
+    private static final int HEADER_PREFIX = 0x00_08_8b_1f;
 
     private enum State {
         BEFORE_FIRST,
@@ -50,7 +50,7 @@ final class InflatingStream implements SnapshotStream {
 
     @Override
     public int read(ByteBuffer target) throws RestoreException, IOException, InterruptedException {
-        while (state == State.IN_MEMBER || beginMember()) {
+        while (state == State.IN_MEMBER || startMember()) {
             int start = target.position();
             int count = inflate(target);
             if (count > 0) {
@@ -62,7 +62,7 @@ final class InflatingStream implements SnapshotStream {
                 endMember();
             } else if (inflater.needsDictionary()) {
                 throw refused("it needs a dictionary, which gzip does not support");
-            } else if (!more()) {
+            } else if (!refill()) {
                 throw refused("it ends inside a gzip member");
             }
         }
@@ -79,15 +79,15 @@ final class InflatingStream implements SnapshotStream {
     }
 
     /** Reads the next member header. Returns false if the object ends after the previous member. */
-    private boolean beginMember() throws RestoreException, IOException, InterruptedException {
-        if (!input.hasRemaining() && !more()) {
+    private boolean startMember() throws RestoreException, IOException, InterruptedException {
+        if (!input.hasRemaining() && !refill()) {
             if (state == State.BEFORE_FIRST) {
                 throw refused("it is empty");
             }
             return false;
         }
         require(HEADER_BYTES);
-        if (input.getInt(input.position()) != BEGINNING) {
+        if (input.getInt(input.position()) != HEADER_PREFIX) {
             throw refused(
                     state == State.BEFORE_FIRST
                             ? "it does not start with the gzip header that Rekindle writes"
@@ -111,14 +111,14 @@ final class InflatingStream implements SnapshotStream {
 
     private void require(int bytes) throws RestoreException, IOException, InterruptedException {
         while (input.remaining() < bytes) {
-            if (!more()) {
+            if (!refill()) {
                 throw refused("it ends inside a gzip member");
             }
         }
     }
 
     /** Reads more input. Returns false at the end of the object. */
-    private boolean more() throws RestoreException, IOException, InterruptedException {
+    private boolean refill() throws RestoreException, IOException, InterruptedException {
         input.compact();
         int count = stored.read(input);
         input.flip();

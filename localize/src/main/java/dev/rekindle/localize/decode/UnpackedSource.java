@@ -31,7 +31,7 @@ public record UnpackedSource(SnapshotSource stored, Optional<String> storedSha25
         try {
             SnapshotStream whole = storedSha256.isEmpty()
                     ? object
-                    : new StoredBytes(describe(), OptionalLong.empty(), storedSha256, object);
+                    : new DigestCheckedStream(describe(), OptionalLong.empty(), storedSha256, object);
             ByteBuffer start = ByteBuffer.allocate(FileKind.BYTES);
             while (start.hasRemaining() && whole.read(start) >= 0) {
                 // One read may deliver a single byte.

@@ -28,9 +28,9 @@ final class UnpackingStream implements SnapshotStream {
     static SnapshotStream open(String name, FileKind kind, SnapshotStream object)
             throws RestoreException, IOException, InterruptedException {
         try {
-            return new UnpackingStream(name, UnpackedStream.open(new StoredInput(object), kind));
+            return new UnpackingStream(name, UnpackedStream.open(new SourceInputStream(object), kind));
         } catch (IOException e) {
-            throw told(name, e);
+            throw translate(name, e);
         }
     }
 
@@ -49,15 +49,15 @@ final class UnpackingStream implements SnapshotStream {
             }
             return count;
         } catch (IOException e) {
-            throw told(name, e);
+            throw translate(name, e);
         }
     }
 
     /** Unwraps an error of the source, or reports a damaged packed file as a corrupt snapshot. */
-    private static IOException told(String name, IOException e)
+    private static IOException translate(String name, IOException e)
             throws RestoreException, IOException, InterruptedException {
         return switch (e) {
-            case StoredInput.FailedException failed ->
+            case SourceInputStream.FailedException failed ->
                 switch (failed.getCause()) {
                     case RestoreException cause -> throw cause;
                     case InterruptedException cause -> throw cause;

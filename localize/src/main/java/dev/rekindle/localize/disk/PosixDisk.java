@@ -232,7 +232,7 @@ public final class PosixDisk implements Disk {
     }
 
     /** The inode and its creation time, because an inode number is reused as soon as its file is deleted. */
-    private record FileIdentity(Object key, FileTime made) {}
+    private record FileIdentity(Object key, FileTime created) {}
 
     private static Optional<FileIdentity> identity(Path file) throws IOException {
         try {

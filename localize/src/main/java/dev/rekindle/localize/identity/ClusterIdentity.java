@@ -55,7 +55,7 @@ public record ClusterIdentity(long id, List<MemberIdentity> members, MemberIdent
     }
 
     /** Returns the same cluster with another local member. */
-    public ClusterIdentity seenFrom(String name) throws UsageException {
+    public ClusterIdentity withLocalMember(String name) throws UsageException {
         return of(members, name);
     }
 }

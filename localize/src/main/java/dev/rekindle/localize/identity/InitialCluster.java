@@ -49,7 +49,7 @@ public record InitialCluster(Map<String, List<PeerUrl>> members) {
         for (Map.Entry<String, List<String>> member : byName.entrySet()) {
             members.put(member.getKey(), PeerUrl.parseAll(member.getValue()));
         }
-        refuseDuplicates(members);
+        rejectDuplicates(members);
         return new InitialCluster(members);
     }
 
@@ -78,7 +78,7 @@ public record InitialCluster(Map<String, List<PeerUrl>> members) {
         return ClusterIdentity.of(identities, localName);
     }
 
-    private static void refuseDuplicates(Map<String, List<PeerUrl>> members) throws UsageException {
+    private static void rejectDuplicates(Map<String, List<PeerUrl>> members) throws UsageException {
         Map<PeerUrl, String> owners = new HashMap<>();
         for (Map.Entry<String, List<PeerUrl>> member : members.entrySet()) {
             for (PeerUrl url : member.getValue()) {

@@ -84,11 +84,11 @@ public final class JsonReader {
             int start = position;
             String name = string();
             skipSpace();
-            take(':', "a colon");
+            consume(':', "a colon");
             if (fields.putIfAbsent(name, value(depth + 1)) != null) {
                 throw new JsonException("the name at offset " + start + " occurs twice");
             }
-        } while (another('}', "a comma or the end of the object"));
+        } while (hasNextItem('}', "a comma or the end of the object"));
         return new JsonObject(fields);
     }
 
@@ -102,11 +102,11 @@ public final class JsonReader {
         }
         do {
             items.add(value(depth + 1));
-        } while (another(']', "a comma or the end of the array"));
+        } while (hasNextItem(']', "a comma or the end of the array"));
         return new JsonArray(items);
     }
 
-    private boolean another(char end, String expected) throws JsonException {
+    private boolean hasNextItem(char end, String expected) throws JsonException {
         skipSpace();
         char found = peek();
         if (found != ',' && found != end) {
@@ -137,7 +137,7 @@ public final class JsonReader {
     }
 
     private String string() throws JsonException {
-        take('"', "a string");
+        consume('"', "a string");
         StringBuilder value = new StringBuilder();
         while (true) {
             char unit = next();
@@ -189,7 +189,7 @@ public final class JsonReader {
         }
     }
 
-    private void take(char wanted, String expected) throws JsonException {
+    private void consume(char wanted, String expected) throws JsonException {
         if (peek() != wanted) {
             throw expected(expected);
         }

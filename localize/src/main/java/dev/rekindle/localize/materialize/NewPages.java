@@ -18,23 +18,23 @@ final class NewPages {
     }
 
     /** Appends a leaf and returns its number. */
-    long addLeaf(Collection<Entry> entries) {
-        return add(PageImage.leaf(next, pageSize, entries));
+    long addLeaf(Collection<LeafEntry> entries) {
+        return add(PageEncoder.leaf(next, pageSize, entries));
     }
 
     /** Appends a branch and returns its number. */
-    long addBranch(List<PageImage.Child> children) {
-        return add(PageImage.branch(next, pageSize, children));
+    long addBranch(List<PageEncoder.Child> children) {
+        return add(PageEncoder.branch(next, pageSize, children));
     }
 
     /**
      * Returns the value of a bucket with these entries: inline if bbolt would inline it (bucket.go, {@code
      * inlineable}), otherwise on a new page.
      */
-    MemorySegment bucket(long sequence, Entries entries) {
+    MemorySegment bucket(long sequence, BucketEntries entries) {
         return entries.imageSize() <= pageSize / 4
-                ? PageImage.inlineBucket(sequence, entries)
-                : PageImage.treeBucket(addLeaf(entries.all()), sequence);
+                ? PageEncoder.inlineBucket(sequence, entries)
+                : PageEncoder.treeBucket(addLeaf(entries.all()), sequence);
     }
 
     /** Returns the last page number plus one. */

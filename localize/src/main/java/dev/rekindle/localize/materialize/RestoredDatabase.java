@@ -36,21 +36,21 @@ public final class RestoredDatabase {
     private static final String AUTH = "auth";
     private static final String AUTH_USERS = "authUsers";
 
-    private static final MemorySegment CONSISTENT_INDEX = Entry.name("consistent_index");
-    private static final MemorySegment TERM = Entry.name("term");
-    private static final MemorySegment SCHEDULED_COMPACTION = Entry.name("scheduledCompactRev");
-    private static final MemorySegment FINISHED_COMPACTION = Entry.name("finishedCompactRev");
-    private static final MemorySegment DOWNGRADE = Entry.name("downgrade");
-    private static final MemorySegment AUTH_REVISION = Entry.name("authRevision");
+    private static final MemorySegment CONSISTENT_INDEX = LeafEntry.name("consistent_index");
+    private static final MemorySegment TERM = LeafEntry.name("term");
+    private static final MemorySegment SCHEDULED_COMPACTION = LeafEntry.name("scheduledCompactRev");
+    private static final MemorySegment FINISHED_COMPACTION = LeafEntry.name("finishedCompactRev");
+    private static final MemorySegment DOWNGRADE = LeafEntry.name("downgrade");
+    private static final MemorySegment AUTH_REVISION = LeafEntry.name("authRevision");
 
     private final BboltFile database;
-    private final Entries root;
+    private final BucketEntries root;
     private final NewPages pages;
     private final List<String> notes = new ArrayList<>();
 
     private RestoredDatabase(BboltFile database) throws IOException {
         this.database = database;
-        this.root = Entries.read(database.root(), "root bucket", Entry.Kind.BUCKET);
+        this.root = BucketEntries.read(database.root(), "root bucket", LeafEntry.Kind.BUCKET);
         this.pages = new NewPages(database.meta());
     }
 
@@ -80,29 +80,29 @@ public final class RestoredDatabase {
     }
 
     private void putMembers(ClusterIdentity cluster) throws IOException {
-        Entries rows = new Entries("bucket " + MEMBERS);
+        BucketEntries rows = new BucketEntries("bucket " + MEMBERS);
         for (MemberIdentity member : cluster.members()) {
-            rows.put(Entry.value(
+            rows.put(LeafEntry.value(
                     MemorySegment.ofArray(EtcdMemberJson.memberKey(member)), EtcdMemberJson.member(member)));
         }
         putBucket(MEMBERS, 0, rows);
-        putBucket(MEMBERS_REMOVED, 0, new Entries("bucket " + MEMBERS_REMOVED));
+        putBucket(MEMBERS_REMOVED, 0, new BucketEntries("bucket " + MEMBERS_REMOVED));
         if (bucket(CLUSTER).isEmpty()) {
-            putBucket(CLUSTER, 0, new Entries("bucket " + CLUSTER));
+            putBucket(CLUSTER, 0, new BucketEntries("bucket " + CLUSTER));
         }
     }
 
     private void putMeta(ClusterIdentity cluster, Optional<RevisionBump> bump) throws IOException {
         Optional<Bucket> meta = bucket(META);
-        Entries rows = meta.isPresent()
-                ? Entries.read(meta.get(), "bucket " + META, Entry.Kind.VALUE)
-                : new Entries("bucket " + META);
-        rows.put(Entry.value(CONSISTENT_INDEX, bigEndian(RestoredWal.lastIndex(cluster))));
-        rows.put(Entry.value(TERM, bigEndian(RestoredWal.TERM)));
+        BucketEntries rows = meta.isPresent()
+                ? BucketEntries.read(meta.get(), "bucket " + META, LeafEntry.Kind.VALUE)
+                : new BucketEntries("bucket " + META);
+        rows.put(LeafEntry.value(CONSISTENT_INDEX, bigEndian(RestoredWal.lastIndex(cluster))));
+        rows.put(LeafEntry.value(TERM, bigEndian(RestoredWal.TERM)));
         if (bump.isPresent()) {
             byte[] revision = RevisionRow.bytes(bumped(rows, bump.get()));
-            rows.put(Entry.value(SCHEDULED_COMPACTION, revision));
-            putRow(Entry.value(MemorySegment.ofArray(revision), new byte[0]));
+            rows.put(LeafEntry.value(SCHEDULED_COMPACTION, revision));
+            putRow(LeafEntry.value(MemorySegment.ofArray(revision), new byte[0]));
         }
         putBucket(META, meta.map(Bucket::sequence).orElse(0L), rows);
     }
@@ -111,11 +111,11 @@ public final class RestoredDatabase {
      * Returns the bumped revision. It counts from etcd's boot revision, which is the last row or a later compaction.
      * etcdutl counts from the last row only, and so bumps too little if the last rows were compacted away.
      */
-    private long bumped(Entries meta, RevisionBump bump) throws IOException {
+    private long bumped(BucketEntries meta, RevisionBump bump) throws IOException {
         Optional<Bucket> key = bucket(KEY);
         long revision = key.isPresent() ? RevisionRow.last(key.get()) : 0;
         for (MemorySegment name : List.of(FINISHED_COMPACTION, SCHEDULED_COMPACTION)) {
-            Optional<Entry> compaction = meta.get(name);
+            Optional<LeafEntry> compaction = meta.get(name);
             if (compaction.isPresent()) {
                 revision = Math.max(revision, RevisionRow.main(compaction.get().value(), Kind.META_VALUE));
             }
@@ -128,12 +128,12 @@ public final class RestoredDatabase {
         return revision + bump.by();
     }
 
-    private void putRow(Entry row) throws IOException {
+    private void putRow(LeafEntry row) throws IOException {
         Optional<Bucket> key = bucket(KEY);
         if (key.isPresent()) {
-            root.put(Entry.bucket(KEY, new KeyTail(database, pages).append(key.get(), row)));
+            root.put(LeafEntry.bucket(KEY, new RowAppender(database, pages).append(key.get(), row)));
         } else {
-            putBucket(KEY, 0, new Entries("bucket " + KEY).put(row));
+            putBucket(KEY, 0, new BucketEntries("bucket " + KEY).put(row));
         }
     }
 
@@ -153,7 +153,7 @@ public final class RestoredDatabase {
             raised.add(Alarm.parse(cursor.key()).type().toString());
         }
         if (!raised.isEmpty()) {
-            putBucket(ALARM, alarms.get().sequence(), new Entries("bucket " + ALARM));
+            putBucket(ALARM, alarms.get().sequence(), new BucketEntries("bucket " + ALARM));
             notes.add("cleared the alarms that were active when the snapshot was taken: " + String.join(", ", raised));
         }
     }
@@ -167,12 +167,12 @@ public final class RestoredDatabase {
         if (cluster.isEmpty()) {
             return;
         }
-        Entries rows = Entries.read(cluster.get(), "bucket " + CLUSTER, Entry.Kind.VALUE);
-        Optional<Entry> row = rows.get(DOWNGRADE);
+        BucketEntries rows = BucketEntries.read(cluster.get(), "bucket " + CLUSTER, LeafEntry.Kind.VALUE);
+        Optional<LeafEntry> row = rows.get(DOWNGRADE);
         Optional<Downgrade> downgrade =
                 row.isPresent() ? Downgrade.read(row.get().value()) : Optional.empty();
         if (downgrade.isPresent()) {
-            putBucket(CLUSTER, cluster.get().sequence(), rows.put(Entry.value(DOWNGRADE, Downgrade.NONE)));
+            putBucket(CLUSTER, cluster.get().sequence(), rows.put(LeafEntry.value(DOWNGRADE, Downgrade.NONE)));
             notes.add("the snapshot was taken while etcd was being downgraded from "
                     + downgrade.get().from() + " to " + downgrade.get().to()
                     + "; the restored etcd starts without that downgrade");
@@ -188,14 +188,15 @@ public final class RestoredDatabase {
             throw new UsageException("the snapshot has no user " + password.user()
                     + ", so its password cannot be set; specify a user that existed when the snapshot was taken");
         }
-        Entry row = Entry.value(MemorySegment.ofArray(name), password.applyTo(user.get()));
-        root.put(Entry.bucket(AUTH_USERS, new RowReplacement(database, pages).replace(users.get(), AUTH_USERS, row)));
+        LeafEntry row = LeafEntry.value(MemorySegment.ofArray(name), password.applyTo(user.get()));
+        root.put(LeafEntry.bucket(
+                AUTH_USERS, new RowReplacement(database, pages).replace(users.get(), AUTH_USERS, row)));
         // Raise the auth revision, as for every user change. This invalidates JWTs, which would otherwise survive a
         // restore.
-        Entries rows = Entries.read(auth.get(), "bucket " + AUTH, Entry.Kind.VALUE);
-        Optional<Entry> revision = rows.get(AUTH_REVISION);
+        BucketEntries rows = BucketEntries.read(auth.get(), "bucket " + AUTH, LeafEntry.Kind.VALUE);
+        Optional<LeafEntry> revision = rows.get(AUTH_REVISION);
         long old = revision.isPresent() ? revision.get().value().asByteBuffer().getLong() : 0;
-        putBucket(AUTH, auth.get().sequence(), rows.put(Entry.value(AUTH_REVISION, bigEndian(old + 1))));
+        putBucket(AUTH, auth.get().sequence(), rows.put(LeafEntry.value(AUTH_REVISION, bigEndian(old + 1))));
         notes.add("user " + password.user()
                 + " has the new password; all other users keep their passwords from the snapshot");
     }
@@ -224,7 +225,7 @@ public final class RestoredDatabase {
                 PageLayout.NO_FREELIST,
                 pages.highWaterMark(),
                 old.transaction() + later);
-        MemorySegment page = PageImage.meta(meta);
+        MemorySegment page = PageEncoder.meta(meta);
         return new DatabaseWrite(PageLayout.pageId(page, 0) * old.pageSize(), page.asByteBuffer());
     }
 
@@ -232,8 +233,8 @@ public final class RestoredDatabase {
         return database.root().bucket(name.getBytes(US_ASCII));
     }
 
-    private void putBucket(String name, long sequence, Entries rows) throws SnapshotCorruptException {
-        root.put(Entry.bucket(name, pages.bucket(sequence, rows)));
+    private void putBucket(String name, long sequence, BucketEntries rows) throws SnapshotCorruptException {
+        root.put(LeafEntry.bucket(name, pages.bucket(sequence, rows)));
     }
 
     private static byte[] bigEndian(long value) {

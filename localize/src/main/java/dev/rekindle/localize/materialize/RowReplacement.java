@@ -25,41 +25,42 @@ final class RowReplacement {
     }
 
     /** Replaces the row, which must exist, and returns the bucket's new value. */
-    MemorySegment replace(Bucket bucket, String name, Entry row) throws IOException {
+    MemorySegment replace(Bucket bucket, String name, LeafEntry row) throws IOException {
         if (bucket.isInline()) {
             return pages.bucket(
                     bucket.sequence(),
-                    Entries.read(bucket, "inline bucket " + name, Entry.Kind.VALUE)
+                    BucketEntries.read(bucket, "inline bucket " + name, LeafEntry.Kind.VALUE)
                             .put(row));
         }
-        return PageImage.treeBucket(replace(bucket.first(), name, row, 0), bucket.sequence());
+        return PageEncoder.treeBucket(replace(bucket.first(), name, row, 0), bucket.sequence());
     }
 
     /** Returns the number of the page that replaces this one. */
-    private long replace(Page page, String name, Entry row, int depth) throws IOException {
+    private long replace(Page page, String name, LeafEntry row, int depth) throws IOException {
         if (page.type() == Page.Type.LEAF) {
             return pages.addLeaf(leaf(page, name).put(row).all());
         }
-        if (page.type() != Page.Type.BRANCH || page.count() == 0 || depth == KeyTail.DEEPEST) {
+        if (page.type() != Page.Type.BRANCH || page.count() == 0 || depth == RowAppender.MAX_DEPTH) {
             throw corrupt(Kind.PAGE_FLAGS, "page in the tree of bucket " + name)
                     .page(page.id())
-                    .expected("a leaf, at most " + KeyTail.DEEPEST + " levels deep")
+                    .expected("a leaf, at most " + RowAppender.MAX_DEPTH + " levels deep")
                     .found(page.toString());
         }
-        List<PageImage.Child> children = KeyTail.children(page, name);
+        List<PageEncoder.Child> children = RowAppender.children(page, name);
         int index = children.size() - 1;
         while (index > 0 && PageLayout.compareKeys(children.get(index).key(), row.key()) > 0) {
             index--;
         }
-        PageImage.Child old = children.get(index);
-        children.set(index, new PageImage.Child(old.key(), replace(database.page(old.page()), name, row, depth + 1)));
+        PageEncoder.Child old = children.get(index);
+        children.set(index, new PageEncoder.Child(old.key(), replace(database.page(old.page()), name, row, depth + 1)));
         return pages.addBranch(children);
     }
 
-    private static Entries leaf(Page page, String name) throws IOException {
-        Entries entries = new Entries("leaf of bucket " + name);
+    private static BucketEntries leaf(Page page, String name) throws IOException {
+        BucketEntries entries = new BucketEntries("leaf of bucket " + name);
         for (int i = 0; i < page.count(); i++) {
-            entries.put(new Entry(page.key(i), page.value(i), page.isBucket(i) ? Entry.Kind.BUCKET : Entry.Kind.VALUE));
+            entries.put(new LeafEntry(
+                    page.key(i), page.value(i), page.isBucket(i) ? LeafEntry.Kind.BUCKET : LeafEntry.Kind.VALUE));
         }
         return entries;
     }

@@ -14,7 +14,7 @@ import java.util.List;
  * @param value without tag and length
  */
 public record EncodedField(int number, MemorySegment bytes, MemorySegment value) {
-    private static final int LONGEST_VARINT = 10;
+    private static final int MAX_VARINT_BYTES = 10;
 
     /**
      * Splits a message into its fields, in order.
@@ -56,7 +56,7 @@ public record EncodedField(int number, MemorySegment bytes, MemorySegment value)
 
     private static long varint(ByteBuffer in) {
         long value = 0;
-        for (int i = 0; i < LONGEST_VARINT; i++) {
+        for (int i = 0; i < MAX_VARINT_BYTES; i++) {
             byte next = in.get();
             value |= (next & 0x7fL) << (7 * i);
             if (next >= 0) {

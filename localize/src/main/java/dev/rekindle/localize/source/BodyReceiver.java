@@ -41,15 +41,15 @@ final class BodyReceiver implements BodySubscriber<Void> {
 
     @Override
     public void onNext(List<ByteBuffer> buffers) {
-        if (!begin()) {
+        if (!startDelivery()) {
             return;
         }
         try {
             for (ByteBuffer buffer : buffers) {
                 sink.accept(buffer);
             }
-            end();
-        } catch (PassingFailure | RuntimeException e) {
+            endDelivery();
+        } catch (TransientDownloadException | RuntimeException e) {
             fail(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -57,7 +57,7 @@ final class BodyReceiver implements BodySubscriber<Void> {
         }
     }
 
-    private synchronized boolean begin() {
+    private synchronized boolean startDelivery() {
         if (abandoned) {
             return false;
         }
@@ -65,7 +65,7 @@ final class BodyReceiver implements BodySubscriber<Void> {
         return true;
     }
 
-    private synchronized void end() {
+    private synchronized void endDelivery() {
         delivering = false;
         lastByte = System.nanoTime();
         notifyAll();
@@ -95,7 +95,7 @@ final class BodyReceiver implements BodySubscriber<Void> {
     }
 
     /** Returns the nanoseconds since the last byte, or 0 while the sink is busy. */
-    synchronized long silence() {
+    synchronized long idleNanos() {
         return delivering ? 0 : System.nanoTime() - lastByte;
     }
 

@@ -24,7 +24,7 @@ record ContentRange(long first, long last, long total) {
     }
 
     /** Returns whether this is the correct range for the requested bytes. */
-    boolean answers(long wantedFirst, long wantedLast) {
+    boolean satisfies(long wantedFirst, long wantedLast) {
         return first == wantedFirst && last == Math.min(wantedLast, total - 1);
     }
 

@@ -5,9 +5,9 @@ import java.util.Optional;
 
 /** The URL and headers that the threads of one download use, and their replacement when they expire. */
 final class CurrentTicket {
-    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-    private final Renewal renewal;
+    private final TicketRenewalSource renewal;
     private volatile HttpSource current;
 
     /** Whether the store has served a request since the last refusal. */
@@ -31,18 +31,19 @@ final class CurrentTicket {
 
     /** Waits for a replacement of the rejected ticket, and returns whether one arrived. */
     synchronized boolean replace(HttpSource refused) throws InterruptedException {
-        if (!sendsTheSame(current, refused)) {
+        if (!hasSameUrlAndHeaders(current, refused)) {
             return true;
         }
         if (accepted) {
             accepted = false;
-            deadline = System.nanoTime() + renewal.patience().toNanos();
+            deadline = System.nanoTime() + renewal.timeout().toNanos();
         }
         while (System.nanoTime() - deadline < 0) {
-            Thread.sleep(PAUSE);
+            Thread.sleep(POLL_INTERVAL);
             Optional<HttpSource> next = renewal.newest()
                     .get()
-                    .filter(ticket -> ticket.describe().equals(refused.describe()) && !sendsTheSame(ticket, refused));
+                    .filter(ticket ->
+                            ticket.describe().equals(refused.describe()) && !hasSameUrlAndHeaders(ticket, refused));
             if (next.isPresent()) {
                 current = next.get();
                 return true;
@@ -51,7 +52,7 @@ final class CurrentTicket {
         return false;
     }
 
-    private static boolean sendsTheSame(HttpSource one, HttpSource other) {
+    private static boolean hasSameUrlAndHeaders(HttpSource one, HttpSource other) {
         return one.url().equals(other.url()) && one.headers().equals(other.headers());
     }
 }

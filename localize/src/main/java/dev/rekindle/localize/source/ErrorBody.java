@@ -36,7 +36,7 @@ final class ErrorBody implements BodySubscriber<Void> {
     @Override
     public synchronized void onSubscribe(Flow.Subscription newSubscription) {
         subscription = newSubscription;
-        goOn(newSubscription);
+        requestMore(newSubscription);
     }
 
     @Override
@@ -47,11 +47,11 @@ final class ErrorBody implements BodySubscriber<Void> {
             }
         }
         if (subscription != null) {
-            goOn(subscription);
+            requestMore(subscription);
         }
     }
 
-    private void goOn(Flow.Subscription current) {
+    private void requestMore(Flow.Subscription current) {
         if (head.hasRemaining()) {
             current.request(1);
         } else {

@@ -8,17 +8,21 @@ import java.time.Duration;
  * @param rangeBytes length of one ranged GET
  * @param parallel concurrent ranged GETs; memory is {@code rangeBytes × parallel}
  * @param stall a request that receives nothing for this long is cancelled and retried
- * @param patience the download fails if no range completes for this long
+ * @param progressTimeout the download fails if no range completes for this long
  */
-public record HttpLimits(int rangeBytes, int parallel, Duration stall, Duration patience) {
+public record HttpLimits(int rangeBytes, int parallel, Duration stall, Duration progressTimeout) {
     /** 4 × 8 MiB in flight, 20 s without a byte, 5 minutes without progress. */
-    public static final HttpLimits USUAL = new HttpLimits(8 << 20, 4, Duration.ofSeconds(20), Duration.ofMinutes(5));
+    public static final HttpLimits DEFAULT = new HttpLimits(8 << 20, 4, Duration.ofSeconds(20), Duration.ofMinutes(5));
 
     /** Rejects limits with which no download could succeed. */
     public HttpLimits {
-        if (rangeBytes < 1 || parallel < 1 || stall.isNegative() || stall.isZero() || patience.compareTo(stall) < 0) {
+        if (rangeBytes < 1
+                || parallel < 1
+                || stall.isNegative()
+                || stall.isZero()
+                || progressTimeout.compareTo(stall) < 0) {
             throw new IllegalArgumentException("limits: rangeBytes " + rangeBytes + ", parallel " + parallel
-                    + ", stall " + stall + ", timeout " + patience);
+                    + ", stall " + stall + ", timeout " + progressTimeout);
         }
     }
 }

@@ -30,7 +30,7 @@ final class HttpObject implements AutoCloseable {
     private static final int ERROR_BYTES = 4 << 10;
 
     /** Stores answer an expired signature, session or token with one of these. */
-    private static final Set<Integer> REFUSALS = Set.of(400, 401, 403);
+    private static final Set<Integer> AUTH_FAILURE_STATUSES = Set.of(400, 401, 403);
 
     private final HttpSource source;
     private final CurrentTicket ticket;
@@ -48,7 +48,7 @@ final class HttpObject implements AutoCloseable {
                 .followRedirects(HttpClient.Redirect.NEVER)
                 .connectTimeout(CONNECT_TIMEOUT)
                 .executor(executor);
-        source.authority().map(Authority::context).ifPresent(builder::sslContext);
+        source.trustStore().map(SourceTrustStore::context).ifPresent(builder::sslContext);
         this.client = builder.build();
     }
 
@@ -63,18 +63,19 @@ final class HttpObject implements AutoCloseable {
      * @param pinned metadata from an earlier response; this response must be for the same object
      */
     ObjectHead range(long first, long last, Optional<ObjectHead> pinned, ByteSink sink)
-            throws PassingFailure, RestoreException, InterruptedException {
+            throws TransientDownloadException, RestoreException, InterruptedException {
         return exchange(
                 used -> request(used, pinned).header("Range", "bytes=" + first + "-" + last),
-                new RangeAnswer(source.describe(), first, last, pinned),
+                new RangeResponseCheck(source.describe(), first, last, pinned),
                 sink,
-                source.limits().patience());
+                source.limits().progressTimeout());
     }
 
     /** GETs the whole object into the sink. */
     ObjectHead whole(Optional<ObjectHead> pinned, ByteSink sink)
-            throws PassingFailure, RestoreException, InterruptedException {
-        return exchange(used -> request(used, pinned), new WholeAnswer(source.describe(), pinned), sink, UNLIMITED);
+            throws TransientDownloadException, RestoreException, InterruptedException {
+        return exchange(
+                used -> request(used, pinned), new FullResponseCheck(source.describe(), pinned), sink, UNLIMITED);
     }
 
     private static HttpRequest.Builder request(HttpSource used, Optional<ObjectHead> pinned) {
@@ -87,31 +88,31 @@ final class HttpObject implements AutoCloseable {
 
     /** Sends a request. A rejection writes nothing to the sink, so the request can be repeated with the next ticket. */
     private ObjectHead exchange(
-            Function<HttpSource, HttpRequest.Builder> request, Answer answer, ByteSink sink, Duration allowed)
-            throws PassingFailure, RestoreException, InterruptedException {
+            Function<HttpSource, HttpRequest.Builder> request, ResponseCheck check, ByteSink sink, Duration timeout)
+            throws TransientDownloadException, RestoreException, InterruptedException {
         while (true) {
             HttpSource used = ticket.get();
             ErrorBody error = new ErrorBody(ERROR_BYTES);
             HttpResponse<Void> response =
-                    send(request.apply(used).build(), answer, new BodyReceiver(sink), error, allowed);
-            if (!REFUSALS.contains(response.statusCode())) {
+                    send(request.apply(used).build(), check, new BodyReceiver(sink), error, timeout);
+            if (!AUTH_FAILURE_STATUSES.contains(response.statusCode())) {
                 ticket.markAccepted();
             } else if (ticket.replace(used)) {
                 continue;
             } else {
                 requireUnexpired(used, response);
             }
-            return answer.judge(response.statusCode(), response.headers(), error.code());
+            return check.validate(response.statusCode(), response.headers(), error.code());
         }
     }
 
     private HttpResponse<Void> send(
-            HttpRequest request, Answer answer, BodyReceiver receiver, ErrorBody error, Duration allowed)
-            throws PassingFailure, RestoreException, InterruptedException {
+            HttpRequest request, ResponseCheck check, BodyReceiver receiver, ErrorBody error, Duration timeout)
+            throws TransientDownloadException, RestoreException, InterruptedException {
         CompletableFuture<HttpResponse<Void>> future =
-                client.sendAsync(request, info -> body(answer, info, receiver, error));
+                client.sendAsync(request, info -> body(check, info, receiver, error));
         try {
-            return await(future, receiver, allowed);
+            return await(future, receiver, timeout);
         } catch (ExecutionException e) {
             throw failure(e.getCause() == null ? e : e.getCause());
         } finally {
@@ -122,49 +123,51 @@ final class HttpObject implements AutoCloseable {
 
     private void requireUnexpired(HttpSource used, HttpResponse<Void> response) throws EnvironmentException {
         int status = response.statusCode();
-        Optional<SignedUrlLife> life = SignedUrlLife.of(used.url());
-        if (life.isPresent() && life.get().endedBefore(response.headers())) {
+        Optional<SignedUrlExpiry> expiry = SignedUrlExpiry.of(used.url());
+        if (expiry.isPresent() && expiry.get().expiredBefore(response.headers())) {
             throw new EnvironmentException(
                     Reason.SOURCE_EXPIRED,
                     source.describe() + ": this presigned URL expired at "
-                            + life.get().end() + " (HTTP status " + status + "); request a new URL",
+                            + expiry.get().expiresAt() + " (HTTP status " + status + "); request a new URL",
                     "a URL that is still valid",
-                    "one that expired at " + life.get().end());
+                    "one that expired at " + expiry.get().expiresAt());
         }
     }
 
-    private static BodySubscriber<Void> body(Answer answer, ResponseInfo info, BodyReceiver receiver, ErrorBody error) {
-        return switch (answer.body(info.statusCode(), info.headers())) {
+    private static BodySubscriber<Void> body(
+            ResponseCheck check, ResponseInfo info, BodyReceiver receiver, ErrorBody error) {
+        return switch (check.body(info.statusCode(), info.headers())) {
             case WANTED -> receiver;
             case UNWANTED -> new ErrorBody(0);
-            case EXPLANATION -> error;
+            case ERROR -> error;
         };
     }
 
     private HttpResponse<Void> await(
-            CompletableFuture<HttpResponse<Void>> future, BodyReceiver receiver, Duration allowed)
-            throws ExecutionException, PassingFailure, InterruptedException {
+            CompletableFuture<HttpResponse<Void>> future, BodyReceiver receiver, Duration timeout)
+            throws ExecutionException, TransientDownloadException, InterruptedException {
         long stall = source.limits().stall().toNanos();
         long start = System.nanoTime();
         while (true) {
             try {
                 return future.get(Math.max(1, stall / 8), TimeUnit.NANOSECONDS);
             } catch (TimeoutException _) {
-                if (receiver.silence() > stall) {
-                    throw new PassingFailure(
+                if (receiver.idleNanos() > stall) {
+                    throw new TransientDownloadException(
                             "no data received for " + source.limits().stall().toSeconds() + " s");
                 }
-                if (System.nanoTime() - start > allowed.toNanos()) {
-                    throw new PassingFailure("too slow: not done after " + allowed.toSeconds() + " s");
+                if (System.nanoTime() - start > timeout.toNanos()) {
+                    throw new TransientDownloadException("too slow: not done after " + timeout.toSeconds() + " s");
                 }
             }
         }
     }
 
-    private PassingFailure failure(Throwable cause) throws EnvironmentException, PassingFailure {
+    private TransientDownloadException failure(Throwable cause)
+            throws EnvironmentException, TransientDownloadException {
         for (Throwable deeper = cause; deeper != null; deeper = deeper.getCause()) {
-            if (deeper instanceof PassingFailure passing) {
-                return passing;
+            if (deeper instanceof TransientDownloadException transientFailure) {
+                return transientFailure;
             }
             if (deeper instanceof CertificateException) {
                 throw new EnvironmentException(
@@ -175,7 +178,7 @@ final class HttpObject implements AutoCloseable {
         }
         // Safe to report: the client's messages mention hosts, ports and lengths, but never the request line.
         String message = cause.getMessage() == null ? "" : ": " + cause.getMessage();
-        return new PassingFailure(cause.getClass().getSimpleName() + message);
+        return new TransientDownloadException(cause.getClass().getSimpleName() + message);
     }
 
     @Override

@@ -15,11 +15,15 @@ import java.util.Set;
  *
  * @param url absolute, {@code http} or {@code https}, without user information
  * @param headers sent with every request
- * @param authority CA certificates to trust instead of the JDK's
+ * @param trustStore CA certificates to trust instead of the JDK's
  * @param renewal supplies a new URL and headers when these expire
  */
 public record HttpSource(
-        URI url, Map<String, String> headers, HttpLimits limits, Optional<Authority> authority, Renewal renewal)
+        URI url,
+        Map<String, String> headers,
+        HttpLimits limits,
+        Optional<SourceTrustStore> trustStore,
+        TicketRenewalSource renewal)
         implements SnapshotSource {
     /**
      * Headers set by this code or the HTTP client. {@code If-Match} is allowed, because a presigned URL may require it
@@ -55,27 +59,27 @@ public record HttpSource(
 
     /** Creates a source that uses the JDK's trust store. */
     public HttpSource(URI url, Map<String, String> headers, HttpLimits limits) {
-        this(url, headers, limits, Optional.empty(), Renewal.NONE);
+        this(url, headers, limits, Optional.empty(), TicketRenewalSource.NONE);
     }
 
     /** Creates a source with the default limits. */
     public static HttpSource of(URI url, Map<String, String> headers) {
-        return new HttpSource(url, headers, HttpLimits.USUAL);
+        return new HttpSource(url, headers, HttpLimits.DEFAULT);
     }
 
     /** Returns a copy that trusts only these PEM-encoded CA certificates. */
     public HttpSource trusting(String pem) {
-        return new HttpSource(url, headers, limits, Optional.of(Authority.of(pem)), renewal);
+        return new HttpSource(url, headers, limits, Optional.of(SourceTrustStore.of(pem)), renewal);
     }
 
     /** Returns a copy with other limits. */
-    public HttpSource within(HttpLimits other) {
-        return new HttpSource(url, headers, other, authority, renewal);
+    public HttpSource withLimits(HttpLimits other) {
+        return new HttpSource(url, headers, other, trustStore, renewal);
     }
 
     /** Returns a copy that continues with the next ticket when this one expires. */
-    public HttpSource renewedBy(Renewal other) {
-        return new HttpSource(url, headers, limits, authority, other);
+    public HttpSource renewedBy(TicketRenewalSource other) {
+        return new HttpSource(url, headers, limits, trustStore, other);
     }
 
     private static void requireHeader(String name, String value) {

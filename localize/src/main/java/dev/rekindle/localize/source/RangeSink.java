@@ -14,9 +14,9 @@ final class RangeSink implements ByteSink {
     }
 
     @Override
-    public void accept(ByteBuffer bytes) throws PassingFailure {
+    public void accept(ByteBuffer bytes) throws TransientDownloadException {
         if (bytes.remaining() > target.remaining()) {
-            throw new PassingFailure("received more bytes than announced");
+            throw new TransientDownloadException("received more bytes than announced");
         }
         target.put(bytes);
     }

@@ -20,7 +20,7 @@ final class RangedStream implements SnapshotStream {
     private final HttpObject object;
     private final ObjectHead head;
     private final int rangeBytes;
-    private final Retry retry;
+    private final DownloadRetry retry;
     private final BlockingQueue<ByteBuffer> free = new LinkedBlockingQueue<>();
     private final List<Thread> readers = new ArrayList<>();
 
@@ -30,7 +30,7 @@ final class RangedStream implements SnapshotStream {
     private @Nullable Throwable failure;
     private @Nullable ByteBuffer current;
 
-    private RangedStream(HttpObject object, ObjectHead head, int rangeBytes, Retry retry) {
+    private RangedStream(HttpObject object, ObjectHead head, int rangeBytes, DownloadRetry retry) {
         this.object = object;
         this.head = head;
         this.rangeBytes = rangeBytes;
@@ -39,11 +39,11 @@ final class RangedStream implements SnapshotStream {
 
     /** Fetches the first range, which provides length and ETag, and starts the readers. */
     static SnapshotStream open(HttpObject object, HttpLimits limits) throws RestoreException, InterruptedException {
-        Retry retry = new Retry(object.describe(), limits.patience());
+        DownloadRetry retry = new DownloadRetry(object.describe(), limits.progressTimeout());
         ByteBuffer first = ByteBuffer.allocateDirect(limits.rangeBytes());
         ObjectHead head = firstRange(object, retry, first);
         if (head.ranges() == ObjectHead.Ranges.IGNORED) {
-            return WholeStream.open(object, head, limits, retry);
+            return FullDownloadStream.open(object, head, limits, retry);
         }
         RangedStream stream = new RangedStream(object, head, limits.rangeBytes(), retry);
         stream.ready.put(0L, first.flip());
@@ -60,7 +60,7 @@ final class RangedStream implements SnapshotStream {
         return stream;
     }
 
-    private static ObjectHead firstRange(HttpObject object, Retry retry, ByteBuffer target)
+    private static ObjectHead firstRange(HttpObject object, DownloadRetry retry, ByteBuffer target)
             throws RestoreException, InterruptedException {
         for (int failures = 0; ; failures++) {
             RangeSink sink = new RangeSink(target.clear());
@@ -73,9 +73,9 @@ final class RangedStream implements SnapshotStream {
                     retry.succeeded();
                     return head;
                 }
-                retry.pause(failures, new PassingFailure("the response ended early"));
-            } catch (PassingFailure e) {
-                retry.pause(failures, e);
+                retry.backOff(failures, new TransientDownloadException("the response ended early"));
+            } catch (TransientDownloadException e) {
+                retry.backOff(failures, e);
             }
         }
     }
@@ -118,10 +118,10 @@ final class RangedStream implements SnapshotStream {
             try {
                 object.range(first + sink.received(), last, Optional.of(head), sink);
                 if (!sink.isComplete()) {
-                    throw new PassingFailure("the response ended early");
+                    throw new TransientDownloadException("the response ended early");
                 }
-            } catch (PassingFailure e) {
-                retry.pause(failures, e);
+            } catch (TransientDownloadException e) {
+                retry.backOff(failures, e);
             }
         }
         retry.succeeded();

@@ -10,17 +10,17 @@ final class Chunk {
     final AtomicInteger pending = new AtomicInteger();
     long position;
 
-    private final BlockingQueue<Chunk> home;
+    private final BlockingQueue<Chunk> pool;
 
-    Chunk(ByteBuffer data, BlockingQueue<Chunk> home) {
+    Chunk(ByteBuffer data, BlockingQueue<Chunk> pool) {
         this.data = data;
-        this.home = home;
+        this.pool = pool;
     }
 
     /** Records that one stage is done with the chunk. The last stage returns it to the pool. */
     void release() {
         if (pending.decrementAndGet() == 0) {
-            home.add(this);
+            pool.add(this);
         }
     }
 }

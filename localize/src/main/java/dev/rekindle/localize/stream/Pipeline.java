@@ -18,19 +18,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Pipeline implements AutoCloseable {
     private final BlockingQueue<Chunk> free;
-    private final List<Lane> lanes = new ArrayList<>();
+    private final List<StageThread> threads = new ArrayList<>();
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
     private @Nullable Chunk filling;
     private long position;
 
     /** Starts the threads, one for each stage, named by the keys. */
-    public Pipeline(Map<String, Stage> stages, PipelineShape shape) {
+    public Pipeline(Map<String, Stage> stages, PipelineSizes shape) {
         free = new ArrayBlockingQueue<>(shape.chunks());
         for (int i = 0; i < shape.chunks(); i++) {
             free.add(new Chunk(ByteBuffer.allocateDirect(shape.chunkBytes()), free));
         }
-        stages.forEach((name, stage) -> lanes.add(new Lane(name, stage, shape.chunks(), failure)));
-        lanes.forEach(Lane::start);
+        stages.forEach((name, stage) -> threads.add(new StageThread(name, stage, shape.chunks(), failure)));
+        threads.forEach(StageThread::start);
     }
 
     /** Returns an empty buffer to fill, valid until {@link #submit}. Waits until one is free. */
@@ -54,9 +54,9 @@ public final class Pipeline implements AutoCloseable {
         chunk.data.flip();
         chunk.position = position;
         position = Math.addExact(position, chunk.data.remaining());
-        chunk.pending.set(lanes.size());
-        for (Lane lane : lanes) {
-            lane.put(chunk);
+        chunk.pending.set(threads.size());
+        for (StageThread thread : threads) {
+            thread.put(chunk);
         }
     }
 
@@ -67,11 +67,11 @@ public final class Pipeline implements AutoCloseable {
 
     /** Waits until every stage has processed every byte. */
     public void finish() throws IOException, InterruptedException {
-        for (Lane lane : lanes) {
-            lane.end();
+        for (StageThread thread : threads) {
+            thread.end();
         }
-        for (Lane lane : lanes) {
-            lane.join();
+        for (StageThread thread : threads) {
+            thread.join();
         }
         throwFailure();
     }
@@ -80,8 +80,8 @@ public final class Pipeline implements AutoCloseable {
     @Override
     public void close() {
         failure.compareAndSet(null, new IllegalStateException("the pipeline was closed"));
-        lanes.forEach(Lane::end);
-        lanes.forEach(Lane::joinUninterruptibly);
+        threads.forEach(StageThread::end);
+        threads.forEach(StageThread::joinUninterruptibly);
     }
 
     private void throwFailure() throws IOException, InterruptedException {

@@ -11,7 +11,7 @@ import java.util.OptionalLong;
 /** An object in memory. */
 final class BytesSource implements SnapshotSource {
     private final byte[] bytes;
-    private final int mostAtOnce;
+    private final int maxReadSize;
     private final Size size;
 
     /** Whether the length is known before the end. */
@@ -20,10 +20,10 @@ final class BytesSource implements SnapshotSource {
         UNKNOWN
     }
 
-    /** Yields at most {@code mostAtOnce} bytes for one read. */
-    BytesSource(byte[] bytes, int mostAtOnce, Size size) {
+    /** Yields at most {@code maxReadSize} bytes for one read. */
+    BytesSource(byte[] bytes, int maxReadSize, Size size) {
         this.bytes = bytes;
-        this.mostAtOnce = mostAtOnce;
+        this.maxReadSize = maxReadSize;
         this.size = size;
     }
 
@@ -42,7 +42,7 @@ final class BytesSource implements SnapshotSource {
 
             @Override
             public int read(ByteBuffer target) {
-                int count = Math.min(mostAtOnce, Math.min(rest.remaining(), target.remaining()));
+                int count = Math.min(maxReadSize, Math.min(rest.remaining(), target.remaining()));
                 target.put(rest.slice(rest.position(), count));
                 rest.position(rest.position() + count);
                 return count == 0 ? -1 : count;

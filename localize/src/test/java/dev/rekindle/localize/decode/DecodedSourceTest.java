@@ -25,15 +25,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests decoding against ciphertext from Tink and gzip from the JDK. */
 class DecodedSourceTest {
-    private static final int SEGMENT = Sealed.SEGMENT;
+    private static final int SEGMENT = ReferenceEncoder.SEGMENT;
     private static final String OTHER_KEY = "ff".repeat(32);
 
     /** Three segments and a bit. */
-    private static final byte[] PLAIN = Sealed.content(3 * SEGMENT + 12_345);
+    private static final byte[] PLAIN = ReferenceEncoder.content(3 * SEGMENT + 12_345);
 
     static IntStream sizes() {
-        int first = Sealed.FIRST;
-        int second = first + Sealed.NEXT;
+        int first = ReferenceEncoder.FIRST;
+        int second = first + ReferenceEncoder.NEXT;
         return IntStream.of(
                 0, 1, 15, 16, 17, first - 1, first, first + 1, second - 1, second, second + 1, 7 * SEGMENT + 4711);
     }
@@ -41,38 +41,39 @@ class DecodedSourceTest {
     @ParameterizedTest
     @MethodSource("sizes")
     void decryptsWhatTinkEncrypted(int size) throws Exception {
-        byte[] plain = Sealed.content(size);
+        byte[] plain = ReferenceEncoder.content(size);
 
-        assertThat(read(BytesSource.of(Sealed.encrypt(plain)), encrypted(size))).isEqualTo(plain);
+        assertThat(read(BytesSource.of(ReferenceEncoder.encrypt(plain)), encrypted(size)))
+                .isEqualTo(plain);
     }
 
     @ParameterizedTest
     @MethodSource("sizes")
     void inflatesMembersOfAnyNumber(int size) throws Exception {
-        byte[] plain = Sealed.content(size);
+        byte[] plain = ReferenceEncoder.content(size);
 
-        assertThat(read(BytesSource.of(Sealed.gzip(plain, SEGMENT)), compressed(size)))
+        assertThat(read(BytesSource.of(ReferenceEncoder.gzip(plain, SEGMENT)), compressed(size)))
                 .isEqualTo(plain);
-        assertThat(read(BytesSource.of(Sealed.gzip(plain, Math.max(1, size / 50))), compressed(size)))
+        assertThat(read(BytesSource.of(ReferenceEncoder.gzip(plain, Math.max(1, size / 50))), compressed(size)))
                 .isEqualTo(plain);
     }
 
     @ParameterizedTest
     @MethodSource("sizes")
     void decryptsThenInflates(int size) throws Exception {
-        byte[] plain = Sealed.content(size);
+        byte[] plain = ReferenceEncoder.content(size);
         var both = new Encoding(
                 Compression.GZIP, encrypted(size).encryption(), OptionalLong.empty(), Optional.empty(), size);
 
-        assertThat(read(BytesSource.of(Sealed.encrypt(Sealed.gzip(plain, 100_000))), both))
+        assertThat(read(BytesSource.of(ReferenceEncoder.encrypt(ReferenceEncoder.gzip(plain, 100_000))), both))
                 .isEqualTo(plain);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 7, 4096, 65_537})
-    void acceptsAnyChunkSize(int mostAtOnce) throws Exception {
-        byte[] plain = Sealed.content(200_000);
-        byte[] sealed = Sealed.encrypt(Sealed.gzip(plain, 30_000));
+    void acceptsAnyChunkSize(int maxReadSize) throws Exception {
+        byte[] plain = ReferenceEncoder.content(200_000);
+        byte[] sealed = ReferenceEncoder.encrypt(ReferenceEncoder.gzip(plain, 30_000));
         var both = new Encoding(
                 Compression.GZIP,
                 encrypted(0).encryption(),
@@ -80,27 +81,36 @@ class DecodedSourceTest {
                 Optional.of(sha256(sealed)),
                 plain.length);
 
-        assertThat(read(new BytesSource(sealed, mostAtOnce, BytesSource.Size.ANNOUNCED), both))
+        assertThat(read(new BytesSource(sealed, maxReadSize, BytesSource.Size.ANNOUNCED), both))
                 .isEqualTo(plain);
     }
 
     @Test
     void reportsDecodedSize() throws Exception {
         try (SnapshotStream stream =
-                new DecodedSource(BytesSource.of(Sealed.encrypt(PLAIN)), encrypted(PLAIN.length)).open()) {
+                new DecodedSource(BytesSource.of(ReferenceEncoder.encrypt(PLAIN)), encrypted(PLAIN.length)).open()) {
             assertThat(stream.size()).hasValue(PLAIN.length);
         }
     }
 
     @Test
     void rejectsWrongKeyAssociatedDataOrObject() throws Exception {
-        byte[] sealed = Sealed.encrypt(PLAIN);
+        byte[] sealed = ReferenceEncoder.encrypt(PLAIN);
 
-        assertNotOpened(
-                sealed, encrypted(PLAIN.length, OTHER_KEY, Sealed.MEANING), "To find out which", "first segment");
-        assertNotOpened(sealed, encrypted(PLAIN.length, Sealed.KEY, Sealed.MEANING + "x"), "first segment");
-        assertNotOpened(Sealed.encrypt(PLAIN, OTHER_KEY, Sealed.MEANING), encrypted(PLAIN.length), "first segment");
-        assertNotOpened(PLAIN, encrypted(PLAIN.length), "has no valid encryption header");
+        assertDecryptionFails(
+                sealed,
+                encrypted(PLAIN.length, OTHER_KEY, ReferenceEncoder.ASSOCIATED_DATA),
+                "To find out which",
+                "first segment");
+        assertDecryptionFails(
+                sealed,
+                encrypted(PLAIN.length, ReferenceEncoder.KEY, ReferenceEncoder.ASSOCIATED_DATA + "x"),
+                "first segment");
+        assertDecryptionFails(
+                ReferenceEncoder.encrypt(PLAIN, OTHER_KEY, ReferenceEncoder.ASSOCIATED_DATA),
+                encrypted(PLAIN.length),
+                "first segment");
+        assertDecryptionFails(PLAIN, encrypted(PLAIN.length), "has no valid encryption header");
     }
 
     @ParameterizedTest
@@ -126,28 +136,29 @@ class DecodedSourceTest {
                 3 * SEGMENT + 16
             })
     void rejectsTruncatedObject(int length) throws Exception {
-        byte[] cut = Arrays.copyOf(Sealed.encrypt(PLAIN), length);
+        byte[] cut = Arrays.copyOf(ReferenceEncoder.encrypt(PLAIN), length);
 
-        assertNotOpened(cut, encrypted(PLAIN.length), length > 0 && length % SEGMENT == 0 ? "truncated" : "");
+        assertDecryptionFails(cut, encrypted(PLAIN.length), length > 0 && length % SEGMENT == 0 ? "truncated" : "");
     }
 
     @Test
     void rejectsTrailingBytes() throws Exception {
-        byte[] sealed = Sealed.encrypt(PLAIN);
-        byte[] aligned = Sealed.encrypt(Sealed.content(Sealed.FIRST + Sealed.NEXT));
+        byte[] sealed = ReferenceEncoder.encrypt(PLAIN);
+        byte[] aligned =
+                ReferenceEncoder.encrypt(ReferenceEncoder.content(ReferenceEncoder.FIRST + ReferenceEncoder.NEXT));
 
         for (int more : new int[] {1, 15, 16, 17, SEGMENT, 2 * SEGMENT}) {
-            assertNotOpened(Arrays.copyOf(sealed, sealed.length + more), encrypted(PLAIN.length), "");
-            assertNotOpened(
+            assertDecryptionFails(Arrays.copyOf(sealed, sealed.length + more), encrypted(PLAIN.length), "");
+            assertDecryptionFails(
                     Arrays.copyOf(aligned, aligned.length + more),
-                    encrypted(Sealed.FIRST + Sealed.NEXT),
+                    encrypted(ReferenceEncoder.FIRST + ReferenceEncoder.NEXT),
                     "something was appended");
         }
     }
 
     @Test
     void rejectsReorderedSegments() throws Exception {
-        byte[] sealed = Sealed.encrypt(PLAIN);
+        byte[] sealed = ReferenceEncoder.encrypt(PLAIN);
         byte[] swapped = sealed.clone();
         System.arraycopy(sealed, SEGMENT, swapped, 2 * SEGMENT, SEGMENT);
         System.arraycopy(sealed, 2 * SEGMENT, swapped, SEGMENT, SEGMENT);
@@ -155,41 +166,42 @@ class DecodedSourceTest {
         System.arraycopy(sealed, SEGMENT, repeated, 2 * SEGMENT, SEGMENT);
         byte[] dropped = concat(Arrays.copyOf(sealed, SEGMENT), Arrays.copyOfRange(sealed, 2 * SEGMENT, sealed.length));
         byte[] foreign = sealed.clone();
-        System.arraycopy(Sealed.encrypt(PLAIN), SEGMENT, foreign, SEGMENT, SEGMENT);
+        System.arraycopy(ReferenceEncoder.encrypt(PLAIN), SEGMENT, foreign, SEGMENT, SEGMENT);
 
         for (byte[] damaged : new byte[][] {swapped, repeated, dropped, foreign}) {
-            assertNotOpened(damaged, encrypted(PLAIN.length), "so the key is right");
+            assertDecryptionFails(damaged, encrypted(PLAIN.length), "so the key is right");
         }
     }
 
     @Test
     void rejectsEveryFlippedBit() throws Exception {
-        byte[] plain = Sealed.content(16);
-        byte[] small = Sealed.encrypt(plain);
+        byte[] plain = ReferenceEncoder.content(16);
+        byte[] small = ReferenceEncoder.encrypt(plain);
         for (int bit = 0; bit < 8 * small.length; bit++) {
-            assertNotOpened(flipped(small, bit), encrypted(plain.length), "");
+            assertDecryptionFails(flipped(small, bit), encrypted(plain.length), "");
         }
-        byte[] sealed = Sealed.encrypt(PLAIN);
+        byte[] sealed = ReferenceEncoder.encrypt(PLAIN);
         var random = new SplittableRandom(1);
         for (int i = 0; i < 40; i++) {
-            assertNotOpened(flipped(sealed, random.nextInt(8 * sealed.length)), encrypted(PLAIN.length), "");
+            assertDecryptionFails(flipped(sealed, random.nextInt(8 * sealed.length)), encrypted(PLAIN.length), "");
         }
     }
 
     @Test
     void returnsOnlyAuthenticatedBytes() throws Exception {
-        byte[] damaged = flipped(Sealed.encrypt(PLAIN), 8 * (2 * SEGMENT + 100));
+        byte[] damaged = flipped(ReferenceEncoder.encrypt(PLAIN), 8 * (2 * SEGMENT + 100));
         var passed = new ByteArrayOutputStream();
 
         assertThatExceptionOfType(SnapshotRefusedException.class)
                 .isThrownBy(() -> BytesSource.drain(source(damaged, encrypted(PLAIN.length)), passed));
 
-        assertThat(passed.toByteArray()).isEqualTo(Arrays.copyOf(PLAIN, Sealed.FIRST + Sealed.NEXT));
+        assertThat(passed.toByteArray())
+                .isEqualTo(Arrays.copyOf(PLAIN, ReferenceEncoder.FIRST + ReferenceEncoder.NEXT));
     }
 
     @Test
     void rejectsWrongLengthBeforeReading() throws Exception {
-        byte[] sealed = Sealed.encrypt(PLAIN);
+        byte[] sealed = ReferenceEncoder.encrypt(PLAIN);
         var expected = new Encoding(
                 Compression.NONE,
                 encrypted(0).encryption(),
@@ -206,7 +218,7 @@ class DecodedSourceTest {
 
     @Test
     void rejectsWrongDigest() throws Exception {
-        byte[] zipped = Sealed.gzip(PLAIN, SEGMENT);
+        byte[] zipped = ReferenceEncoder.gzip(PLAIN, SEGMENT);
         byte[] other = zipped.clone();
         // The time in the first member's header: no checksum of gzip covers it.
         other[5] ^= 1;
@@ -223,7 +235,7 @@ class DecodedSourceTest {
 
     @Test
     void stopsDecompressionBombAtDeclaredSize() throws Exception {
-        byte[] bomb = Sealed.gzip(new byte[64 << 20], 64 << 20);
+        byte[] bomb = ReferenceEncoder.gzip(new byte[64 << 20], 64 << 20);
         var passed = new ByteArrayOutputStream();
 
         assertThatExceptionOfType(SnapshotRefusedException.class)
@@ -237,14 +249,21 @@ class DecodedSourceTest {
     @Test
     void rejectsSnapshotShorterThanDeclared() throws Exception {
         assertRefused(
-                Sealed.encrypt(PLAIN), encrypted(PLAIN.length + 1), Reason.SIZE_MISMATCH, "decoded size expected");
-        assertRefused(Sealed.gzip(PLAIN, SEGMENT), compressed(PLAIN.length + 1), Reason.SIZE_MISMATCH, "decoded size");
+                ReferenceEncoder.encrypt(PLAIN),
+                encrypted(PLAIN.length + 1),
+                Reason.SIZE_MISMATCH,
+                "decoded size expected");
+        assertRefused(
+                ReferenceEncoder.gzip(PLAIN, SEGMENT),
+                compressed(PLAIN.length + 1),
+                Reason.SIZE_MISMATCH,
+                "decoded size");
     }
 
     @Test
     void rejectsTruncatedGzip() throws Exception {
-        byte[] plain = Sealed.content(3000);
-        byte[] zipped = Sealed.gzip(plain, 1000);
+        byte[] plain = ReferenceEncoder.content(3000);
+        byte[] zipped = ReferenceEncoder.gzip(plain, 1000);
         for (int length = 0; length < zipped.length; length++) {
             byte[] cut = Arrays.copyOf(zipped, length);
 
@@ -256,7 +275,7 @@ class DecodedSourceTest {
 
     @Test
     void rejectsBytesAfterLastGzipMember() throws Exception {
-        byte[] zipped = Sealed.gzip(PLAIN, SEGMENT);
+        byte[] zipped = ReferenceEncoder.gzip(PLAIN, SEGMENT);
 
         assertRefused(
                 concat(zipped, new byte[100]),
@@ -272,8 +291,8 @@ class DecodedSourceTest {
 
     @Test
     void neverYieldsOtherBytesFromDamagedGzip() throws Exception {
-        byte[] plain = Sealed.content(3000);
-        byte[] zipped = Sealed.gzip(plain, 1000);
+        byte[] plain = ReferenceEncoder.content(3000);
+        byte[] zipped = ReferenceEncoder.gzip(plain, 1000);
         int refused = 0;
         for (int bit = 0; bit < 8 * zipped.length; bit++) {
             try {
@@ -290,7 +309,7 @@ class DecodedSourceTest {
 
     @Test
     void usesConstantMemory() throws Exception {
-        byte[] member = Sealed.gzip(new byte[SEGMENT], SEGMENT);
+        byte[] member = ReferenceEncoder.gzip(new byte[SEGMENT], SEGMENT);
         int members = 1024;
         long length = (long) members * SEGMENT;
         long read = 0;
@@ -312,7 +331,7 @@ class DecodedSourceTest {
         Encoding encoding = encrypted(1);
 
         assertThat(encoding.toString() + new DecodedSource(BytesSource.of(new byte[0]), encoding))
-                .doesNotContain(Sealed.KEY)
+                .doesNotContain(ReferenceEncoder.KEY)
                 .doesNotContain("SecretKeySpec");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Encoding.Encryption.of("secret", "x"))
@@ -357,7 +376,7 @@ class DecodedSourceTest {
         }
     }
 
-    private static void assertNotOpened(byte[] object, Encoding encoding, String... words) {
+    private static void assertDecryptionFails(byte[] object, Encoding encoding, String... words) {
         assertRefused(object, encoding, Reason.DECRYPTION_FAILED, words);
     }
 
@@ -380,7 +399,7 @@ class DecodedSourceTest {
     }
 
     private static Encoding encrypted(long size) {
-        return encrypted(size, Sealed.KEY, Sealed.MEANING);
+        return encrypted(size, ReferenceEncoder.KEY, ReferenceEncoder.ASSOCIATED_DATA);
     }
 
     private static Encoding encrypted(long size, String key, String meaning) {

@@ -41,8 +41,8 @@ class InitialClusterTest {
         ClusterIdentity first = identify(THREE, "infra1", "t", "http://127.0.0.1:12380");
         ClusterIdentity third = identify(THREE, "infra3", "t", "http://127.0.0.1:32380");
 
-        assertThat(first.seenFrom("infra3")).isEqualTo(third);
-        assertThatThrownBy(() -> first.seenFrom("infra4")).isInstanceOf(UsageException.class);
+        assertThat(first.withLocalMember("infra3")).isEqualTo(third);
+        assertThatThrownBy(() -> first.withLocalMember("infra4")).isInstanceOf(UsageException.class);
     }
 
     @Test

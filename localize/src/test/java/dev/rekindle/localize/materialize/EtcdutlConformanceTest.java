@@ -132,7 +132,7 @@ class EtcdutlConformanceTest {
                 byte[] theirLog = Files.readAllBytes(RestoredMember.wal(theirs));
                 if (tool.atLeast(EtcdVersion.V3_7)) {
                     // From 3.7 on, some fields that are zero are left out; the records mean the same.
-                    assertThat(meaning(ourLog)).isEqualTo(meaning(theirLog));
+                    assertThat(normalized(ourLog)).isEqualTo(normalized(theirLog));
                 } else {
                     assertThat(ourLog).isEqualTo(WalRecord.withoutPreallocation(theirLog));
                 }
@@ -239,7 +239,7 @@ class EtcdutlConformanceTest {
     }
 
     /** Returns the records of a WAL with their non-zero fields. */
-    private static List<Map.Entry<WalRecordType, String>> meaning(byte[] log) {
+    private static List<Map.Entry<WalRecordType, String>> normalized(byte[] log) {
         return WalRecord.readAll(log).stream()
                 .map(record -> Map.entry(record.type(), fields(record.bytes(), nestedIn(record.type()))))
                 .toList();

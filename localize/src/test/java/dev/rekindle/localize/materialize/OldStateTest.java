@@ -79,7 +79,7 @@ class OldStateTest {
 
     @Test
     void clearsAlarmsAndNamesThem() throws Exception {
-        List<Entry> alarms = new ArrayList<>();
+        List<LeafEntry> alarms = new ArrayList<>();
         alarms.add(alarm(new ProtoMessage().varint(1, 7).varint(2, 1)));
         alarms.add(alarm(new ProtoMessage().varint(1, 8).varint(2, 1)));
         alarms.add(alarm(new ProtoMessage().varint(2, 2)));
@@ -105,8 +105,8 @@ class OldStateTest {
                                 SyntheticDatabase.row("downgrade", value.getBytes(UTF_8))));
     }
 
-    private static Entry alarm(ProtoMessage member) {
-        return Entry.value(MemorySegment.ofArray(member.toBytes()), new byte[0]);
+    private static LeafEntry alarm(ProtoMessage member) {
+        return LeafEntry.value(MemorySegment.ofArray(member.toBytes()), new byte[0]);
     }
 
     private DatabaseEdit edit() throws Exception {

@@ -111,7 +111,7 @@ class PasswordResetTest {
         var password = Optional.of(new PasswordReset(name(3), HASH));
 
         EditedFile.apply(file, cluster(), Optional.empty(), password);
-        EditedFile.apply(other, cluster().seenFrom("m2"), Optional.empty(), password);
+        EditedFile.apply(other, cluster().withLocalMember("m2"), Optional.empty(), password);
 
         assertThat(Files.mismatch(file, other)).isEqualTo(-1);
     }
@@ -148,7 +148,7 @@ class PasswordResetTest {
                 .toList());
     }
 
-    private static SyntheticDatabase withUsers(List<Entry> users) {
+    private static SyntheticDatabase withUsers(List<LeafEntry> users) {
         return SyntheticDatabase.etcd(4096, 3)
                 .bucket(
                         "auth",

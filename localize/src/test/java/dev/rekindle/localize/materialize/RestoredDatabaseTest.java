@@ -85,7 +85,7 @@ class RestoredDatabaseTest {
         EditedFile.apply(file, members(3), NO_BUMP);
 
         assertThat(content()).isEqualTo(restored(before, members(3)));
-        assertSound();
+        assertValid();
     }
 
     @ParameterizedTest
@@ -98,7 +98,7 @@ class RestoredDatabaseTest {
 
         long last = size.get(1) == 0 ? 0 : size.get(1) + 1;
         assertThat(content()).isEqualTo(bumped(restored(before, members(3)), last + 1_000_000_000));
-        assertSound();
+        assertValid();
     }
 
     @ParameterizedTest
@@ -110,7 +110,7 @@ class RestoredDatabaseTest {
         EditedFile.apply(file, members(1), BUMP);
 
         assertThat(content()).isEqualTo(bumped(restored(before, members(1)), keys + 1 + 1_000_000_000L));
-        assertSound();
+        assertValid();
     }
 
     @Test
@@ -130,7 +130,7 @@ class RestoredDatabaseTest {
             assertThat(key(database).first().count()).isEqualTo(branchElements + 20);
             assertThat(key(database).first().size()).isEqualTo(1024);
         }
-        assertSound();
+        assertValid();
     }
 
     @Test
@@ -140,7 +140,7 @@ class RestoredDatabaseTest {
         EditedFile.apply(file, members(1), BUMP);
 
         assertThat(content().get(hex("key"))).hasSize(1);
-        assertSound();
+        assertValid();
     }
 
     @Test
@@ -161,7 +161,7 @@ class RestoredDatabaseTest {
         assertThat(after.get(hex("cluster"))).isEmpty();
         assertThat(after.get(hex("meta"))).containsOnlyKeys(CONSISTENT_INDEX, TERM, SCHEDULED);
         assertThat(after.get(hex("key"))).containsOnlyKeys(revision(1_000_000_000));
-        assertSound();
+        assertValid();
     }
 
     @Test
@@ -171,7 +171,7 @@ class RestoredDatabaseTest {
         EditedFile.apply(file, members(1), NO_BUMP);
 
         assertThat(content()).doesNotContainKey(hex("key"));
-        assertSound();
+        assertValid();
     }
 
     @ParameterizedTest
@@ -187,13 +187,13 @@ class RestoredDatabaseTest {
         EditedFile.apply(file, members(1), BUMP);
 
         assertThat(content()).isEqualTo(bumped(restored(before, members(1)), 1_000_000_004));
-        assertSound();
+        assertValid();
     }
 
     @ParameterizedTest
     @ValueSource(ints = {512, 4096, 65_536})
     void replacesMembersTreeWithManyLongUrls(int pageSize) throws Exception {
-        List<Entry> old = IntStream.range(0, 300)
+        List<LeafEntry> old = IntStream.range(0, 300)
                 .mapToObj(i -> SyntheticDatabase.row("%016x".formatted(i), new byte[pageSize / 16]))
                 .toList();
         SyntheticDatabase.etcd(pageSize, 3)
@@ -205,12 +205,12 @@ class RestoredDatabaseTest {
         EditedFile.apply(file, members(9), NO_BUMP);
 
         assertThat(content()).isEqualTo(restored(before, members(9)));
-        assertSound();
+        assertValid();
     }
 
     @Test
     void keepsUnknownRowsInMetaBucketTree() throws Exception {
-        List<Entry> rows = new ArrayList<>();
+        List<LeafEntry> rows = new ArrayList<>();
         IntStream.range(0, 500).forEach(i -> rows.add(SyntheticDatabase.row("a%03d".formatted(i), new byte[40])));
         SyntheticDatabase.etcd(4096, 3).bucket("meta", rows).write(file);
 
@@ -219,7 +219,7 @@ class RestoredDatabaseTest {
 
         assertThat(content()).isEqualTo(bumped(restored(before, members(1)), 1_000_000_004));
         assertThat(content().get(hex("meta"))).hasSize(503);
-        assertSound();
+        assertValid();
     }
 
     @ParameterizedTest
@@ -234,7 +234,7 @@ class RestoredDatabaseTest {
         try (BboltFile database = BboltFile.open(file)) {
             assertThat(database.meta().hasFreelist()).isFalse();
         }
-        assertSound();
+        assertValid();
     }
 
     @ParameterizedTest
@@ -321,7 +321,7 @@ class RestoredDatabaseTest {
         Path other = Files.copy(file, directory.resolve("other"));
 
         EditedFile.apply(file, members(3), BUMP);
-        EditedFile.apply(other, members(3).seenFrom("m2"), BUMP);
+        EditedFile.apply(other, members(3).withLocalMember("m2"), BUMP);
 
         assertThat(Files.mismatch(file, other)).isEqualTo(-1);
     }
@@ -349,13 +349,13 @@ class RestoredDatabaseTest {
                         "key",
                         List.of(
                                 SyntheticDatabase.keyRow(2),
-                                Entry.value(MemorySegment.ofArray(tombstone), new byte[] {10, 1, 'a'})))
+                                LeafEntry.value(MemorySegment.ofArray(tombstone), new byte[] {10, 1, 'a'})))
                 .write(file);
 
         EditedFile.apply(file, members(1), Optional.of(new RevisionBump(1)));
 
         assertThat(content().get(hex("key"))).containsKey(revision(5));
-        assertSound();
+        assertValid();
     }
 
     @Test
@@ -373,7 +373,7 @@ class RestoredDatabaseTest {
     @ValueSource(ints = {1, 16, 19})
     void rejectsInvalidRowKey(int length) throws Exception {
         SyntheticDatabase.etcd(4096, 0)
-                .bucket("key", List.of(Entry.value(MemorySegment.ofArray(new byte[length]), new byte[0])))
+                .bucket("key", List.of(LeafEntry.value(MemorySegment.ofArray(new byte[length]), new byte[0])))
                 .write(file);
 
         assertThatThrownBy(() -> EditedFile.apply(file, members(1), BUMP))
@@ -392,7 +392,7 @@ class RestoredDatabaseTest {
 
     @Test
     void rejectsOversizedMetaBucket() throws Exception {
-        List<Entry> rows = IntStream.range(0, 40)
+        List<LeafEntry> rows = IntStream.range(0, 40)
                 .mapToObj(i -> SyntheticDatabase.row("a%03d".formatted(i), new byte[256 << 10]))
                 .toList();
         SyntheticDatabase.etcd(4096, 0).bucket("meta", rows).write(file);
@@ -405,7 +405,7 @@ class RestoredDatabaseTest {
 
     @Test
     void rejectsBucketNestedInMeta() throws Exception {
-        Entry nested = Entry.bucket("nested", PageImage.inlineBucket(0, new Entries("nested")));
+        LeafEntry nested = LeafEntry.bucket("nested", PageEncoder.inlineBucket(0, new BucketEntries("nested")));
         SyntheticDatabase.etcd(4096, 0).bucket("meta", List.of(nested)).write(file);
 
         assertThatThrownBy(() -> EditedFile.apply(file, members(1), NO_BUMP))
@@ -426,14 +426,14 @@ class RestoredDatabaseTest {
     @Test
     void editsOrRejectsDamagedFile() throws Exception {
         SyntheticDatabase.etcd(512, 200).fanout(6).write(file);
-        byte[] sound = Files.readAllBytes(file);
+        byte[] valid = Files.readAllBytes(file);
         Random random = new Random(20_261_121);
 
         int refused = 0;
         for (int i = 0; i < 1_500; i++) {
-            byte[] damaged = sound.clone();
+            byte[] damaged = valid.clone();
             // The pages that the edit reads are near the end: the root, and the buckets written last.
-            int bit = random.nextInt((sound.length - 12 * 512) * Byte.SIZE, sound.length * Byte.SIZE);
+            int bit = random.nextInt((valid.length - 12 * 512) * Byte.SIZE, valid.length * Byte.SIZE);
             damaged[bit / Byte.SIZE] ^= (byte) (1 << bit % Byte.SIZE);
             Files.write(file, damaged);
             try (BboltFile database = BboltFile.open(file)) {
@@ -486,7 +486,7 @@ class RestoredDatabaseTest {
         return after;
     }
 
-    private void assertSound() throws IOException {
+    private void assertValid() throws IOException {
         BboltCli.check(file);
         try (BboltFile database = BboltFile.open(file)) {
             assertThat(StructureCheck.run(database).reachablePages()).isPositive();

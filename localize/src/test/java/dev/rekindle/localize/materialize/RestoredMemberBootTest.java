@@ -170,7 +170,7 @@ class RestoredMemberBootTest {
     void bboltRebalancesAroundTheAppendedPages(EtcdVersion version, int pageSize) throws Exception {
         int keys = 7;
         int revisions = 3_000;
-        List<Entry> rows = new ArrayList<>();
+        List<LeafEntry> rows = new ArrayList<>();
         for (int i = 0; i < revisions; i++) {
             rows.add(SyntheticDatabase.keyRow(i + 2L, i % keys + 2L, i / keys + 1L));
         }

@@ -29,9 +29,9 @@ final class SyntheticDatabase {
     private static final long FIRST_PAGE = 2;
 
     private final int pageSize;
-    private final Map<String, List<Entry>> buckets = new LinkedHashMap<>();
+    private final Map<String, List<LeafEntry>> buckets = new LinkedHashMap<>();
     private final SequencedMap<Long, MemorySegment> pages = new LinkedHashMap<>();
-    private final List<Entry> rootRows = new ArrayList<>();
+    private final List<LeafEntry> rootRows = new ArrayList<>();
     private int fanout = Integer.MAX_VALUE;
     private Inline inline = Inline.LIKE_BBOLT;
     private Freelist freelist = Freelist.ABSENT;
@@ -94,12 +94,12 @@ final class SyntheticDatabase {
     }
 
     /** The row that etcd writes for the first version of key {@code /k/<revision>}. */
-    static Entry keyRow(long revision) {
+    static LeafEntry keyRow(long revision) {
         return keyRow(revision, revision, 1);
     }
 
     /** The row of one revision of key {@code /k/<created>}. */
-    static Entry keyRow(long revision, long created, long version) {
+    static LeafEntry keyRow(long revision, long created, long version) {
         byte[] value = new ProtoMessage()
                 .bytes(1, ("/k/" + created).getBytes(UTF_8))
                 .varint(2, created)
@@ -107,15 +107,15 @@ final class SyntheticDatabase {
                 .varint(4, version)
                 .bytes(5, ("value " + revision).getBytes(UTF_8))
                 .toBytes();
-        return Entry.value(MemorySegment.ofArray(RevisionRow.bytes(revision)), value);
+        return LeafEntry.value(MemorySegment.ofArray(RevisionRow.bytes(revision)), value);
     }
 
-    static Entry row(String key, byte[] value) {
-        return Entry.value(Entry.name(key), value);
+    static LeafEntry row(String key, byte[] value) {
+        return LeafEntry.value(LeafEntry.name(key), value);
     }
 
     /** Puts a bucket, or replaces it. Rows in key order. */
-    SyntheticDatabase bucket(String name, List<Entry> rows) {
+    SyntheticDatabase bucket(String name, List<LeafEntry> rows) {
         buckets.put(name, rows);
         return this;
     }
@@ -159,26 +159,26 @@ final class SyntheticDatabase {
 
     Path write(Path file) throws IOException {
         // A page that nothing refers to, as after any real write.
-        add(PageImage.leaf(next, pageSize, List.of(row("stale", new byte[3]))));
-        Entries root = new Entries("root");
-        for (Map.Entry<String, List<Entry>> bucket : buckets.entrySet()) {
-            root.put(Entry.bucket(bucket.getKey(), bucketValue(bucket.getValue())));
+        add(PageEncoder.leaf(next, pageSize, List.of(row("stale", new byte[3]))));
+        BucketEntries root = new BucketEntries("root");
+        for (Map.Entry<String, List<LeafEntry>> bucket : buckets.entrySet()) {
+            root.put(LeafEntry.bucket(bucket.getKey(), bucketValue(bucket.getValue())));
         }
-        for (Entry row : rootRows) {
+        for (LeafEntry row : rootRows) {
             root.put(row);
         }
         long rootPage = tree(root.all());
-        long oldRoot = add(PageImage.leaf(next, pageSize, List.of()));
+        long oldRoot = add(PageEncoder.leaf(next, pageSize, List.of()));
         long freePage = freelist == Freelist.ABSENT ? PageLayout.NO_FREELIST : addFreelist(oldRoot);
         Meta newer = new Meta(pageSize, rootPage, 0, freePage, next, transaction);
         Meta older =
                 new Meta(pageSize, metas == Metas.SNAPSHOT ? rootPage : oldRoot, 0, freePage, next, transaction - 1);
         if (metas == Metas.SNAPSHOT) {
-            pages.put(0L, numbered(PageImage.meta(newer), 0));
-            pages.put(1L, numbered(PageImage.meta(older), 1));
+            pages.put(0L, numbered(PageEncoder.meta(newer), 0));
+            pages.put(1L, numbered(PageEncoder.meta(older), 1));
         } else {
-            pages.put(Math.floorMod(transaction, 2L), PageImage.meta(newer));
-            pages.put(Math.floorMod(transaction - 1, 2L), PageImage.meta(older));
+            pages.put(Math.floorMod(transaction, 2L), PageEncoder.meta(newer));
+            pages.put(Math.floorMod(transaction - 1, 2L), PageEncoder.meta(older));
         }
         Files.createDirectories(file.toAbsolutePath().getParent());
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
@@ -189,34 +189,35 @@ final class SyntheticDatabase {
         return file;
     }
 
-    private MemorySegment bucketValue(List<Entry> rows) throws IOException {
+    private MemorySegment bucketValue(List<LeafEntry> rows) throws IOException {
         long size = PageLayout.PAGE_HEADER
                 + rows.stream()
                         .mapToLong(row -> PageLayout.LEAF_ELEMENT + row.size())
                         .sum();
         if (inline == Inline.NEVER || size > pageSize / 4) {
-            return PageImage.treeBucket(tree(rows), 0);
+            return PageEncoder.treeBucket(tree(rows), 0);
         }
-        Entries entries = new Entries("bucket");
-        for (Entry row : rows) {
+        BucketEntries entries = new BucketEntries("bucket");
+        for (LeafEntry row : rows) {
             entries.put(row);
         }
-        return PageImage.inlineBucket(0, entries);
+        return PageEncoder.inlineBucket(0, entries);
     }
 
-    private long tree(Collection<Entry> entries) {
+    private long tree(Collection<LeafEntry> entries) {
         if (entries.isEmpty()) {
-            return add(PageImage.leaf(next, pageSize, entries));
+            return add(PageEncoder.leaf(next, pageSize, entries));
         }
-        List<PageImage.Child> level = new ArrayList<>();
-        for (List<Entry> chunk : chunks(entries, entry -> PageLayout.LEAF_ELEMENT + entry.size())) {
-            level.add(new PageImage.Child(chunk.getFirst().key(), add(PageImage.leaf(next, pageSize, chunk))));
+        List<PageEncoder.Child> level = new ArrayList<>();
+        for (List<LeafEntry> chunk : chunks(entries, entry -> PageLayout.LEAF_ELEMENT + entry.size())) {
+            level.add(new PageEncoder.Child(chunk.getFirst().key(), add(PageEncoder.leaf(next, pageSize, chunk))));
         }
         while (level.size() > 1) {
-            List<PageImage.Child> above = new ArrayList<>();
-            for (List<PageImage.Child> chunk : chunks(
+            List<PageEncoder.Child> above = new ArrayList<>();
+            for (List<PageEncoder.Child> chunk : chunks(
                     level, child -> PageLayout.BRANCH_ELEMENT + child.key().byteSize())) {
-                above.add(new PageImage.Child(chunk.getFirst().key(), add(PageImage.branch(next, pageSize, chunk))));
+                above.add(
+                        new PageEncoder.Child(chunk.getFirst().key(), add(PageEncoder.branch(next, pageSize, chunk))));
             }
             level = above;
         }

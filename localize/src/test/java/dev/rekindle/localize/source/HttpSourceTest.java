@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import dev.rekindle.localize.Ticket;
 import dev.rekindle.localize.failure.EnvironmentException;
 import dev.rekindle.localize.failure.Reason;
-import dev.rekindle.localize.source.ObjectServer.Misdeed;
+import dev.rekindle.localize.source.ObjectServer.InjectedFault;
 import dev.rekindle.localize.source.ObjectServer.Ranges;
 import dev.rekindle.testing.Await;
 import java.io.ByteArrayOutputStream;
@@ -38,7 +38,7 @@ class HttpSourceTest {
     private static final HttpLimits LIMITS = limits(Duration.ofSeconds(20), Duration.ofMinutes(2));
 
     /** Only for tests in which the server really stalls. In others, a busy machine could trigger this timeout. */
-    private static final HttpLimits HASTY = limits(Duration.ofMillis(400), Duration.ofMinutes(2));
+    private static final HttpLimits SHORT_STALL_LIMITS = limits(Duration.ofMillis(400), Duration.ofMinutes(2));
 
     private final byte[] content = new byte[123_456];
     private ObjectServer server;
@@ -88,7 +88,7 @@ class HttpSourceTest {
 
     @Test
     void asksOnlyForTheRestAfterABrokenConnection() throws Exception {
-        server.next(new Misdeed.None(), new Misdeed.CutAfter(4_000));
+        server.next(new InjectedFault.None(), new InjectedFault.CutAfter(4_000));
 
         assertThat(mismatch(read(server), content)).isEqualTo(NO_MISMATCH);
 
@@ -98,14 +98,17 @@ class HttpSourceTest {
     @Test
     void retriesStalledRequest() throws Exception {
         server.next(
-                new Misdeed.StallAfter(10), new Misdeed.None(), new Misdeed.StallAfter(5_000), new Misdeed.Silence());
+                new InjectedFault.StallAfter(10),
+                new InjectedFault.None(),
+                new InjectedFault.StallAfter(5_000),
+                new InjectedFault.Silence());
 
-        assertThat(mismatch(read(server, HASTY), content)).isEqualTo(NO_MISMATCH);
+        assertThat(mismatch(read(server, SHORT_STALL_LIMITS), content)).isEqualTo(NO_MISMATCH);
     }
 
     @Test
     void rejectsRangeThatWasNotAskedFor() throws Exception {
-        server.next(new Misdeed.ShiftedRange(1), new Misdeed.None(), new Misdeed.ShiftedRange(512));
+        server.next(new InjectedFault.ShiftedRange(1), new InjectedFault.None(), new InjectedFault.ShiftedRange(512));
 
         assertThat(mismatch(read(server), content)).isEqualTo(NO_MISMATCH);
     }
@@ -113,14 +116,14 @@ class HttpSourceTest {
     @ParameterizedTest
     @ValueSource(ints = {408, 429, 500, 502, 503, 504})
     void retriesWhenServerIsBusy(int status) throws Exception {
-        server.next(new Misdeed.Status(status), new Misdeed.None(), new Misdeed.Status(status));
+        server.next(new InjectedFault.Status(status), new InjectedFault.None(), new InjectedFault.Status(status));
 
         assertThat(mismatch(read(server), content)).isEqualTo(NO_MISMATCH);
     }
 
     @Test
     void honorsRetryAfter() throws Exception {
-        server.next(new Misdeed.Status(503, "Retry-After", "1", ""));
+        server.next(new InjectedFault.Status(503, "Retry-After", "1", ""));
         long start = System.nanoTime();
 
         read(server);
@@ -130,7 +133,7 @@ class HttpSourceTest {
 
     @Test
     void failsIfRetryAfterExceedsTimeout() {
-        server.next(new Misdeed.Status(503, "Retry-After", "3600", ""));
+        server.next(new InjectedFault.Status(503, "Retry-After", "3600", ""));
 
         assertThatExceptionOfType(EnvironmentException.class)
                 .isThrownBy(() -> read(server))
@@ -147,7 +150,7 @@ class HttpSourceTest {
         "400, DOWNLOAD_FAILED"
     })
     void doesNotRetryPermanentFailure(int status, Reason reason) {
-        server.next(new Misdeed.Status(
+        server.next(new InjectedFault.Status(
                 status,
                 "Content-Type",
                 "application/xml",
@@ -164,7 +167,7 @@ class HttpSourceTest {
 
     @Test
     void failsIfAccessIsRevokedMidway() {
-        server.next(new Misdeed.None(), new Misdeed.None(), new Misdeed.Status(403));
+        server.next(new InjectedFault.None(), new InjectedFault.None(), new InjectedFault.Status(403));
 
         assertThatExceptionOfType(EnvironmentException.class)
                 .isThrownBy(() -> read(server))
@@ -176,7 +179,7 @@ class HttpSourceTest {
         Files.writeString(ticket.resolve("url"), server.url().toString());
         var source = (HttpSource) Ticket.read(ticket).source().orElseThrow();
 
-        try (SnapshotStream stream = source.within(LIMITS).open()) {
+        try (SnapshotStream stream = source.withLimits(LIMITS).open()) {
             server.expire();
             Files.writeString(ticket.resolve("url"), server.url() + "-next");
 
@@ -188,7 +191,7 @@ class HttpSourceTest {
     @Test
     void ignoresRenewedTicketForAnotherObject() throws Exception {
         HttpSource other = HttpSource.of(server.url().resolve("other.db?signed"), Map.of());
-        var renewal = new Renewal(() -> Optional.of(other), Duration.ofSeconds(1));
+        var renewal = new TicketRenewalSource(() -> Optional.of(other), Duration.ofSeconds(1));
 
         try (SnapshotStream stream = source(server, LIMITS).renewedBy(renewal).open()) {
             server.expire();
@@ -202,8 +205,8 @@ class HttpSourceTest {
     @Test
     void reportsExpiredPresignedUrl() {
         URI expired = URI.create(server.url() + "&X-Amz-Date=20200101T000000Z&X-Amz-Expires=60");
-        server.next(
-                new Misdeed.Status(403, "Content-Type", "application/xml", "<Error><Code>AccessDenied</Code></Error>"));
+        server.next(new InjectedFault.Status(
+                403, "Content-Type", "application/xml", "<Error><Code>AccessDenied</Code></Error>"));
 
         assertThatExceptionOfType(EnvironmentException.class)
                 .isThrownBy(() -> new HttpSource(expired, Map.of(), LIMITS).open())
@@ -227,7 +230,7 @@ class HttpSourceTest {
 
     @Test
     void doesNotFollowRedirects() {
-        server.next(new Misdeed.Status(302, "Location", "http://169.254.169.254/", ""));
+        server.next(new InjectedFault.Status(302, "Location", "http://169.254.169.254/", ""));
 
         assertThatExceptionOfType(EnvironmentException.class)
                 .isThrownBy(() -> read(server))
@@ -238,7 +241,9 @@ class HttpSourceTest {
     @Test
     void noticesThatTheObjectWasReplaced() {
         server.next(
-                new Misdeed.None(), new Misdeed.None(), new Misdeed.Replace(ByteBuffer.allocate(200_000), "\"v2\""));
+                new InjectedFault.None(),
+                new InjectedFault.None(),
+                new InjectedFault.Replace(ByteBuffer.allocate(200_000), "\"v2\""));
 
         assertThatExceptionOfType(EnvironmentException.class)
                 .isThrownBy(() -> read(server))
@@ -248,9 +253,9 @@ class HttpSourceTest {
     @Test
     void noticesAReplacedObjectThatHasNoStrongEntityTag() {
         server.next(
-                new Misdeed.Replace(ByteBuffer.wrap(content), "W/\"v1\""),
-                new Misdeed.None(),
-                new Misdeed.Replace(ByteBuffer.allocate(99_999), "W/\"v2\""));
+                new InjectedFault.Replace(ByteBuffer.wrap(content), "W/\"v1\""),
+                new InjectedFault.None(),
+                new InjectedFault.Replace(ByteBuffer.allocate(99_999), "W/\"v2\""));
 
         assertThatExceptionOfType(EnvironmentException.class)
                 .isThrownBy(() -> read(server))
@@ -260,25 +265,26 @@ class HttpSourceTest {
     @Test
     void readsFromAServerThatIgnoresRangesAndBreaksConnections() throws Exception {
         server.ranges(Ranges.IGNORED)
-                .next(new Misdeed.None(), new Misdeed.CutAfter(50_001), new Misdeed.CutAfter(70_000));
+                .next(new InjectedFault.None(), new InjectedFault.CutAfter(50_001), new InjectedFault.CutAfter(70_000));
 
         assertThat(mismatch(read(server), content)).isEqualTo(NO_MISMATCH);
     }
 
     @Test
     void readsWithoutContentLength() throws Exception {
-        server.ranges(Ranges.IGNORED_WITHOUT_LENGTH).next(new Misdeed.None(), new Misdeed.StallAfter(50_001));
+        server.ranges(Ranges.IGNORED_WITHOUT_LENGTH)
+                .next(new InjectedFault.None(), new InjectedFault.StallAfter(50_001));
 
-        assertThat(mismatch(read(server, HASTY), content)).isEqualTo(NO_MISMATCH);
+        assertThat(mismatch(read(server, SHORT_STALL_LIMITS), content)).isEqualTo(NO_MISMATCH);
     }
 
     @Test
     void detectsReplacedObjectBetweenFullReads() {
         server.ranges(Ranges.IGNORED)
                 .next(
-                        new Misdeed.None(),
-                        new Misdeed.CutAfter(50_001),
-                        new Misdeed.Replace(ByteBuffer.allocate(content.length), "\"v2\""));
+                        new InjectedFault.None(),
+                        new InjectedFault.CutAfter(50_001),
+                        new InjectedFault.Replace(ByteBuffer.allocate(content.length), "\"v2\""));
 
         assertThatExceptionOfType(EnvironmentException.class)
                 .isThrownBy(() -> read(server))
@@ -301,7 +307,7 @@ class HttpSourceTest {
 
     @Test
     void leavesNoThreadsBehind() throws Exception {
-        server.next(new Misdeed.None(), new Misdeed.Silence(), new Misdeed.Silence());
+        server.next(new InjectedFault.None(), new InjectedFault.Silence(), new InjectedFault.Silence());
 
         try (SnapshotStream stream = source(server, LIMITS).open()) {
             assertThat(stream.read(ByteBuffer.allocate(100))).isPositive();

@@ -25,7 +25,7 @@ final class ObjectServer implements AutoCloseable {
     private final HttpServer server;
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final CountDownLatch closed = new CountDownLatch(1);
-    private final Deque<Misdeed> misdeeds = new ArrayDeque<>();
+    private final Deque<InjectedFault> faults = new ArrayDeque<>();
     private final List<String> requests = new ArrayList<>();
     private byte[] content;
     private String entityTag = ENTITY_TAG;
@@ -40,31 +40,31 @@ final class ObjectServer implements AutoCloseable {
     }
 
     /** A fault to inject into one request. */
-    sealed interface Misdeed {
+    sealed interface InjectedFault {
         /** Answers with a status and some headers. */
-        record Status(int code, String header, String value, String body) implements Misdeed {
+        record Status(int code, String header, String value, String body) implements InjectedFault {
             Status(int code) {
                 this(code, "X-Nothing", "", "");
             }
         }
 
         /** Sends that many bytes of the body and closes the connection. */
-        record CutAfter(int bytes) implements Misdeed {}
+        record CutAfter(int bytes) implements InjectedFault {}
 
         /** Sends that many bytes of the body and then nothing more. */
-        record StallAfter(int bytes) implements Misdeed {}
+        record StallAfter(int bytes) implements InjectedFault {}
 
         /** Responds with a range shifted by that many bytes. */
-        record ShiftedRange(int by) implements Misdeed {}
+        record ShiftedRange(int by) implements InjectedFault {}
 
         /** The object has another content and entity tag from now on. */
-        record Replace(ByteBuffer content, String entityTag) implements Misdeed {}
+        record Replace(ByteBuffer content, String entityTag) implements InjectedFault {}
 
         /** Accepts the request and never answers. */
-        record Silence() implements Misdeed {}
+        record Silence() implements InjectedFault {}
 
         /** No fault. */
-        record None() implements Misdeed {}
+        record None() implements InjectedFault {}
     }
 
     ObjectServer(byte[] content) throws IOException {
@@ -79,8 +79,8 @@ final class ObjectServer implements AutoCloseable {
         server.start();
     }
 
-    synchronized ObjectServer next(Misdeed... next) {
-        misdeeds.addAll(Arrays.asList(next));
+    synchronized ObjectServer next(InjectedFault... next) {
+        faults.addAll(Arrays.asList(next));
         return this;
     }
 
@@ -103,13 +103,13 @@ final class ObjectServer implements AutoCloseable {
         return List.copyOf(requests);
     }
 
-    private synchronized Misdeed begin(HttpExchange exchange) {
+    private synchronized InjectedFault begin(HttpExchange exchange) {
         if (expired && exchange.getRequestURI().getRawQuery().equals(SIGNATURE)) {
-            return new Misdeed.Status(403);
+            return new InjectedFault.Status(403);
         }
         requests.add(String.valueOf(exchange.getRequestHeaders().getFirst("Range")));
-        Misdeed misdeed = misdeeds.isEmpty() ? new Misdeed.None() : misdeeds.poll();
-        if (misdeed instanceof Misdeed.Replace replace) {
+        InjectedFault misdeed = faults.isEmpty() ? new InjectedFault.None() : faults.poll();
+        if (misdeed instanceof InjectedFault.Replace replace) {
             content = replace.content().array();
             entityTag = replace.entityTag();
         }
@@ -117,9 +117,9 @@ final class ObjectServer implements AutoCloseable {
     }
 
     private void serve(HttpExchange exchange) throws IOException {
-        Misdeed misdeed = begin(exchange);
+        InjectedFault misdeed = begin(exchange);
         switch (misdeed) {
-            case Misdeed.Status status -> {
+            case InjectedFault.Status status -> {
                 exchange.getResponseHeaders().set(status.header(), status.value());
                 byte[] body = status.body().getBytes(java.nio.charset.StandardCharsets.UTF_8);
                 exchange.sendResponseHeaders(status.code(), body.length == 0 ? -1 : body.length);
@@ -127,13 +127,13 @@ final class ObjectServer implements AutoCloseable {
                     exchange.getResponseBody().write(body);
                 }
             }
-            case Misdeed.Silence _ -> awaitClose();
-            case Misdeed.CutAfter cut -> serve(exchange, cut.bytes(), 0);
-            case Misdeed.StallAfter stall -> serve(exchange, stall.bytes(), 0);
-            case Misdeed.ShiftedRange shifted -> serve(exchange, Integer.MAX_VALUE, shifted.by());
-            case Misdeed.Replace _, Misdeed.None _ -> serve(exchange, Integer.MAX_VALUE, 0);
+            case InjectedFault.Silence _ -> awaitClose();
+            case InjectedFault.CutAfter cut -> serve(exchange, cut.bytes(), 0);
+            case InjectedFault.StallAfter stall -> serve(exchange, stall.bytes(), 0);
+            case InjectedFault.ShiftedRange shifted -> serve(exchange, Integer.MAX_VALUE, shifted.by());
+            case InjectedFault.Replace _, InjectedFault.None _ -> serve(exchange, Integer.MAX_VALUE, 0);
         }
-        if (misdeed instanceof Misdeed.StallAfter) {
+        if (misdeed instanceof InjectedFault.StallAfter) {
             awaitClose();
         }
     }

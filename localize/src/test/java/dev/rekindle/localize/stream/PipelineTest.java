@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class PipelineTest {
-    private static final PipelineShape SMALL = new PipelineShape(100, 3, 1_000);
+    private static final PipelineSizes SMALL = new PipelineSizes(100, 3, 1_000);
 
     @Test
     void givesEveryStageEveryByteInOrder() throws Exception {

@@ -77,7 +77,7 @@ final class FileListing {
         if (KeySyntax.compareUtf8(value, after) <= 0) {
             return;
         }
-        Optional<ObjectKey> key = KeySyntax.listed(value, unnameable);
+        Optional<ObjectKey> key = KeySyntax.parseListed(value, unnameable);
         if (key.isPresent()) {
             describe.describe(key.get(), file).ifPresent(found::add);
         }

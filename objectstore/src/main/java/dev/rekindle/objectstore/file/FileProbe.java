@@ -40,7 +40,7 @@ final class FileProbe {
         ObjectKey key = StoreProbe.key(prefix);
         Optional<StoredObject> stored = put(key);
         if (stored.isPresent()) {
-            tryOut(stored.get());
+            checkOperations(stored.get());
         }
         findings.add(publicAccess());
         return new StoreProbe(store.location(), findings, Optional.empty());
@@ -50,15 +50,15 @@ final class FileProbe {
         try (Upload upload = store.create(key, Metadata.NONE, CANARY.length)) {
             upload.write(ByteBuffer.wrap(CANARY));
             StoredObject stored = upload.complete();
-            found(Check.PUT, Verdict.GOOD, "a file was written, synced and published");
+            addFinding(Check.PUT, Verdict.GOOD, "a file was written, synced and published");
             return Optional.of(stored);
         } catch (ObjectStoreException e) {
-            found(Check.PUT, Verdict.BAD, String.valueOf(e.getMessage()));
+            addFinding(Check.PUT, Verdict.BAD, String.valueOf(e.getMessage()));
             return Optional.empty();
         }
     }
 
-    private void tryOut(StoredObject stored) {
+    private void checkOperations(StoredObject stored) {
         attempt(
                 Check.HEAD,
                 "size and version are reported",
@@ -66,10 +66,10 @@ final class FileProbe {
         attempt(Check.READ, "a range can be read", () -> read(stored));
         attempt(Check.LIST, "the file is listed", () -> store.list(prefix));
         try (Upload second = store.create(stored.key(), Metadata.NONE, 1)) {
-            found(Check.CREATE_ONLY, Verdict.BAD, "a write to an existing name was not rejected: " + second.key());
+            addFinding(Check.CREATE_ONLY, Verdict.BAD, "a write to an existing name was not rejected: " + second.key());
         } catch (ObjectStoreException e) {
             boolean refused = e.kind() == Kind.ALREADY_EXISTS;
-            found(
+            addFinding(
                     Check.CREATE_ONLY,
                     refused ? Verdict.GOOD : Verdict.BAD,
                     refused ? "a write to an existing name is rejected" : String.valueOf(e.getMessage()));
@@ -113,13 +113,13 @@ final class FileProbe {
     private void attempt(Check check, String good, Attempt attempt) {
         try {
             Object _ = attempt.run();
-            found(check, Verdict.GOOD, good);
+            addFinding(check, Verdict.GOOD, good);
         } catch (IOException e) {
-            found(check, Verdict.BAD, String.valueOf(e.getMessage()));
+            addFinding(check, Verdict.BAD, String.valueOf(e.getMessage()));
         }
     }
 
-    private void found(Check check, Verdict verdict, String detail) {
+    private void addFinding(Check check, Verdict verdict, String detail) {
         findings.add(new Finding(check, verdict, detail));
     }
 }

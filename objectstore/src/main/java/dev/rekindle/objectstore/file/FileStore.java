@@ -44,12 +44,12 @@ public final class FileStore implements ObjectStore {
 
     private final Path root;
     private final FileStoreOptions options;
-    private final Leftovers leftovers;
+    private final StaleUploadFiles staleUploads;
 
     private FileStore(Path root, FileStoreOptions options, InstantSource clock) {
         this.root = root;
         this.options = options;
-        this.leftovers = new Leftovers(clock);
+        this.staleUploads = new StaleUploadFiles(clock);
     }
 
     /** Opens an existing directory. Does not create a missing one, because its volume may not be mounted. */
@@ -91,7 +91,7 @@ public final class FileStore implements ObjectStore {
                 throw FileErrors.alreadyExists(key, target);
             }
             Path directory = createDirectories(key, target);
-            leftovers.sweep(directory, Leftovers.YOUNG);
+            staleUploads.sweep(directory, StaleUploadFiles.MIN_AGE);
             return FileUpload.start(key, target, options.publication());
         } catch (IOException e) {
             throw FileErrors.explain("create", target, e);
@@ -148,7 +148,7 @@ public final class FileStore implements ObjectStore {
         require(key, version);
         try {
             Files.delete(target);
-            Durable.directory(parentOf(target));
+            DirectorySync.directory(parentOf(target));
         } catch (IOException e) {
             throw FileErrors.explain("delete", target, e);
         }
@@ -174,7 +174,7 @@ public final class FileStore implements ObjectStore {
             int removed = 0;
             for (Path each : (Iterable<Path>)
                     below.filter(path -> Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS))::iterator) {
-                removed += leftovers.sweep(each, age).size();
+                removed += staleUploads.sweep(each, age).size();
             }
             return removed;
         } catch (UncheckedIOException e) {
@@ -244,7 +244,7 @@ public final class FileStore implements ObjectStore {
             Path next = made.resolve(segment);
             if (!segment.toString().isEmpty() && !Files.isDirectory(next)) {
                 FileNames.createDirectory(next, mode);
-                Durable.directory(made);
+                DirectorySync.directory(made);
             }
             made = next;
         }

@@ -144,23 +144,23 @@ final class FileUpload implements Upload {
     private StoredObject publish() throws IOException {
         if (publication == Publication.RENAME) {
             NoReplaceRename.rename(temporary, target);
-        } else if (linked()) {
+        } else if (tryLink()) {
             Files.deleteIfExists(temporary);
         } else {
             NoReplaceRename.rename(temporary, target);
         }
         try {
-            Durable.directory(FileStore.parentOf(target));
+            DirectorySync.directory(FileStore.parentOf(target));
             return FileVersion.describe(
                     key, Files.readAttributes(target, "unix:ino,size,lastModifiedTime", LinkOption.NOFOLLOW_LINKS));
         } catch (IOException e) {
-            withdraw(e);
+            deleteUnsynced(e);
             throw e;
         }
     }
 
     /** Publishes with link(2), which fails if the name exists. Returns false if the file system has no hard links. */
-    private boolean linked() throws IOException {
+    private boolean tryLink() throws IOException {
         try {
             Files.createLink(target, temporary);
             return true;
@@ -180,7 +180,7 @@ final class FileUpload implements Upload {
      * Deletes a file whose directory could not be synced. A power failure could lose it, so it must not count as a
      * backup.
      */
-    private void withdraw(IOException cause) throws ObjectStoreException {
+    private void deleteUnsynced(IOException cause) throws ObjectStoreException {
         try {
             Files.delete(target);
         } catch (IOException e) {

@@ -38,7 +38,7 @@ final class BucketFindings {
         HttpResponse response = client.request("GET", client.bucketUrl() + "?fields=" + FIELDS, null)
                 .execute();
         if (response.getStatusCode() != 200) {
-            throw new GcsProblemException(Problem.of(response));
+            throw new GcsFailureException(GcsFailure.of(response));
         }
         try {
             Bucket known = response.parseAs(Bucket.class);

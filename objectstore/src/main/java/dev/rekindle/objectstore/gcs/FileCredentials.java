@@ -4,7 +4,7 @@ import com.google.auth.Credentials;
 import com.google.auth.http.HttpTransportFactory;
 import com.google.auth.oauth2.ServiceAccountCredentials;
 import dev.rekindle.objectstore.ObjectStoreException.Kind;
-import dev.rekindle.objectstore.text.TypedText;
+import dev.rekindle.objectstore.text.UserInput;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class FileCredentials extends Credentials {
     private static final long serialVersionUID = 1L;
     private static final Set<String> SCOPES = Set.of("https://www.googleapis.com/auth/devstorage.read_write");
-    private static final int LARGEST_FILE = 64 * 1024;
+    private static final int MAX_FILE_BYTES = 64 * 1024;
 
     private final transient Path file;
     private final transient HttpTransportFactory transport;
@@ -37,10 +37,10 @@ final class FileCredentials extends Credentials {
     }
 
     /** Returns the account that is currently in the file. */
-    synchronized ServiceAccountCredentials current() throws RefusedConnectionException {
+    synchronized ServiceAccountCredentials current() throws NonRetryableGcsException {
         ServiceAccountCredentials known = current;
         try (var in = Files.newInputStream(file)) {
-            byte[] now = in.readNBytes(LARGEST_FILE);
+            byte[] now = in.readNBytes(MAX_FILE_BYTES);
             if (known != null && Arrays.equals(now, content)) {
                 return known;
             }
@@ -53,7 +53,7 @@ final class FileCredentials extends Credentials {
                 return known;
             }
             // Omit the cause: the parser's message may quote the file.
-            throw new RefusedConnectionException(
+            throw new NonRetryableGcsException(
                     Kind.DENIED,
                     "service-account file " + file + " cannot be read, or is not the JSON key of a service account");
         }
@@ -87,7 +87,7 @@ final class FileCredentials extends Credentials {
     /** Parses the key and disables its built-in retries, because {@link Retries} handles them. */
     private ServiceAccountCredentials parse(byte[] json) throws IOException {
         var account = ServiceAccountCredentials.fromStream(
-                new ByteArrayInputStream(TypedText.decode(json).getBytes(StandardCharsets.UTF_8)), transport);
+                new ByteArrayInputStream(UserInput.decode(json).getBytes(StandardCharsets.UTF_8)), transport);
         return account.toBuilder()
                 .setScopes(SCOPES)
                 .setDefaultRetriesEnabled(false)

@@ -88,7 +88,7 @@ final class GcsClient implements AutoCloseable {
     }
 
     /** Returns the object's location for messages. */
-    String place(ObjectKey key) {
+    String location(ObjectKey key) {
         return options.location() + key.value();
     }
 
@@ -105,7 +105,7 @@ final class GcsClient implements AutoCloseable {
     }
 
     /** Returns whether a URL has the origin of the configured endpoint. */
-    boolean isOurs(URI url) {
+    boolean isSameOrigin(URI url) {
         URI endpoint = options.connection().endpoint();
         return endpoint.getScheme().equalsIgnoreCase(url.getScheme())
                 && endpoint.getHost().equalsIgnoreCase(url.getHost())

@@ -60,7 +60,7 @@ public record GcsConnection(
     }
 
     /** Returns whether requests cross the network without TLS. */
-    boolean isInTheClear() {
+    boolean isPlaintext() {
         String host = host();
         return "http".equals(endpoint.getScheme())
                 && !host.equals("localhost")

@@ -15,7 +15,7 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 
-/** Translates every {@link Problem} into an actionable message. */
+/** Translates every {@link GcsFailure} into an actionable message. */
 final class GcsErrors {
     private static final Set<String> LOCKED =
             Set.of("retentionPolicyNotMet", "objectUnderActiveHold", "forbiddenByRetention");
@@ -34,14 +34,14 @@ final class GcsErrors {
      * @param action a verb, such as "write" or "read"
      * @param place {@code gs://bucket/key}
      */
-    static ObjectStoreException explain(String action, String place, Problem problem) {
+    static ObjectStoreException explain(String action, String place, GcsFailure problem) {
         String start = "cannot " + action + " " + place + ": ";
         IOException network = problem.network();
         if (network != null) {
-            return unanswered(start, network);
+            return networkError(start, network);
         }
         Kind kind = kind(problem);
-        return new ObjectStoreException(kind, start + said(problem) + advice(kind, problem));
+        return new ObjectStoreException(kind, start + describeResponse(problem) + advice(kind, problem));
     }
 
     static ObjectStoreException alreadyExists(String place) {
@@ -65,11 +65,11 @@ final class GcsErrors {
         return new ObjectStoreException(Kind.INTERRUPTED, "interrupted while trying to " + action + " " + place);
     }
 
-    private static Kind kind(Problem problem) {
-        if (problem.isPassing()) {
+    private static Kind kind(GcsFailure problem) {
+        if (problem.isTransient()) {
             return Kind.UNAVAILABLE;
         }
-        String told = problem.told().toLowerCase(Locale.ROOT);
+        String told = problem.message().toLowerCase(Locale.ROOT);
         if (problem.reason().equals("quotaExceeded") || told.contains("quota exceeded")) {
             return Kind.NO_SPACE;
         }
@@ -84,12 +84,12 @@ final class GcsErrors {
         };
     }
 
-    private static String said(Problem problem) {
-        String told = problem.told().isEmpty() ? "" : " (" + problem.told() + ")";
+    private static String describeResponse(GcsFailure problem) {
+        String told = problem.message().isEmpty() ? "" : " (" + problem.message() + ")";
         return "the store returned " + problem.status() + told;
     }
 
-    private static String advice(Kind kind, Problem problem) {
+    private static String advice(Kind kind, GcsFailure problem) {
         return switch (kind) {
             case DENIED -> denied(problem);
             case NOT_FOUND -> "; check the bucket and object names, and that these credentials can access them";
@@ -105,8 +105,8 @@ final class GcsErrors {
         };
     }
 
-    private static String denied(Problem problem) {
-        String told = problem.told().toLowerCase(Locale.ROOT);
+    private static String denied(GcsFailure problem) {
+        String told = problem.message().toLowerCase(Locale.ROOT);
         if (LOCKED.contains(problem.reason()) || told.contains("retention") || told.contains("hold")) {
             return PROTECTED;
         }
@@ -115,7 +115,7 @@ final class GcsErrors {
                 : "; grant these credentials roles/storage.objectUser on the bucket, or use other credentials";
     }
 
-    private static ObjectStoreException unanswered(String start, IOException network) {
+    private static ObjectStoreException networkError(String start, IOException network) {
         if (network instanceof Retryable token) {
             return token.isRetryable()
                     ? new ObjectStoreException(Kind.UNAVAILABLE, start + "cannot get an access token; try again later")
@@ -124,7 +124,7 @@ final class GcsErrors {
                             start + "Google refused an access token for these credentials; check that the key was not"
                                     + " revoked and the clock is correct, or sign in again");
         }
-        if (network instanceof RefusedConnectionException refused) {
+        if (network instanceof NonRetryableGcsException refused) {
             return new ObjectStoreException(refused.kind(), start + refused.getMessage());
         }
         if (network instanceof ForbiddenAddressException forbidden) {
@@ -138,15 +138,15 @@ final class GcsErrors {
         return switch (network) {
             case UnknownHostException _ -> "unknown host; check the endpoint and DNS";
             case SSLHandshakeException _, SSLPeerUnverifiedException _ ->
-                "its certificate is not trusted (" + Scrubbed.text(network.getMessage())
+                "its certificate is not trusted (" + GcsRedactor.text(network.getMessage())
                         + "); specify the PEM file of its CA, or check the endpoint";
-            case SSLException _ -> "TLS failed (" + Scrubbed.text(network.getMessage()) + "); check the endpoint";
+            case SSLException _ -> "TLS failed (" + GcsRedactor.text(network.getMessage()) + "); check the endpoint";
             case ConnectException _, NoRouteToHostException _ ->
                 "connection failed; check endpoint, proxy and network policy";
             case SocketTimeoutException _ -> "the request timed out; check the network and try again";
             default ->
                 "the connection was lost (" + network.getClass().getSimpleName() + " "
-                        + Scrubbed.text(network.getMessage()) + "); try again";
+                        + GcsRedactor.text(network.getMessage()) + "); try again";
         };
     }
 }

@@ -41,10 +41,10 @@ final class GcsObjects {
      *
      * @param attempt empty if another tool created the object
      */
-    record Found(StoredObject object, String attempt) {}
+    record ObjectWithAttempt(StoredObject object, String attempt) {}
 
     /** Returns the latest version of an object. */
-    Optional<Found> find(ObjectKey key) throws ObjectStoreException {
+    Optional<ObjectWithAttempt> find(ObjectKey key) throws ObjectStoreException {
         var options = new ArrayList<BlobGetOption>();
         if (client.options().encryption() instanceof GcsEncryption.CustomerKey(String base64)) {
             // The store omits the checksum without the key.
@@ -54,9 +54,9 @@ final class GcsObjects {
         Optional<Blob> blob = client.retries()
                 .run(
                         "inspect",
-                        client.place(key),
+                        client.location(key),
                         () -> Optional.ofNullable(client.storage().get(id, options.toArray(BlobGetOption[]::new))));
-        return blob.map(found -> new Found(describe(key, found), attempt(found)));
+        return blob.map(found -> new ObjectWithAttempt(describe(key, found), attempt(found)));
     }
 
     /** Returns a page of objects under a prefix. Skips invalid keys such as {@code a//b} or {@code a/}. */
@@ -74,7 +74,7 @@ final class GcsObjects {
         var objects = new ArrayList<StoredObject>();
         var unnameable = new ArrayList<String>();
         for (Blob blob : page.getValues()) {
-            KeySyntax.listed(blob.getName().substring(root.length()), unnameable)
+            KeySyntax.parseListed(blob.getName().substring(root.length()), unnameable)
                     .ifPresent(key -> objects.add(describe(key, blob)));
         }
         String next = page.getNextPageToken();
@@ -89,7 +89,7 @@ final class GcsObjects {
         long generation = generation(key, version);
         BlobId id = BlobId.of(client.options().bucket(), client.name(key), generation);
         var sent = new int[1];
-        boolean deleted = client.retries().run("delete", client.place(key), () -> {
+        boolean deleted = client.retries().run("delete", client.location(key), () -> {
             sent[0]++;
             return client.storage().delete(id, BlobSourceOption.generationMatch(generation));
         });
@@ -101,18 +101,18 @@ final class GcsObjects {
 
     /** Returns {@code CHANGED} if the object has another version, otherwise {@code NOT_FOUND}. */
     ObjectStoreException absent(ObjectKey key, ObjectVersion version) throws ObjectStoreException {
-        Optional<Found> found = find(key);
+        Optional<ObjectWithAttempt> found = find(key);
         return found.isPresent() && !found.get().object().version().equals(version)
                 ? GcsErrors.changed(
-                        client.place(key),
+                        client.location(key),
                         version.value(),
                         found.get().object().version().value())
-                : GcsErrors.notFound(client.place(key));
+                : GcsErrors.notFound(client.location(key));
     }
 
     long generation(ObjectKey key, ObjectVersion version) throws ObjectStoreException {
         if (!version.value().matches("[1-9]\\d{0,17}")) {
-            throw GcsErrors.changed(client.place(key), version.value(), "that this is not a valid GCS generation");
+            throw GcsErrors.changed(client.location(key), version.value(), "that this is not a valid GCS generation");
         }
         return Long.parseLong(version.value());
     }

@@ -25,7 +25,7 @@ public record GcsOptions(
         Optional<String> storageClass,
         int pageSize)
         implements GcsOptionsBuilder.With {
-    private static final int LARGEST_PAGE = 1000;
+    private static final int MAX_PAGE_SIZE = 1000;
 
     public GcsOptions {
         if (!bucket.matches("[a-z0-9][a-z0-9._-]{1,220}[a-z0-9]")) {
@@ -37,8 +37,8 @@ public record GcsOptions(
                 throw new IllegalArgumentException("a storage class must be a name like NEARLINE, not '" + name + "'");
             }
         });
-        if (pageSize < 1 || pageSize > LARGEST_PAGE) {
-            throw new IllegalArgumentException("a page must have 1 to " + LARGEST_PAGE + " objects, not " + pageSize);
+        if (pageSize < 1 || pageSize > MAX_PAGE_SIZE) {
+            throw new IllegalArgumentException("a page must have 1 to " + MAX_PAGE_SIZE + " objects, not " + pageSize);
         }
         switch (credentials) {
             case GcsCredentials.Ambient() -> {
@@ -48,7 +48,7 @@ public record GcsOptions(
                 }
             }
             case GcsCredentials.ServiceAccountFile _ -> {
-                if (connection.isInTheClear()) {
+                if (connection.isPlaintext()) {
                     throw new IllegalArgumentException(
                             "credentials are not sent without TLS to " + connection.endpoint() + "; use https");
                 }
@@ -67,7 +67,7 @@ public record GcsOptions(
                 GcsConnection.GOOGLE,
                 new GcsEncryption.BucketDefault(),
                 Optional.empty(),
-                LARGEST_PAGE);
+                MAX_PAGE_SIZE);
     }
 
     /** Returns a copy that bills a project. */

@@ -50,9 +50,9 @@ final class GcsProbe {
         ObjectKey key = StoreProbe.key(prefix);
         Optional<StoredObject> stored = put(key);
         if (stored.isPresent()) {
-            tryOut(stored.get());
+            checkOperations(stored.get());
         }
-        refuseWrongChecksum(StoreProbe.key(prefix));
+        checkWrongChecksum(StoreProbe.key(prefix));
         Optional<Duration> skew = skew(key);
         findings.add(clockFinding(skew));
         findings.addAll(new BucketFindings(client).all());
@@ -67,37 +67,38 @@ final class GcsProbe {
             first.write(ByteBuffer.wrap(CANARY));
             second.write(ByteBuffer.wrap(CANARY));
             StoredObject stored = first.complete();
-            found(Check.PUT, Verdict.GOOD, "an object was written");
-            refuse(Check.CREATE_ONLY_PARTS, "the second of two concurrent uploads was rejected", second::complete);
+            addFinding(Check.PUT, Verdict.GOOD, "an object was written");
+            expectRejection(
+                    Check.CREATE_ONLY_PARTS, "the second of two concurrent uploads was rejected", second::complete);
             return Optional.of(stored);
         } catch (ObjectStoreException e) {
-            found(Check.PUT, Verdict.BAD, String.valueOf(e.getMessage()));
+            addFinding(Check.PUT, Verdict.BAD, String.valueOf(e.getMessage()));
             return Optional.empty();
         }
     }
 
-    private void tryOut(StoredObject stored) {
+    private void checkOperations(StoredObject stored) {
         attempt(
                 Check.HEAD,
                 "size, generation and checksum are reported",
                 () -> store.head(stored.key()).orElseThrow());
         attempt(Check.READ, "a range can be read", () -> read(stored.key(), stored.version()));
         long other = Long.parseLong(stored.version().value()) + 1;
-        refuse(
+        expectRejection(
                 Check.PINNED_READ,
                 "a read of another generation is rejected",
                 () -> read(stored.key(), new ObjectVersion(String.valueOf(other))));
         attempt(Check.LIST, "the object is listed", () -> store.list(prefix));
-        refuse(Check.CREATE_ONLY, "a write to an existing key is rejected", () -> {
+        expectRejection(Check.CREATE_ONLY, "a write to an existing key is rejected", () -> {
             try (Upload taken = store.create(stored.key(), Metadata.NONE, CANARY.length)) {
                 taken.write(ByteBuffer.wrap(CANARY));
                 return taken.complete();
             }
         });
-        findings.add(removal(stored));
+        findings.add(checkDelete(stored));
     }
 
-    private Finding removal(StoredObject stored) {
+    private Finding checkDelete(StoredObject stored) {
         try {
             store.delete(stored.key(), stored.version());
             return new Finding(Check.DELETE, Verdict.GOOD, "the probe object was deleted by generation");
@@ -109,7 +110,7 @@ final class GcsProbe {
     }
 
     /** Uploads with a wrong checksum. If the store accepts that, corruption is detected only after publishing. */
-    private void refuseWrongChecksum(ObjectKey key) {
+    private void checkWrongChecksum(ObjectKey key) {
         var request =
                 new UploadRequest(client, key, Metadata.NONE, UUID.randomUUID().toString());
         String wrong = GcsObjects.base64(Checksum.crc32c(1));
@@ -121,14 +122,14 @@ final class GcsProbe {
                 session.cancel();
                 throw e;
             }
-            found(
+            addFinding(
                     Check.CHECKSUM,
                     Verdict.WARNING,
                     "a wrong checksum is accepted; uploads are verified after they are published");
             store.delete(key, store.head(key).orElseThrow().version());
         } catch (ObjectStoreException e) {
             boolean refused = String.valueOf(e.getMessage()).endsWith(GcsErrors.DAMAGED);
-            found(
+            addFinding(
                     Check.CHECKSUM,
                     refused ? Verdict.GOOD : Verdict.UNKNOWN,
                     refused ? "a wrong checksum is rejected" : String.valueOf(e.getMessage()));
@@ -185,29 +186,30 @@ final class GcsProbe {
     private void attempt(Check check, String good, Attempt attempt) {
         try {
             Object _ = attempt.run();
-            found(check, Verdict.GOOD, good);
+            addFinding(check, Verdict.GOOD, good);
         } catch (IOException e) {
-            found(check, Verdict.BAD, String.valueOf(e.getMessage()));
+            addFinding(check, Verdict.BAD, String.valueOf(e.getMessage()));
         }
     }
 
     /** Runs a call that must fail its generation precondition. */
-    private void refuse(Check check, String good, Attempt attempt) {
+    private void expectRejection(Check check, String good, Attempt attempt) {
         try {
             Object _ = attempt.run();
-            found(check, Verdict.BAD, "the request was not rejected; this store ignores generations");
+            addFinding(check, Verdict.BAD, "the request was not rejected; this store ignores generations");
         } catch (ObjectStoreException e) {
             boolean refused = switch (e.kind()) {
                 case ALREADY_EXISTS, CHANGED, NOT_FOUND -> true;
                 case INVALID_RANGE, DENIED, NO_SPACE, UNAVAILABLE, UNSUPPORTED, INTERRUPTED, OUTCOME_UNKNOWN -> false;
             };
-            found(check, refused ? Verdict.GOOD : Verdict.UNKNOWN, refused ? good : String.valueOf(e.getMessage()));
+            addFinding(
+                    check, refused ? Verdict.GOOD : Verdict.UNKNOWN, refused ? good : String.valueOf(e.getMessage()));
         } catch (IOException e) {
-            found(check, Verdict.UNKNOWN, String.valueOf(e.getMessage()));
+            addFinding(check, Verdict.UNKNOWN, String.valueOf(e.getMessage()));
         }
     }
 
-    private void found(Check check, Verdict verdict, String detail) {
+    private void addFinding(Check check, Verdict verdict, String detail) {
         findings.add(new Finding(check, verdict, detail));
     }
 }

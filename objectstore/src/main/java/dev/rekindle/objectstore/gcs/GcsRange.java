@@ -44,7 +44,7 @@ final class GcsRange implements ReadableByteChannel {
         this.client = client;
         this.key = key;
         this.generation = generation;
-        this.attempts = client.retries().begin("read", client.place(key));
+        this.attempts = client.retries().start("read", client.location(key));
         this.begin = range.offset();
         this.position = range.offset();
         this.end = range.offset() + Math.min(range.length(), first.total() - range.offset());
@@ -58,7 +58,7 @@ final class GcsRange implements ReadableByteChannel {
     /** Opens a range of at least one byte. */
     static GcsRange open(GcsClient client, ObjectKey key, long generation, ByteRange range)
             throws ObjectStoreException {
-        String place = client.place(key);
+        String place = client.location(key);
         Download first = client.retries()
                 .run("read", place, () -> download(client, key, generation, range.offset(), range.length()));
         return new GcsRange(client, key, generation, first, range);
@@ -70,7 +70,7 @@ final class GcsRange implements ReadableByteChannel {
             throw new ClosedChannelException();
         }
         if (position == end) {
-            compare();
+            verifyChecksum();
             return -1;
         }
         if (!target.hasRemaining()) {
@@ -84,8 +84,8 @@ final class GcsRange implements ReadableByteChannel {
             } catch (ObjectStoreException e) {
                 throw e;
             } catch (IOException e) {
-                drop();
-                attempts.failed(Problem.of(e));
+                disconnect();
+                attempts.failed(GcsFailure.of(e));
             }
         }
     }
@@ -98,7 +98,7 @@ final class GcsRange implements ReadableByteChannel {
     @Override
     public void close() {
         open = false;
-        drop();
+        disconnect();
     }
 
     private int readOnce(int most) throws IOException {
@@ -122,18 +122,18 @@ final class GcsRange implements ReadableByteChannel {
         return read;
     }
 
-    private void compare() throws ObjectStoreException {
+    private void verifyChecksum() throws ObjectStoreException {
         Checksum found = Checksum.crc32c(crc.getValue());
         if (expected.isPresent() && !expected.get().equals(found)) {
             throw new ObjectStoreException(
                     Kind.UNAVAILABLE,
-                    "cannot read " + client.place(key) + ": checksum mismatch: expected " + expected.get() + ", "
+                    "cannot read " + client.location(key) + ": checksum mismatch: expected " + expected.get() + ", "
                             + found + " received (" + (end - begin) + " bytes); read it again");
         }
     }
 
     /** Aborts the connection, because closing the stream would drain it. */
-    private void drop() {
+    private void disconnect() {
         Download current = download;
         download = null;
         if (current != null) {
@@ -156,14 +156,14 @@ final class GcsRange implements ReadableByteChannel {
         }
         HttpResponse response = get.execute();
         if (response.getStatusCode() != 200 && response.getStatusCode() != 206) {
-            throw new GcsProblemException(Problem.of(response));
+            throw new GcsFailureException(GcsFailure.of(response));
         }
         try {
             MediaHeaders headers = new MediaHeaders(response.getStatusCode(), response.getHeaders());
             headers.requireBegin(offset);
             headers.requireGeneration(generation);
             return new Download(response, response.getContent(), headers.total(), headers.checksum());
-        } catch (RefusedConnectionException e) {
+        } catch (NonRetryableGcsException e) {
             response.disconnect();
             throw e;
         }
@@ -175,13 +175,13 @@ final class GcsRange implements ReadableByteChannel {
         private static final Pattern SUM = Pattern.compile("crc32c=([A-Za-z0-9+/]{6}==)");
 
         /** Returns the object's size in bytes. */
-        long total() throws RefusedConnectionException {
+        long total() throws NonRetryableGcsException {
             if (status == 206) {
                 return Long.parseLong(part().group(2));
             }
             Long length = headers.getContentLength();
             if (length == null) {
-                throw new RefusedConnectionException(Kind.UNSUPPORTED, "the store does not report the object's size");
+                throw new NonRetryableGcsException(Kind.UNSUPPORTED, "the store does not report the object's size");
             }
             return length;
         }
@@ -198,33 +198,33 @@ final class GcsRange implements ReadableByteChannel {
         }
 
         /** Fails if the body starts at another offset, for example because the store ignored the range. */
-        void requireBegin(long offset) throws RefusedConnectionException {
+        void requireBegin(long offset) throws NonRetryableGcsException {
             long begin = status == 206 ? Long.parseLong(part().group(1)) : 0;
             if (begin != offset) {
-                throw new RefusedConnectionException(
+                throw new NonRetryableGcsException(
                         Kind.UNSUPPORTED,
                         "range mismatch: the response starts at byte " + begin + ", expected " + offset);
             }
         }
 
         /** Fails unless the response has this generation. A proxy's error page has none. */
-        void requireGeneration(long generation) throws RefusedConnectionException {
+        void requireGeneration(long generation) throws NonRetryableGcsException {
             String told = headers.getFirstHeaderStringValue("x-goog-generation");
             if (told == null) {
-                throw new RefusedConnectionException(
+                throw new NonRetryableGcsException(
                         Kind.UNSUPPORTED, "the response has no generation; check the endpoint and the proxy");
             }
             if (!told.equals(String.valueOf(generation))) {
-                throw new RefusedConnectionException(
+                throw new NonRetryableGcsException(
                         Kind.CHANGED, "the store sent generation " + told + ", expected " + generation);
             }
         }
 
-        private Matcher part() throws RefusedConnectionException {
+        private Matcher part() throws NonRetryableGcsException {
             String range = headers.getContentRange();
             Matcher matcher = PART.matcher(range == null ? "" : range);
             if (!matcher.matches()) {
-                throw new RefusedConnectionException(Kind.UNSUPPORTED, "the response has no valid Content-Range");
+                throw new NonRetryableGcsException(Kind.UNSUPPORTED, "the response has no valid Content-Range");
             }
             return matcher;
         }

@@ -14,7 +14,7 @@ import dev.rekindle.objectstore.ReadTicket;
 import dev.rekindle.objectstore.StoreProbe;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.Upload;
-import dev.rekindle.objectstore.gcs.GcsObjects.Found;
+import dev.rekindle.objectstore.gcs.GcsObjects.ObjectWithAttempt;
 import dev.rekindle.objectstore.net.EndpointUrl;
 import dev.rekindle.objectstore.net.NameResolution;
 import java.io.ByteArrayInputStream;
@@ -67,12 +67,12 @@ public final class GcsStore implements ObjectStore {
 
     @Override
     public Upload create(ObjectKey key, Metadata metadata, long expectedBytes) throws ObjectStoreException {
-        return GcsUpload.begin(client, objects, key, metadata, expectedBytes);
+        return GcsUpload.start(client, objects, key, metadata, expectedBytes);
     }
 
     @Override
     public Optional<StoredObject> head(ObjectKey key) throws ObjectStoreException {
-        return objects.find(key).map(Found::object);
+        return objects.find(key).map(ObjectWithAttempt::object);
     }
 
     @Override
@@ -82,7 +82,7 @@ public final class GcsStore implements ObjectStore {
         } catch (ObjectStoreException e) {
             return switch (e.kind()) {
                 case NOT_FOUND -> throw objects.absent(key, version);
-                case INVALID_RANGE -> behindTheEnd(key, version, range);
+                case INVALID_RANGE -> readAtEnd(key, version, range);
                 case ALREADY_EXISTS,
                         CHANGED,
                         DENIED,
@@ -132,13 +132,13 @@ public final class GcsStore implements ObjectStore {
     }
 
     /** Handles a rejected range. GCS rejects one that starts exactly at the end, which is a valid empty read here. */
-    private ReadableByteChannel behindTheEnd(ObjectKey key, ObjectVersion version, ByteRange range)
+    private ReadableByteChannel readAtEnd(ObjectKey key, ObjectVersion version, ByteRange range)
             throws ObjectStoreException {
         StoredObject object = objects.find(key)
-                .map(Found::object)
+                .map(ObjectWithAttempt::object)
                 .filter(found -> found.version().equals(version))
-                .orElseThrow(() -> GcsErrors.notFound(client.place(key)));
-        String bytes = client.place(key) + " has " + object.size() + " bytes, offset " + range.offset();
+                .orElseThrow(() -> GcsErrors.notFound(client.location(key)));
+        String bytes = client.location(key) + " has " + object.size() + " bytes, offset " + range.offset();
         if (range.offset() > object.size()) {
             throw new ObjectStoreException(Kind.INVALID_RANGE, bytes + " is past the end");
         }

@@ -29,7 +29,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class GcsTickets {
     /** Google's limit for signed URLs. */
-    private static final Duration LONGEST = Duration.ofDays(7);
+    private static final Duration MAX_LIFETIME = Duration.ofDays(7);
 
     private final GcsClient client;
     private final InstantSource clock;
@@ -46,16 +46,16 @@ final class GcsTickets {
                 case ServiceAccountCredentials account -> signed(key, generation, life, account);
                 case GoogleCredentials other
                 when client.options().credentials() instanceof GcsCredentials.Ambient ->
-                    cutDown(key, generation, other);
+                    downscoped(key, generation, other);
                 default -> new ReadTicket(media(key, generation), client.customerKey(), Optional.empty());
             };
         } catch (IOException | SigningException e) {
-            throw GcsErrors.explain("sign a ticket for", client.place(key), Problem.of(e));
+            throw GcsErrors.explain("sign a ticket for", client.location(key), GcsFailure.of(e));
         }
     }
 
     private ReadTicket signed(ObjectKey key, long generation, Duration life, ServiceAccountSigner signer) {
-        Duration granted = life.compareTo(LONGEST) > 0 ? LONGEST : life;
+        Duration granted = life.compareTo(MAX_LIFETIME) > 0 ? MAX_LIFETIME : life;
         var query = new HashMap<>(Map.of("generation", String.valueOf(generation)));
         client.options().project().ifPresent(project -> query.put("userProject", project));
         Instant expires = clock.instant().plus(granted);
@@ -78,7 +78,7 @@ final class GcsTickets {
         return new ReadTicket(usable, client.customerKey(), Optional.of(expires));
     }
 
-    private ReadTicket cutDown(ObjectKey key, long generation, GoogleCredentials credentials) throws IOException {
+    private ReadTicket downscoped(ObjectKey key, long generation, GoogleCredentials credentials) throws IOException {
         AccessToken token =
                 new DownscopedToken(client.options().bucket(), client.name(key)).from(credentials, Optional.empty());
         var headers = new TreeMap<>(client.customerKey());

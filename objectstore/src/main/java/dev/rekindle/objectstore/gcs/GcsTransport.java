@@ -51,7 +51,7 @@ final class GcsTransport {
                 .setValidateAfterInactivity(TimeValue.ofSeconds(1))
                 .build();
         var connections = PoolingHttpClientConnectionManagerBuilder.create()
-                .setTlsSocketStrategy(new DefaultClientTlsStrategy(Authorities.context(connection.authorities())))
+                .setTlsSocketStrategy(new DefaultClientTlsStrategy(TrustedCas.context(connection.authorities())))
                 .setDnsResolver(new GuardedDnsResolver(names, connection.addresses()))
                 .setDefaultConnectionConfig(times)
                 .setMaxConnTotal(CONNECTIONS)
@@ -71,9 +71,9 @@ final class GcsTransport {
 
     /** Rejects redirects, except 308, which Google uses for an incomplete upload. */
     private static void refuseRedirect(HttpResponse response, EntityDetails entity, HttpContext context)
-            throws RefusedConnectionException {
+            throws NonRetryableGcsException {
         if (REDIRECTS.contains(response.getCode())) {
-            throw new RefusedConnectionException(
+            throw new NonRetryableGcsException(
                     Kind.DENIED,
                     "the store returned a redirect (" + response.getCode()
                             + "), which is not followed; check the endpoint");

@@ -9,7 +9,7 @@ import dev.rekindle.objectstore.ObjectStoreException.Kind;
 import dev.rekindle.objectstore.ObjectVersion;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.Upload;
-import dev.rekindle.objectstore.gcs.GcsObjects.Found;
+import dev.rekindle.objectstore.gcs.GcsObjects.ObjectWithAttempt;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -23,7 +23,7 @@ import java.util.zip.CRC32C;
  * <p>The response must confirm size and checksum. If it is lost, the object's metadata must contain this attempt's ID.
  */
 final class GcsUpload implements Upload {
-    private static final int LARGEST_CHUNK = 8 * 1024 * 1024;
+    private static final int MAX_CHUNK_BYTES = 8 * 1024 * 1024;
 
     private enum State {
         OPEN,
@@ -49,14 +49,14 @@ final class GcsUpload implements Upload {
     }
 
     /** Starts an upload. The store may reject an existing key now or at completion. */
-    static GcsUpload begin(GcsClient client, GcsObjects objects, ObjectKey key, Metadata metadata, long expectedBytes)
+    static GcsUpload start(GcsClient client, GcsObjects objects, ObjectKey key, Metadata metadata, long expectedBytes)
             throws ObjectStoreException {
         var request = new UploadRequest(client, key, metadata, UUID.randomUUID().toString());
         try {
             ResumableSession session = ResumableSession.begin(client, request);
             return new GcsUpload(objects, request, session, chunkSize(expectedBytes));
         } catch (ObjectStoreException e) {
-            throw e.kind() == Kind.CHANGED ? GcsErrors.alreadyExists(client.place(key)) : e;
+            throw e.kind() == Kind.CHANGED ? GcsErrors.alreadyExists(client.location(key)) : e;
         }
     }
 
@@ -97,9 +97,9 @@ final class GcsUpload implements Upload {
         try {
             stored = describe(session.finish(ByteBuffer.wrap(chunk, 0, filled), GcsObjects.base64(checksum)));
         } catch (ObjectStoreException e) {
-            stored = settle(e);
+            stored = resolveOutcome(e);
         }
-        requireWhole(stored, checksum);
+        verifyStored(stored, checksum);
         state = State.COMPLETED;
         return stored;
     }
@@ -123,12 +123,12 @@ final class GcsUpload implements Upload {
     }
 
     /** Determines the outcome of a failed completion, whose response may have been lost. */
-    private StoredObject settle(ObjectStoreException failure) throws ObjectStoreException {
-        if (!session.isUnsettled()) {
-            throw failure.kind() == Kind.CHANGED ? GcsErrors.alreadyExists(request.place()) : failure;
+    private StoredObject resolveOutcome(ObjectStoreException failure) throws ObjectStoreException {
+        if (!session.isOutcomeUnknown()) {
+            throw failure.kind() == Kind.CHANGED ? GcsErrors.alreadyExists(request.location()) : failure;
         }
         try {
-            Optional<Found> found = objects.find(key());
+            Optional<ObjectWithAttempt> found = objects.find(key());
             if (found.isEmpty() && session.cancel()) {
                 // The object may have been published just before the cancellation.
                 found = objects.find(key());
@@ -137,7 +137,7 @@ final class GcsUpload implements Upload {
                 }
             }
             if (found.isPresent()) {
-                return ours(found.get());
+                return requireOwnAttempt(found.get());
             }
         } catch (ObjectStoreException e) {
             if (e == failure || e.kind() == Kind.ALREADY_EXISTS) {
@@ -147,24 +147,24 @@ final class GcsUpload implements Upload {
         }
         throw new ObjectStoreException(
                 Kind.OUTCOME_UNKNOWN,
-                request.place() + " may or may not have been stored: the final response was lost ("
+                request.location() + " may or may not have been stored: the final response was lost ("
                         + failure.getMessage() + "); check the object before writing again",
                 failure);
     }
 
-    private StoredObject ours(Found found) throws ObjectStoreException {
+    private StoredObject requireOwnAttempt(ObjectWithAttempt found) throws ObjectStoreException {
         if (!found.attempt().equals(request.attempt())) {
-            throw GcsErrors.alreadyExists(request.place());
+            throw GcsErrors.alreadyExists(request.location());
         }
         return found.object();
     }
 
     /** Verifies size and checksum, and deletes this generation on a mismatch. */
-    private void requireWhole(StoredObject stored, Checksum checksum) throws ObjectStoreException {
+    private void verifyStored(StoredObject stored, Checksum checksum) throws ObjectStoreException {
         if (stored.size() == size && stored.checksum().equals(Optional.of(checksum))) {
             return;
         }
-        String what = request.place() + ": sent " + size + " bytes with " + checksum + ", but the store has "
+        String what = request.location() + ": sent " + size + " bytes with " + checksum + ", but the store has "
                 + stored.size() + " with "
                 + stored.checksum().map(Checksum::toString).orElse("no checksum");
         try {
@@ -182,12 +182,12 @@ final class GcsUpload implements Upload {
     private StoredObject describe(StorageObject kept) throws ObjectStoreException {
         if (kept.getGeneration() == null || kept.getSize() == null || kept.getCrc32c() == null) {
             // Some servers omit fields, and a customer-supplied key hides the checksum, so fetch the metadata.
-            Optional<Found> found = objects.find(key());
+            Optional<ObjectWithAttempt> found = objects.find(key());
             if (found.isEmpty()) {
                 throw new ObjectStoreException(
-                        Kind.OUTCOME_UNKNOWN, request.place() + " was accepted but cannot be found; check it again");
+                        Kind.OUTCOME_UNKNOWN, request.location() + " was accepted but cannot be found; check it again");
             }
-            return ours(found.get());
+            return requireOwnAttempt(found.get());
         }
         return new StoredObject(
                 key(),
@@ -212,7 +212,7 @@ final class GcsUpload implements Upload {
 
     /** Uses a small buffer for small objects. The number of chunks is unlimited. */
     private static int chunkSize(long expectedBytes) {
-        long quanta = Math.min(Math.max(expectedBytes, 0), LARGEST_CHUNK) / ResumableSession.QUANTUM + 1;
-        return (int) Math.min(quanta * ResumableSession.QUANTUM, LARGEST_CHUNK);
+        long quanta = Math.min(Math.max(expectedBytes, 0), MAX_CHUNK_BYTES) / ResumableSession.CHUNK_ALIGNMENT + 1;
+        return (int) Math.min(quanta * ResumableSession.CHUNK_ALIGNMENT, MAX_CHUNK_BYTES);
     }
 }

@@ -21,15 +21,15 @@ import java.util.Optional;
  */
 final class ResumableSession {
     /** All chunks but the last are multiples of this. */
-    static final int QUANTUM = 256 * 1024;
+    static final int CHUNK_ALIGNMENT = 256 * 1024;
 
     private static final byte[] NOTHING = new byte[0];
 
     private final GcsClient client;
     private final String place;
     private final SessionCalls calls;
-    private long held;
-    private boolean unsettled;
+    private long committed;
+    private boolean outcomeUnknown;
     private Optional<StorageObject> premature = Optional.empty();
 
     private ResumableSession(GcsClient client, String place, SessionCalls calls) {
@@ -41,7 +41,7 @@ final class ResumableSession {
     /** The kind of request that a response belongs to. */
     private enum Reply {
         TO_BYTES,
-        TO_A_QUESTION
+        TO_STATUS_QUERY
     }
 
     /** A slice of the caller's buffer and its offset in the object. */
@@ -59,17 +59,17 @@ final class ResumableSession {
 
     /** Starts a session. A lost response leaves only an empty, unused session. */
     static ResumableSession begin(GcsClient client, UploadRequest request) throws ObjectStoreException {
-        String place = request.place();
+        String place = request.location();
         String url = client.retries().run("write", place, () -> {
             HttpRequest post = request.post();
             HttpResponse response = post.execute();
             if (response.getStatusCode() != 200) {
-                throw new GcsProblemException(Problem.of(response));
+                throw new GcsFailureException(GcsFailure.of(response));
             }
             String location = response.getHeaders().getLocation();
             response.disconnect();
-            if (location == null || !client.isOurs(URI.create(location))) {
-                throw new RefusedConnectionException(
+            if (location == null || !client.isSameOrigin(URI.create(location))) {
+                throw new NonRetryableGcsException(
                         Kind.DENIED,
                         "the store directed the upload to another host, which would receive the credentials; check the endpoint");
             }
@@ -78,28 +78,28 @@ final class ResumableSession {
         return new ResumableSession(client, place, new SessionCalls(client, url));
     }
 
-    /** Appends a non-final chunk. It must be array-backed and a multiple of {@link #QUANTUM}. */
+    /** Appends a non-final chunk. It must be array-backed and a multiple of {@link #CHUNK_ALIGNMENT}. */
     void append(ByteBuffer bytes) throws ObjectStoreException {
-        Chunk chunk = new Chunk(bytes, held);
-        Attempts attempts = client.retries().begin("write", place);
+        Chunk chunk = new Chunk(bytes, committed);
+        Attempts attempts = client.retries().start("write", place);
         boolean ask = false;
-        while (held < chunk.end()) {
+        while (committed < chunk.end()) {
             Progress progress;
             try {
                 progress = ask
-                        ? calls.put("bytes */*", nothing(), "")
-                        : calls.put("bytes " + held + "-" + (chunk.end() - 1) + "/*", chunk.from(held), "");
+                        ? calls.put("bytes */*", emptyBody(), "")
+                        : calls.put("bytes " + committed + "-" + (chunk.end() - 1) + "/*", chunk.from(committed), "");
             } catch (IOException e) {
-                attempts.failed(Problem.of(e));
+                attempts.failed(GcsFailure.of(e));
                 ask = true;
                 continue;
             }
             switch (progress) {
                 case Progress.Held(long now) ->
-                    advance(now, chunk, ask ? Reply.TO_A_QUESTION : Reply.TO_BYTES, attempts);
+                    advance(now, chunk, ask ? Reply.TO_STATUS_QUERY : Reply.TO_BYTES, attempts);
                 case Progress.Done(StorageObject object) -> {
                     premature = Optional.of(object);
-                    throw wrong("it ended the upload before the last byte was sent");
+                    throw protocolError("it ended the upload before the last byte was sent");
                 }
             }
             ask = false;
@@ -112,23 +112,23 @@ final class ResumableSession {
      * @param crc32c big-endian in base64
      */
     StorageObject finish(ByteBuffer bytes, String crc32c) throws ObjectStoreException {
-        Chunk chunk = new Chunk(bytes, held);
-        Attempts attempts = client.retries().begin("write", place);
+        Chunk chunk = new Chunk(bytes, committed);
+        Attempts attempts = client.retries().start("write", place);
         boolean ask = false;
         while (true) {
             Progress progress;
             try {
-                progress = ask ? calls.put("bytes */" + chunk.end(), nothing(), "") : putLast(chunk, crc32c);
+                progress = ask ? calls.put("bytes */" + chunk.end(), emptyBody(), "") : putLast(chunk, crc32c);
             } catch (IOException e) {
-                Problem problem = Problem.of(e);
-                unsettled |= problem.isAmbiguous();
+                GcsFailure problem = GcsFailure.of(e);
+                outcomeUnknown |= problem.isAmbiguous();
                 attempts.failed(problem);
                 ask = true;
                 continue;
             }
             switch (progress) {
                 case Progress.Held(long now) ->
-                    advance(now, chunk, ask ? Reply.TO_A_QUESTION : Reply.TO_BYTES, attempts);
+                    advance(now, chunk, ask ? Reply.TO_STATUS_QUERY : Reply.TO_BYTES, attempts);
                 case Progress.Done(StorageObject object) -> {
                     return object;
                 }
@@ -138,14 +138,17 @@ final class ResumableSession {
     }
 
     private Progress putLast(Chunk chunk, String crc32c) throws IOException {
-        return held == chunk.end()
-                ? calls.put("bytes */" + chunk.end(), nothing(), crc32c)
-                : calls.put("bytes " + held + "-" + (chunk.end() - 1) + "/" + chunk.end(), chunk.from(held), crc32c);
+        return committed == chunk.end()
+                ? calls.put("bytes */" + chunk.end(), emptyBody(), crc32c)
+                : calls.put(
+                        "bytes " + committed + "-" + (chunk.end() - 1) + "/" + chunk.end(),
+                        chunk.from(committed),
+                        crc32c);
     }
 
     /** Returns whether the object may exist although {@link #finish} failed, because a response was lost. */
-    boolean isUnsettled() {
-        return unsettled;
+    boolean isOutcomeUnknown() {
+        return outcomeUnknown;
     }
 
     /** Returns an incomplete object that the store published too early. The caller must delete it. */
@@ -160,24 +163,25 @@ final class ResumableSession {
 
     /** Accepts the store's offset, which must be between the previous offset and the end of the chunk. */
     private void advance(long now, Chunk chunk, Reply reply, Attempts attempts) throws ObjectStoreException {
-        if (now < held || now > chunk.end()) {
-            throw wrong("it holds " + now + " bytes, between " + held + " and " + chunk.end() + " were expected");
+        if (now < committed || now > chunk.end()) {
+            throw protocolError(
+                    "it holds " + now + " bytes, between " + committed + " and " + chunk.end() + " were expected");
         }
-        if (now > held) {
+        if (now > committed) {
             attempts.progressed();
         } else if (reply == Reply.TO_BYTES) {
-            attempts.failed(new Problem(503, "", "no bytes were accepted", Optional.empty(), null));
+            attempts.failed(new GcsFailure(503, "", "no bytes were accepted", Optional.empty(), null));
         }
-        held = now;
+        committed = now;
     }
 
-    private ObjectStoreException wrong(String what) {
+    private ObjectStoreException protocolError(String what) {
         return new ObjectStoreException(
                 Kind.UNAVAILABLE,
                 "cannot write " + place + ": the store lost track of the upload, " + what + "; try again");
     }
 
-    private static ByteArrayContent nothing() {
+    private static ByteArrayContent emptyBody() {
         return new ByteArrayContent(null, NOTHING);
     }
 }

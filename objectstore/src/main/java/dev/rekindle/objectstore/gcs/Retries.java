@@ -10,7 +10,7 @@ import java.util.concurrent.ThreadLocalRandom;
  * {@code Retry-After} nor an overall deadline.
  */
 final class Retries {
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(16);
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(16);
 
     private final GcsDeadlines deadlines;
 
@@ -25,7 +25,7 @@ final class Retries {
 
     /** Retries a request until it succeeds, fails permanently or reaches the deadline. */
     <T> T run(String action, String place, Call<T> call) throws ObjectStoreException {
-        Attempts attempts = begin(action, place);
+        Attempts attempts = start(action, place);
         while (true) {
             try {
                 return call.run();
@@ -34,13 +34,13 @@ final class Retries {
             } catch (IOException | RuntimeException e) {
                 // The client wraps failures in many exception types, and throws unchecked ones for a response that is
                 // not JSON.
-                attempts.failed(Problem.of(e));
+                attempts.failed(GcsFailure.of(e));
             }
         }
     }
 
     /** Returns retry state for callers that run their own loop. */
-    Attempts begin(String action, String place) {
+    Attempts start(String action, String place) {
         return new Attempts(action, place);
     }
 
@@ -65,21 +65,21 @@ final class Retries {
         }
 
         /** Waits before the next attempt, or throws if no retry is allowed. */
-        void failed(Problem problem) throws ObjectStoreException {
+        void failed(GcsFailure problem) throws ObjectStoreException {
             if (failures++ == 0) {
                 end = System.nanoTime() + deadlines.call().toNanos();
             }
             if (Thread.currentThread().isInterrupted()) {
                 throw GcsErrors.interrupted(action, place);
             }
-            Duration own = shortened(next);
+            Duration own = withJitter(next);
             Duration pause = problem.retryAfter()
                     .filter(asked -> asked.compareTo(own) > 0)
                     .orElse(own);
-            if (!problem.isPassing() || System.nanoTime() + pause.toNanos() - end > 0) {
+            if (!problem.isTransient() || System.nanoTime() + pause.toNanos() - end > 0) {
                 throw GcsErrors.explain(action, place, problem);
             }
-            next = next.multipliedBy(2).compareTo(LONGEST_PAUSE) < 0 ? next.multipliedBy(2) : LONGEST_PAUSE;
+            next = next.multipliedBy(2).compareTo(MAX_BACKOFF) < 0 ? next.multipliedBy(2) : MAX_BACKOFF;
             try {
                 Thread.sleep(pause);
             } catch (InterruptedException _) {
@@ -87,7 +87,7 @@ final class Retries {
             }
         }
 
-        private static Duration shortened(Duration pause) {
+        private static Duration withJitter(Duration pause) {
             return Duration.ofNanos(ThreadLocalRandom.current().nextLong(pause.toNanos() / 2, pause.toNanos() + 1));
         }
     }

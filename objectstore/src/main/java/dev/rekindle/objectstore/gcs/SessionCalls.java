@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Sends requests to an upload session. Its URL grants write access, so no message contains it. */
 final class SessionCalls {
-    private static final int GOES_ON = 308;
+    private static final int RESUME_INCOMPLETE = 308;
     /** Google's status for a cancelled session. */
     private static final int CANCELLED = 499;
 
@@ -50,17 +50,16 @@ final class SessionCalls {
         HttpResponse response = request.execute();
         return switch (response.getStatusCode()) {
             case 200, 201 -> new Progress.Done(published(response));
-            case GOES_ON -> {
+            case RESUME_INCOMPLETE -> {
                 String header = response.getHeaders().getRange();
                 response.ignore();
-                yield new Progress.Held(heldBy(header));
+                yield new Progress.Held(committedBytes(header));
             }
             case 404, 410 -> {
                 response.disconnect();
-                throw new RefusedConnectionException(
-                        Kind.UNAVAILABLE, "the upload session no longer exists; try again");
+                throw new NonRetryableGcsException(Kind.UNAVAILABLE, "the upload session no longer exists; try again");
             }
-            default -> throw new GcsProblemException(Problem.of(response));
+            default -> throw new GcsFailureException(GcsFailure.of(response));
         };
     }
 
@@ -94,13 +93,13 @@ final class SessionCalls {
         }
     }
 
-    private static long heldBy(@Nullable String range) throws IOException {
+    private static long committedBytes(@Nullable String range) throws IOException {
         if (range == null) {
             return 0;
         }
         Matcher matcher = HELD.matcher(range);
         if (!matcher.matches()) {
-            throw new RefusedConnectionException(
+            throw new NonRetryableGcsException(
                     Kind.UNSUPPORTED, "the store does not report how many bytes it received");
         }
         return Long.parseLong(matcher.group(1)) + 1;

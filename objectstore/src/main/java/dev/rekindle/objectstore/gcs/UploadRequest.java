@@ -19,8 +19,8 @@ record UploadRequest(GcsClient client, ObjectKey key, Metadata metadata, String 
     /** The metadata key of the attempt ID. */
     static final String ATTEMPT = "rekindle-attempt";
 
-    String place() {
-        return client.place(key);
+    String location() {
+        return client.location(key);
     }
 
     /** Builds a create-only request: generation 0 requires that the object does not exist. */

@@ -1,6 +1,6 @@
 package dev.rekindle.objectstore.net;
 
-import dev.rekindle.objectstore.text.TypedText;
+import dev.rekindle.objectstore.text.UserInput;
 import java.io.ByteArrayInputStream;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
@@ -22,7 +22,7 @@ public final class PemCertificates {
     /** Returns all certificates in order, possibly none. Fails if one is damaged. Also accepts DER. */
     public static List<X509Certificate> parse(byte[] file) throws CertificateException {
         CertificateFactory factory = CertificateFactory.getInstance("X.509");
-        String text = TypedText.decode(file);
+        String text = UserInput.decode(file);
         if (!text.contains(ANY_BLOCK)) {
             return factory.generateCertificates(new ByteArrayInputStream(file)).stream()
                     .map(X509Certificate.class::cast)

@@ -32,7 +32,7 @@ public final class UntrustedRequests implements Executor, AutoCloseable {
     @Override
     public synchronized void execute(Runnable request) {
         if (untrusted.size() == MAX_REQUESTS) {
-            cutOff(untrusted.sequencedKeySet().getFirst());
+            abort(untrusted.sequencedKeySet().getFirst());
         }
         Thread thread = Thread.ofVirtual().name("request").unstarted(() -> {
             try {
@@ -41,7 +41,7 @@ public final class UntrustedRequests implements Executor, AutoCloseable {
                 forget(Thread.currentThread());
             }
         });
-        untrusted.put(thread, timer.schedule(() -> cutOff(thread), deadline.toMillis(), TimeUnit.MILLISECONDS));
+        untrusted.put(thread, timer.schedule(() -> abort(thread), deadline.toMillis(), TimeUnit.MILLISECONDS));
         thread.start();
     }
 
@@ -52,7 +52,7 @@ public final class UntrustedRequests implements Executor, AutoCloseable {
         }
     }
 
-    private synchronized void cutOff(Thread thread) {
+    private synchronized void abort(Thread thread) {
         if (forget(thread)) {
             thread.interrupt();
         }

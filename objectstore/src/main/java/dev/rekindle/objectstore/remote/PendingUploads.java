@@ -22,33 +22,33 @@ final class PendingUploads implements AutoCloseable {
 
     private final ConcurrentHashMap<String, Pending> uploads = new ConcurrentHashMap<>();
     private final SecureRandom random = new SecureRandom();
-    private final int most;
-    private final Duration patience;
+    private final int maxUploads;
+    private final Duration idleTimeout;
     private final InstantSource clock;
 
     /**
      * Creates an empty registry.
      *
-     * @param most the maximum number of open uploads
-     * @param patience the idle time after which an upload or its result is discarded
+     * @param maxUploads the maximum number of open uploads
+     * @param idleTimeout the idle time after which an upload or its result is discarded
      */
-    PendingUploads(int most, Duration patience, InstantSource clock) {
-        this.most = most;
-        this.patience = patience;
+    PendingUploads(int maxUploads, Duration idleTimeout, InstantSource clock) {
+        this.maxUploads = maxUploads;
+        this.idleTimeout = idleTimeout;
         this.clock = clock;
     }
 
     /** Opens an upload in the underlying store. */
-    interface Opening {
+    interface UploadOpener {
         Upload open() throws ObjectStoreException;
     }
 
     /** Starts an upload and returns its ID. */
-    String begin(Opening opening) throws ObjectStoreException {
-        dropSilent();
-        if (uploads.values().stream().filter(Pending::isOpen).count() >= most) {
+    String start(UploadOpener opening) throws ObjectStoreException {
+        discardIdle();
+        if (uploads.values().stream().filter(Pending::isOpen).count() >= maxUploads) {
             throw new ObjectStoreException(
-                    Kind.UNAVAILABLE, most + " uploads are in progress, which is the limit; try again");
+                    Kind.UNAVAILABLE, maxUploads + " uploads are in progress, which is the limit; try again");
         }
         byte[] bytes = new byte[ID_BYTES];
         random.nextBytes(bytes);
@@ -74,10 +74,10 @@ final class PendingUploads implements AutoCloseable {
     }
 
     /** Discards uploads that have been idle for too long. */
-    void dropSilent() {
-        Instant before = clock.instant().minus(patience);
+    void discardIdle() {
+        Instant before = clock.instant().minus(idleTimeout);
         for (var entry : List.copyOf(uploads.entrySet())) {
-            if (entry.getValue().isSilentSince(before) && uploads.remove(entry.getKey(), entry.getValue())) {
+            if (entry.getValue().isIdleSince(before) && uploads.remove(entry.getKey(), entry.getValue())) {
                 entry.getValue().dropQuietly();
             }
         }
@@ -102,34 +102,34 @@ final class PendingUploads implements AutoCloseable {
 
         private final Upload upload;
         private final CRC32C crc = new CRC32C(); // guarded by this, like written, stored and failure
-        private volatile Instant heard;
-        private volatile boolean over;
+        private volatile Instant lastActivity;
+        private volatile boolean closed;
         private long written;
         private @Nullable StoredObject stored;
         private @Nullable ObjectStoreException failure;
 
         Pending(Upload upload, Instant now) {
             this.upload = upload;
-            this.heard = now;
+            this.lastActivity = now;
         }
 
         boolean isOpen() {
-            return !over;
+            return !closed;
         }
 
-        boolean isSilentSince(Instant before) {
-            return heard.isBefore(before);
+        boolean isIdleSince(Instant before) {
+            return lastActivity.isBefore(before);
         }
 
         synchronized void write(long offset, ByteBuffer bytes, Instant now) throws ObjectStoreException {
-            heard = now;
+            lastActivity = now;
             if (failure != null) {
                 throw failure;
             }
             if (offset + bytes.remaining() == written && bytes.hasRemaining()) {
                 return; // a retry after a lost response
             }
-            if (over || offset != written) {
+            if (closed || offset != written) {
                 throw new ObjectStoreException(
                         Kind.UNAVAILABLE,
                         "offset " + offset + " does not continue the " + written + " bytes received; try again");
@@ -155,7 +155,7 @@ final class PendingUploads implements AutoCloseable {
         }
 
         synchronized StoredObject complete(long size, String crc32c, Instant now) throws ObjectStoreException {
-            heard = now;
+            lastActivity = now;
             if (stored != null) {
                 return stored;
             }
@@ -164,7 +164,7 @@ final class PendingUploads implements AutoCloseable {
             }
             try {
                 String came = String.format("%08x", crc.getValue());
-                if (over || size != written || !crc32c.equals(came)) {
+                if (closed || size != written || !crc32c.equals(came)) {
                     throw new ObjectStoreException(
                             Kind.UNAVAILABLE,
                             written + " bytes with CRC-32C " + came + " were received, but " + size + " with " + crc32c
@@ -182,7 +182,7 @@ final class PendingUploads implements AutoCloseable {
 
         /** Closes the upload, which aborts it if incomplete. */
         synchronized void drop() throws ObjectStoreException {
-            over = true;
+            closed = true;
             upload.close();
         }
 
@@ -191,7 +191,7 @@ final class PendingUploads implements AutoCloseable {
             try {
                 drop();
             } catch (ObjectStoreException e) {
-                over = true;
+                closed = true;
             }
         }
     }

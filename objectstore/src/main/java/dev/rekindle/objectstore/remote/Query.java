@@ -63,7 +63,7 @@ record Query(SequencedMap<String, String> values) {
     }
 
     /** Returns the parameters whose names have a prefix, with the prefix removed. */
-    Map<String, String> below(String beginning) {
+    Map<String, String> withPrefixRemoved(String beginning) {
         return values.entrySet().stream()
                 .filter(one -> one.getKey().startsWith(beginning))
                 .collect(Collectors.toMap(one -> one.getKey().substring(beginning.length()), Map.Entry::getValue));

@@ -3,7 +3,7 @@ package dev.rekindle.objectstore.remote;
 import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.ObjectStoreException.Kind;
 import dev.rekindle.objectstore.StoredObject;
-import dev.rekindle.objectstore.remote.Calls.Call;
+import dev.rekindle.objectstore.remote.SignedClient.Call;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
@@ -14,15 +14,15 @@ import java.util.Optional;
  * Reads a range of one version in chunks. Each chunk is a request with its own timeout and retries. Not thread-safe.
  */
 final class RemoteRange implements ReadableByteChannel {
-    private final Calls calls;
+    private final SignedClient calls;
     private final StoredObject object;
     private final long end;
     private long next;
-    private ByteBuffer piece = ByteBuffer.allocate(0);
+    private ByteBuffer chunk = ByteBuffer.allocate(0);
     private boolean open = true;
 
     /** {@code first} is inclusive and {@code end} exclusive. */
-    RemoteRange(Calls calls, StoredObject object, long first, long end) {
+    RemoteRange(SignedClient calls, StoredObject object, long first, long end) {
         this.calls = calls;
         this.object = object;
         this.next = first;
@@ -34,15 +34,15 @@ final class RemoteRange implements ReadableByteChannel {
         if (!open) {
             throw new ClosedChannelException();
         }
-        if (!piece.hasRemaining()) {
+        if (!chunk.hasRemaining()) {
             if (next >= end) {
                 return -1;
             }
             fetch();
         }
-        int length = Math.min(piece.remaining(), target.remaining());
-        target.put(piece.slice(piece.position(), length));
-        piece.position(piece.position() + length);
+        int length = Math.min(chunk.remaining(), target.remaining());
+        target.put(chunk.slice(chunk.position(), length));
+        chunk.position(chunk.position() + length);
         return length;
     }
 
@@ -64,7 +64,7 @@ final class RemoteRange implements ReadableByteChannel {
                     Kind.UNAVAILABLE,
                     "requested " + (last - next + 1) + " bytes of " + object.key() + ", " + bytes.length + " received");
         }
-        piece = ByteBuffer.wrap(bytes);
+        chunk = ByteBuffer.wrap(bytes);
         next = last + 1;
     }
 
@@ -76,6 +76,6 @@ final class RemoteRange implements ReadableByteChannel {
     @Override
     public void close() {
         open = false;
-        piece = ByteBuffer.allocate(0);
+        chunk = ByteBuffer.allocate(0);
     }
 }

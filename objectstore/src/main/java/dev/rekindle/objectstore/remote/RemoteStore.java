@@ -14,7 +14,7 @@ import dev.rekindle.objectstore.ReadTicket;
 import dev.rekindle.objectstore.StoreProbe;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.Upload;
-import dev.rekindle.objectstore.remote.Calls.Call;
+import dev.rekindle.objectstore.remote.SignedClient.Call;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpResponse;
@@ -28,16 +28,16 @@ import java.util.Optional;
 
 /** The client of a {@link StoreServer}. */
 public final class RemoteStore implements ObjectStore {
-    private static final Duration LONGEST_TICKET = Duration.ofDays(7);
+    private static final Duration MAX_TICKET_LIFETIME = Duration.ofDays(7);
 
     private final RemoteOptions options;
     private final InstantSource clock;
-    private final Calls calls;
+    private final SignedClient calls;
 
     private RemoteStore(RemoteOptions options, InstantSource clock) {
         this.options = options;
         this.clock = clock;
-        this.calls = new Calls(options, clock);
+        this.calls = new SignedClient(options, clock);
     }
 
     /** Opens the store without connecting. */
@@ -56,14 +56,16 @@ public final class RemoteStore implements ObjectStore {
         for (Map.Entry<String, String> value : metadata.values().entrySet()) {
             query = query.with("meta-" + value.getKey(), value.getValue());
         }
-        Wire.Begun begun = calls.ask(new Call("create " + key, "POST", "/uploads", query), Wire.Begun.class);
+        JsonMessages.UploadStarted begun = calls.sendForJson(
+                new Call("create " + key, "POST", "/uploads", query), JsonMessages.UploadStarted.class);
         return new RemoteUpload(calls, key, begun.id());
     }
 
     @Override
     public Optional<StoredObject> head(ObjectKey key) throws ObjectStoreException {
-        Wire.Head head = calls.ask(new Call("inspect " + key, "GET", "/head", key(key)), Wire.Head.class);
-        return Optional.ofNullable(head.object()).map(Wire.Stored::object);
+        JsonMessages.Head head =
+                calls.sendForJson(new Call("inspect " + key, "GET", "/head", key(key)), JsonMessages.Head.class);
+        return Optional.ofNullable(head.object()).map(JsonMessages.Stored::object);
     }
 
     @Override
@@ -89,22 +91,22 @@ public final class RemoteStore implements ObjectStore {
     }
 
     private ObjectPage list(Query query) throws ObjectStoreException {
-        return calls.ask(new Call("list objects", "GET", "/list", query), Wire.Page.class)
+        return calls.sendForJson(new Call("list objects", "GET", "/list", query), JsonMessages.Page.class)
                 .page();
     }
 
     /** {@inheritDoc} A retry after a lost response finds the object already deleted. */
     @Override
     public void delete(ObjectKey key, ObjectVersion version) throws ObjectStoreException {
-        calls.ask(
+        calls.sendForJson(
                 new Call("delete " + key, "DELETE", "/object", key(key).with("version", version.value())),
-                Wire.Done.class);
+                JsonMessages.Done.class);
     }
 
     @Override
     public ReadTicket ticket(ObjectKey key, ObjectVersion version, Duration life) throws ObjectStoreException {
         requireVersion(key, version);
-        Duration granted = life.compareTo(LONGEST_TICKET) < 0 ? life : LONGEST_TICKET;
+        Duration granted = life.compareTo(MAX_TICKET_LIFETIME) < 0 ? life : MAX_TICKET_LIFETIME;
         Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
         return new ReadTicket(
                 URI.create(calls.signed("GET", "/object", key(key).with("version", version.value()), granted)),
@@ -116,11 +118,13 @@ public final class RemoteStore implements ObjectStore {
     public StoreProbe probe(ObjectPrefix prefix) throws ObjectStoreException {
         HttpResponse<byte[]> response =
                 calls.send(new Call("try", "POST", "/probe", Query.of("prefix", prefix.value())));
-        Optional<Duration> skew = Calls.clock(response)
+        Optional<Duration> skew = SignedClient.clock(response)
                 .map(theirs -> Duration.between(clock.instant().truncatedTo(ChronoUnit.SECONDS), theirs));
         try {
             return new StoreProbe(
-                    location(), Wire.read(response.body(), Wire.Probe.class).findings(), skew);
+                    location(),
+                    JsonMessages.read(response.body(), JsonMessages.Probe.class).findings(),
+                    skew);
         } catch (IOException e) {
             throw new ObjectStoreException(Kind.UNAVAILABLE, location() + " returned an invalid response", e);
         }
@@ -129,7 +133,7 @@ public final class RemoteStore implements ObjectStore {
     @Override
     public int sweep(ObjectPrefix prefix, Duration age) throws ObjectStoreException {
         Query query = Query.of("prefix", prefix.value()).with("seconds", String.valueOf(age.toSeconds()));
-        return calls.ask(new Call("sweep", "POST", "/sweep", query), Wire.Swept.class)
+        return calls.sendForJson(new Call("sweep", "POST", "/sweep", query), JsonMessages.Swept.class)
                 .removed();
     }
 

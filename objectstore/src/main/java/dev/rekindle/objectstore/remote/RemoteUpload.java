@@ -5,7 +5,7 @@ import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.ObjectStoreException.Kind;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.Upload;
-import dev.rekindle.objectstore.remote.Calls.Call;
+import dev.rekindle.objectstore.remote.SignedClient.Call;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.ByteBuffer;
@@ -16,13 +16,13 @@ import java.util.zip.CRC32C;
 /** Sends an object in chunks and then publishes it. */
 final class RemoteUpload implements Upload {
     /** How often the completion may time out while a slow volume syncs. The request is idempotent. */
-    private static final int SLOW_VOLUME = 10;
+    private static final int MAX_COMPLETION_TIMEOUTS = 10;
 
-    private final Calls calls;
+    private final SignedClient calls;
     private final ObjectKey key;
     private final String id;
     private final CRC32C crc = new CRC32C();
-    private final byte[] piece = new byte[StoreServer.PIECE];
+    private final byte[] chunk = new byte[StoreServer.PIECE];
     private int filled;
     private long sent;
     private State state = State.OPEN;
@@ -33,7 +33,7 @@ final class RemoteUpload implements Upload {
         OVER
     }
 
-    RemoteUpload(Calls calls, ObjectKey key, String id) {
+    RemoteUpload(SignedClient calls, ObjectKey key, String id) {
         this.calls = calls;
         this.key = key;
         this.id = id;
@@ -48,10 +48,10 @@ final class RemoteUpload implements Upload {
     public void write(ByteBuffer bytes) throws ObjectStoreException {
         requireOpen();
         while (bytes.hasRemaining()) {
-            int length = Math.min(bytes.remaining(), piece.length - filled);
-            bytes.get(piece, filled, length);
+            int length = Math.min(bytes.remaining(), chunk.length - filled);
+            bytes.get(chunk, filled, length);
             filled += length;
-            if (filled == piece.length) {
+            if (filled == chunk.length) {
                 send();
             }
         }
@@ -59,21 +59,21 @@ final class RemoteUpload implements Upload {
 
     private void send() throws ObjectStoreException {
         try {
-            calls.ask(
+            calls.sendForJson(
                     new Call(
                             "write " + key,
                             "PUT",
                             "/uploads",
                             Query.of("id", id).with("offset", String.valueOf(sent)),
-                            BodyPublishers.ofByteArray(piece, 0, filled),
+                            BodyPublishers.ofByteArray(chunk, 0, filled),
                             Optional.empty(),
                             1),
-                    Wire.Done.class);
+                    JsonMessages.Done.class);
         } catch (ObjectStoreException e) {
             state = State.FAILED;
             throw e;
         }
-        crc.update(piece, 0, filled);
+        crc.update(chunk, 0, filled);
         sent += filled;
         filled = 0;
     }
@@ -93,7 +93,7 @@ final class RemoteUpload implements Upload {
                 .with("size", String.valueOf(sent))
                 .with("crc32c", String.format("%08x", crc.getValue()));
         try {
-            StoredObject stored = calls.ask(
+            StoredObject stored = calls.sendForJson(
                             new Call(
                                     "store " + key,
                                     "POST",
@@ -101,8 +101,8 @@ final class RemoteUpload implements Upload {
                                     query,
                                     BodyPublishers.noBody(),
                                     Optional.empty(),
-                                    SLOW_VOLUME),
-                            Wire.Stored.class)
+                                    MAX_COMPLETION_TIMEOUTS),
+                            JsonMessages.Stored.class)
                     .object();
             state = State.OVER;
             return stored;
@@ -126,7 +126,7 @@ final class RemoteUpload implements Upload {
         state = State.OVER;
         boolean interrupted = Thread.interrupted();
         try {
-            calls.once(new Call("abort the upload of " + key, "DELETE", "/uploads", Query.of("id", id)));
+            calls.sendOnce(new Call("abort the upload of " + key, "DELETE", "/uploads", Query.of("id", id)));
         } catch (IOException e) {
             // The server discards idle uploads.
         } finally {

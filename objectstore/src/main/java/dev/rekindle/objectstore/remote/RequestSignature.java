@@ -19,10 +19,10 @@ final class RequestSignature {
     private static final String DATE = "X-Rekindle-Date";
     private static final String EXPIRES = "X-Rekindle-Expires";
     private static final String SIGNATURE = "&X-Rekindle-Signature=";
-    private static final Duration LONGEST = Duration.ofDays(7);
+    private static final Duration MAX_LIFETIME = Duration.ofDays(7);
 
     /** How far the signer's clock may be ahead. */
-    private static final Duration CLOCKS_MAY_DIFFER = Duration.ofMinutes(15);
+    private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(15);
 
     private static final DateTimeFormatter BASIC =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -42,7 +42,7 @@ final class RequestSignature {
     /** Returns the signed path and query. */
     String sign(String method, String path, Query query, Instant now, Duration life) {
         String text = query.with(DATE, BASIC.format(now))
-                .with(EXPIRES, String.valueOf(Math.min(life.toSeconds(), LONGEST.toSeconds())))
+                .with(EXPIRES, String.valueOf(Math.min(life.toSeconds(), MAX_LIFETIME.toSeconds())))
                 .text();
         return path + "?" + text + SIGNATURE + hmac(method, path, text);
     }
@@ -62,8 +62,8 @@ final class RequestSignature {
             Query query = Query.parse(text);
             Instant begin = BASIC.parse(query.required(DATE), Instant::from);
             Duration life = Duration.ofSeconds(Long.parseLong(query.required(EXPIRES)));
-            boolean early = begin.isAfter(now.plus(CLOCKS_MAY_DIFFER));
-            return early || life.compareTo(LONGEST) > 0 || now.isAfter(begin.plus(life))
+            boolean early = begin.isAfter(now.plus(MAX_CLOCK_SKEW));
+            return early || life.compareTo(MAX_LIFETIME) > 0 || now.isAfter(begin.plus(life))
                     ? Verdict.EXPIRED
                     : Verdict.GOOD;
         } catch (DateTimeException | IllegalArgumentException e) {

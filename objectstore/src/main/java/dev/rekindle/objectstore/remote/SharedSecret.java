@@ -5,20 +5,20 @@ import java.util.Base64;
 
 /** The key that signs requests: at least 32 bytes, shared by server and clients. {@code toString} hides it. */
 public final class SharedSecret {
-    private static final int SHORTEST = 32;
+    private static final int MIN_BYTES = 32;
 
     private final byte[] bytes;
 
     private SharedSecret(byte[] bytes) {
-        if (bytes.length < SHORTEST) {
-            throw new IllegalArgumentException("the secret has " + bytes.length + " bytes, but needs " + SHORTEST);
+        if (bytes.length < MIN_BYTES) {
+            throw new IllegalArgumentException("the secret has " + bytes.length + " bytes, but needs " + MIN_BYTES);
         }
         this.bytes = bytes;
     }
 
     /** Generates a secret. */
     public static SharedSecret random() {
-        byte[] bytes = new byte[SHORTEST];
+        byte[] bytes = new byte[MIN_BYTES];
         new SecureRandom().nextBytes(bytes);
         return new SharedSecret(bytes);
     }
@@ -30,7 +30,7 @@ public final class SharedSecret {
         try {
             return new SharedSecret(Base64.getDecoder().decode(base64));
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("the secret is not Base64 of " + SHORTEST + " bytes or more");
+            throw new IllegalArgumentException("the secret is not Base64 of " + MIN_BYTES + " bytes or more");
         }
     }
 

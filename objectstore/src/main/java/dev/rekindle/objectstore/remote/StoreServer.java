@@ -54,17 +54,17 @@ public final class StoreServer implements AutoCloseable {
     /** At FINE the JDK logs request lines, including signatures. An unreferenced logger would lose its level. */
     private static final Logger JDK_LOG = Logger.getLogger("com.sun.net.httpserver");
 
-    private static final int MOST_UPLOADS = 64;
+    private static final int MAX_UPLOADS = 64;
     /** Well above a backup's longest pause, the ten-minute HashKV timeout. */
-    static final Duration UPLOAD_PATIENCE = Duration.ofMinutes(30);
+    static final Duration UPLOAD_IDLE_TIMEOUT = Duration.ofMinutes(30);
 
-    private static final Duration LOOK = Duration.ofMinutes(1);
+    private static final Duration IDLE_CHECK_INTERVAL = Duration.ofMinutes(1);
     private static final int FORBIDDEN = 403;
     private static final int INTERNAL = 500;
     private static final int OK = 200;
 
     /** The path of the liveness probe. It needs no signature. */
-    public static final String ALIVE = "/livez";
+    public static final String LIVENESS_PATH = "/livez";
 
     /** Platform threads, because slow disk I/O on a virtual thread would block other virtual threads. */
     private static final int THREADS = 64;
@@ -104,13 +104,16 @@ public final class StoreServer implements AutoCloseable {
         var signature = new RequestSignature(secret);
         HttpsServer server = HttpsServer.create(address, 0);
         server.setHttpsConfigurator(new HttpsConfigurator(identity));
-        var uploads = new PendingUploads(MOST_UPLOADS, UPLOAD_PATIENCE, clock);
+        var uploads = new PendingUploads(MAX_UPLOADS, UPLOAD_IDLE_TIMEOUT, clock);
         var started = new StoreServer(server, store, uploads);
-        var requests = new Requests(store, uploads);
+        var requests = new StoreRequestHandler(store, uploads);
         server.setExecutor(started.unsigned);
         server.createContext("/", exchange -> started.answer(exchange, signature, requests, clock));
         var _ = started.watch.scheduleWithFixedDelay(
-                uploads::dropSilent, LOOK.toSeconds(), LOOK.toSeconds(), TimeUnit.SECONDS);
+                uploads::discardIdle,
+                IDLE_CHECK_INTERVAL.toSeconds(),
+                IDLE_CHECK_INTERVAL.toSeconds(),
+                TimeUnit.SECONDS);
         server.start();
         return started;
     }
@@ -120,21 +123,23 @@ public final class StoreServer implements AutoCloseable {
         return server.getAddress();
     }
 
-    private void answer(HttpExchange exchange, RequestSignature signature, Requests requests, InstantSource clock)
+    private void answer(
+            HttpExchange exchange, RequestSignature signature, StoreRequestHandler requests, InstantSource clock)
             throws IOException {
         // Close last, after any error response is sent.
         try (exchange) {
-            answered(exchange, signature, requests, clock);
+            dispatch(exchange, signature, requests, clock);
         }
     }
 
-    private void answered(HttpExchange exchange, RequestSignature signature, Requests requests, InstantSource clock)
+    private void dispatch(
+            HttpExchange exchange, RequestSignature signature, StoreRequestHandler requests, InstantSource clock)
             throws IOException {
         try {
             String path = exchange.getRequestURI().getRawPath();
             String query =
                     Optional.ofNullable(exchange.getRequestURI().getRawQuery()).orElse("");
-            if (ALIVE.equals(path)) {
+            if (LIVENESS_PATH.equals(path)) {
                 exchange.getResponseHeaders().set("Connection", "close");
                 exchange.sendResponseHeaders(OK, -1);
                 return;
@@ -144,14 +149,14 @@ public final class StoreServer implements AutoCloseable {
                 case EXPIRED, BAD -> forbid(exchange);
             }
         } catch (ObjectStoreException e) {
-            refuse(exchange, e);
+            sendError(exchange, e);
         } catch (IllegalArgumentException e) {
-            refuse(
+            sendError(
                     exchange,
                     new ObjectStoreException(
                             ObjectStoreException.Kind.UNSUPPORTED, "invalid request: " + e.getMessage()));
         } catch (IllegalStateException e) {
-            refuse(
+            sendError(
                     exchange,
                     new ObjectStoreException(
                             ObjectStoreException.Kind.UNAVAILABLE,
@@ -159,7 +164,8 @@ public final class StoreServer implements AutoCloseable {
         }
     }
 
-    private void serve(HttpExchange exchange, Requests requests, String path, Query query) throws IOException {
+    private void serve(HttpExchange exchange, StoreRequestHandler requests, String path, Query query)
+            throws IOException {
         unsigned.trustCurrent();
         Optional<Semaphore> permits = query.optional("key")
                 .filter(_ -> path.equals("/object"))
@@ -207,11 +213,11 @@ public final class StoreServer implements AutoCloseable {
     /**
      * Sends an error response. If the response has already started, breaks the connection so that the client notices.
      */
-    private static void refuse(HttpExchange exchange, ObjectStoreException failure) throws IOException {
+    private static void sendError(HttpExchange exchange, ObjectStoreException failure) throws IOException {
         if (exchange.getResponseCode() >= 0) {
             throw failure;
         }
-        byte[] answer = Wire.write(Wire.Failure.of(failure));
+        byte[] answer = JsonMessages.write(JsonMessages.Failure.of(failure));
         exchange.getResponseHeaders().set("Content-Type", "application/json");
         exchange.sendResponseHeaders(status(failure.kind()), answer.length);
         try (OutputStream body = exchange.getResponseBody()) {

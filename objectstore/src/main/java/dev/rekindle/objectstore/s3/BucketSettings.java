@@ -91,10 +91,10 @@ final class BucketSettings {
                 client ->
                         Optional.of(client.getBucketLifecycleConfiguration(request -> request.bucket(options.bucket()))
                                 .rules()),
-                rules -> judge(rules.orElse(List.of())));
+                rules -> evaluateLifecycle(rules.orElse(List.of())));
     }
 
-    private Finding judge(List<LifecycleRule> rules) {
+    private Finding evaluateLifecycle(List<LifecycleRule> rules) {
         List<LifecycleRule> here = rules.stream()
                 .filter(rule -> rule.status() == ExpirationStatus.ENABLED)
                 .filter(rule -> overlaps(prefix(rule)) && !prefix(rule).endsWith(StoreProbe.NAME))
@@ -195,11 +195,11 @@ final class BucketSettings {
     }
 
     /** Evaluates a setting, which is empty if not configured. */
-    private interface Judgement<T> {
+    private interface SettingEvaluator<T> {
         Finding of(Optional<T> setting);
     }
 
-    private <T> Finding finding(Check check, S3Calls.Request<Optional<T>> question, Judgement<T> judgement)
+    private <T> Finding finding(Check check, S3Calls.Request<Optional<T>> question, SettingEvaluator<T> judgement)
             throws ObjectStoreException {
         try {
             return judgement.of(calls.send((S3Client client) -> question.send(client)));

@@ -21,7 +21,7 @@ final class Compatibility {
     private volatile boolean lacksCondition;
 
     /** Removes the features that the store is known to lack. */
-    S3Requests known(S3Requests wanted) {
+    S3Requests supported(S3Requests wanted) {
         S3Requests requests = lacksChecksums ? wanted.withoutChecksums() : wanted;
         return lacksCondition ? requests.withoutCondition() : requests;
     }
@@ -36,7 +36,7 @@ final class Compatibility {
         try {
             return request.apply(first);
         } catch (AwsServiceException refusal) {
-            if (first.options().writing().checksums() != S3Writing.Checksums.AUTO || !mayMeanAHeader(refusal)) {
+            if (first.options().writing().checksums() != S3Writing.Checksums.AUTO || !mayBeUnsupportedHeader(refusal)) {
                 throw refusal;
             }
         }
@@ -67,7 +67,7 @@ final class Compatibility {
         return answer;
     }
 
-    private static boolean mayMeanAHeader(AwsServiceException refusal) {
+    private static boolean mayBeUnsupportedHeader(AwsServiceException refusal) {
         return refusal.statusCode() == NOT_IMPLEMENTED
                 || (refusal.statusCode() == BAD_REQUEST && UNKNOWN_HEADER.contains(S3Errors.code(refusal)));
     }

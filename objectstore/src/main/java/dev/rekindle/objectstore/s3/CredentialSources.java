@@ -1,7 +1,7 @@
 package dev.rekindle.objectstore.s3;
 
 import dev.rekindle.objectstore.s3.S3Connection.MachineCredentials;
-import dev.rekindle.objectstore.text.TypedText;
+import dev.rekindle.objectstore.text.UserInput;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -31,11 +31,11 @@ import software.amazon.awssdk.utils.SdkAutoCloseable;
 final class CredentialSources {
     private CredentialSources() {}
 
-    static Keys keys(S3Options options) {
+    static RotatingCredentials keys(S3Options options) {
         Duration rotation = options.credentials() instanceof S3Credentials.Files
                 ? options.deadlines().rotation()
                 : Duration.ZERO;
-        return new Keys(source(options.credentials(), options.connection()), rotation);
+        return new RotatingCredentials(source(options.credentials(), options.connection()), rotation);
     }
 
     private static AwsCredentialsProvider source(S3Credentials credentials, S3Connection connection) {
@@ -156,7 +156,7 @@ final class CredentialSources {
 
         private static String text(Path file) {
             try {
-                String text = TypedText.value(TypedText.decode(Files.readAllBytes(file)));
+                String text = UserInput.value(UserInput.decode(Files.readAllBytes(file)));
                 if (text.isEmpty()) {
                     throw SdkClientException.create("the key file " + file + " is empty");
                 }

@@ -11,7 +11,7 @@ import software.amazon.awssdk.core.sync.RequestBody;
  * because gradual growth would leave as much again in long-lived garbage.
  */
 final class PartBuffer {
-    private static final int SMALLEST = 64 << 10;
+    private static final int INITIAL_BYTES = 64 << 10;
 
     private final int capacity;
     private final CRC32C crc = new CRC32C();
@@ -20,7 +20,7 @@ final class PartBuffer {
 
     PartBuffer(int capacity) {
         this.capacity = capacity;
-        this.bytes = new byte[Math.min(SMALLEST, capacity)];
+        this.bytes = new byte[Math.min(INITIAL_BYTES, capacity)];
     }
 
     /** Copies as many bytes as fit. */
@@ -53,7 +53,7 @@ final class PartBuffer {
     }
 
     String md5() {
-        return StoreSums.md5(bytes, length);
+        return S3Checksums.md5(bytes, length);
     }
 
     /** Returns a repeatable body without copying. The buffer must not change until the request ends. */

@@ -16,20 +16,20 @@ import software.amazon.awssdk.services.s3.S3Client;
 /** Sends each request on its own virtual thread, because only virtual threads can be interrupted in socket I/O. */
 final class S3Calls {
     /** The maximum attempts if data is corrupted in transit. */
-    private static final int DAMAGED = 3;
+    private static final int MAX_CORRUPTED_ATTEMPTS = 3;
 
     /** The maximum attempts if the response is truncated. */
-    private static final int BROKEN = 3;
+    private static final int MAX_TRUNCATED_ATTEMPTS = 3;
 
     private final S3Client client;
-    private final Keys keys;
+    private final RotatingCredentials keys;
     private final S3Errors errors;
     private final String location;
     private final Compatibility compatibility = new Compatibility();
     private final ThreadFactory threads =
             Thread.ofVirtual().name("rekindle-s3-call-", 0).factory();
 
-    S3Calls(S3Client client, Keys keys, S3Errors errors, String location) {
+    S3Calls(S3Client client, RotatingCredentials keys, S3Errors errors, String location) {
         this.client = client;
         this.keys = keys;
         this.errors = errors;
@@ -42,16 +42,16 @@ final class S3Calls {
     }
 
     /** Sends a request and translates a failure to {@code cannot <action> <key>: ...}. */
-    <T> T ask(String action, ObjectKey key, Request<T> request) throws ObjectStoreException {
-        return ask(action, where(key), request);
+    <T> T call(String action, ObjectKey key, Request<T> request) throws ObjectStoreException {
+        return call(action, locationOf(key), request);
     }
 
     /** Sends a request that is not about a single key. */
-    <T> T ask(String action, String where, Request<T> request) throws ObjectStoreException {
+    <T> T call(String action, String locationOf, Request<T> request) throws ObjectStoreException {
         try {
             return send(request);
         } catch (SdkException e) {
-            throw errors.explain(action, where, e);
+            throw errors.explain(action, locationOf, e);
         }
     }
 
@@ -72,7 +72,7 @@ final class S3Calls {
     }
 
     /** Sends a cleanup request and ignores interrupts. The SDK's timeouts still apply. */
-    <T> T sendAnyway(Request<T> request) {
+    <T> T sendUninterruptibly(Request<T> request) {
         FutureTask<T> task = start(request);
         boolean interrupted = false;
         try {
@@ -91,7 +91,7 @@ final class S3Calls {
     }
 
     /** Sends on the calling thread, which should be a virtual one. */
-    <T> T sendHere(Request<T> request) {
+    <T> T sendOnCurrentThread(Request<T> request) {
         for (int damaged = 0, broken = 0; ; ) {
             AwsCredentials used = keys.resolveCredentials();
             try {
@@ -99,19 +99,19 @@ final class S3Calls {
                 keys.accepted();
                 return answer;
             } catch (AwsServiceException e) {
-                boolean again = S3Errors.isDamage(e)
-                        ? ++damaged < DAMAGED
-                        : S3Errors.isAboutCredentials(e) ? keys.awaitOthers(used) : keys.differFrom(used, e);
+                boolean again = S3Errors.isChecksumMismatch(e)
+                        ? ++damaged < MAX_CORRUPTED_ATTEMPTS
+                        : S3Errors.isCredentialError(e) ? keys.awaitRotation(used) : keys.hasRotated(used, e);
                 if (!again) {
                     throw e;
                 }
             } catch (SdkClientException e) {
-                if (!BrokenAnswer.isBehind(e) || ++broken == BROKEN) {
+                if (!TruncatedResponseException.isCauseOf(e) || ++broken == MAX_TRUNCATED_ATTEMPTS) {
                     throw e;
                 }
             } catch (UncheckedIOException e) {
                 // The SDK neither retries nor wraps the error for a truncated body.
-                if (++broken == BROKEN) {
+                if (++broken == MAX_TRUNCATED_ATTEMPTS) {
                     throw SdkClientException.create("the store's response was truncated", e.getCause());
                 }
             }
@@ -119,7 +119,7 @@ final class S3Calls {
     }
 
     /** Returns {@code s3://bucket/prefix/key}, for messages. */
-    String where(ObjectKey key) {
+    String locationOf(ObjectKey key) {
         return location + key;
     }
 
@@ -136,7 +136,7 @@ final class S3Calls {
     }
 
     private <T> FutureTask<T> start(Request<T> request) {
-        var task = new FutureTask<T>(() -> sendHere(request));
+        var task = new FutureTask<T>(() -> sendOnCurrentThread(request));
         threads.newThread(task).start();
         return task;
     }

@@ -41,14 +41,14 @@ import software.amazon.awssdk.services.s3.presigner.S3Presigner;
 /** Builds SDK clients from {@link S3Options}, without implicit SDK defaults. */
 final class S3Clients {
     private static final int CONNECTIONS = 64;
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
-    private static final Duration FIRST_PAUSE_OF_THROTTLED = Duration.ofMillis(500);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(20);
+    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(100);
+    private static final Duration INITIAL_THROTTLED_BACKOFF = Duration.ofMillis(500);
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(20);
 
     private S3Clients() {}
 
     /** Builds a client. Closing it also closes its HTTP client. */
-    static S3Client client(S3Options options, Keys keys, NameResolution resolution, Clock clock)
+    static S3Client client(S3Options options, RotatingCredentials keys, NameResolution resolution, Clock clock)
             throws ObjectStoreException {
         RequestLoggers.silence();
         S3Connection connection = options.connection();
@@ -75,7 +75,7 @@ final class S3Clients {
     }
 
     /** Builds a URL signer, which opens no connections. */
-    static S3Presigner presigner(S3Options options, Keys keys) {
+    static S3Presigner presigner(S3Options options, RotatingCredentials keys) {
         S3Connection connection = options.connection();
         var builder = S3Presigner.builder()
                 .region(Region.of(connection.region()))
@@ -91,10 +91,10 @@ final class S3Clients {
         RetryStrategy standard = StandardRetryStrategy.builder()
                 .maxAttempts(deadlines.attempts())
                 .useClientDefaults(false)
-                .retryOnException(Transience::isWorthRetrying)
-                .treatAsThrottling(Transience::isThrottling)
-                .backoffStrategy(BackoffStrategy.exponentialDelay(FIRST_PAUSE, LONGEST_PAUSE))
-                .throttlingBackoffStrategy(BackoffStrategy.exponentialDelay(FIRST_PAUSE_OF_THROTTLED, LONGEST_PAUSE))
+                .retryOnException(RetryableErrors::isRetryable)
+                .treatAsThrottling(RetryableErrors::isThrottling)
+                .backoffStrategy(BackoffStrategy.exponentialDelay(INITIAL_BACKOFF, MAX_BACKOFF))
+                .throttlingBackoffStrategy(BackoffStrategy.exponentialDelay(INITIAL_THROTTLED_BACKOFF, MAX_BACKOFF))
                 // Concurrency and timeouts already limit retries. A breaker would fail a backup that only had to wait.
                 .circuitBreakerEnabled(false)
                 .build();

@@ -20,23 +20,23 @@ import software.amazon.awssdk.http.SdkHttpResponse;
  */
 final class S3Errors {
     private final S3Options options;
-    private final Refusals refusals;
-    private final Breakdowns breakdowns;
+    private final S3ServiceErrors serviceErrors;
+    private final S3ClientErrors clientErrors;
 
     S3Errors(S3Options options, SecretFilter secrets, InstantSource clock) {
         this.options = options;
-        this.refusals = new Refusals(options, secrets, clock);
-        this.breakdowns = new Breakdowns(options, secrets);
+        this.serviceErrors = new S3ServiceErrors(options, secrets, clock);
+        this.clientErrors = new S3ClientErrors(options, secrets);
     }
 
     /** {@code action} and {@code where} complete the sentence "cannot read s3://bucket/key: ...". */
     ObjectStoreException explain(String action, String where, SdkException failure) {
         String intent = "cannot " + action + " " + where + ": ";
         if (failure instanceof AwsServiceException service) {
-            Verdict verdict = refusals.verdict(service);
+            TranslatedError verdict = serviceErrors.translate(service);
             return new ObjectStoreException(verdict.kind, intent + verdict.text);
         }
-        Verdict verdict = breakdowns.verdict(failure);
+        TranslatedError verdict = clientErrors.translate(failure);
         Throwable cause = failure.getCause();
         return cause == null
                 ? new ObjectStoreException(verdict.kind, intent + verdict.text)
@@ -50,7 +50,7 @@ final class S3Errors {
     }
 
     /** Returns whether the credentials are invalid, as opposed to lacking a permission. */
-    static boolean isAboutCredentials(AwsServiceException service) {
+    static boolean isCredentialError(AwsServiceException service) {
         return switch (code(service)) {
             case "ExpiredToken",
                     "ExpiredTokenException",
@@ -64,7 +64,7 @@ final class S3Errors {
     }
 
     /** Returns whether data was corrupted in transit, so that a retry may help. */
-    static boolean isDamage(AwsServiceException service) {
+    static boolean isChecksumMismatch(AwsServiceException service) {
         return switch (code(service)) {
             case "BadDigest", "XAmzContentSHA256Mismatch", "XAmzContentChecksumMismatch" -> true;
             default -> false;
@@ -105,5 +105,5 @@ final class S3Errors {
     }
 
     /** The kind and message of a failure. */
-    record Verdict(Kind kind, String text) {}
+    record TranslatedError(Kind kind, String text) {}
 }

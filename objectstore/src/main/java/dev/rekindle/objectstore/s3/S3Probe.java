@@ -31,25 +31,25 @@ final class S3Probe {
     private final S3Store store;
     private final S3Calls calls;
     private final S3Requests requests;
-    private final Look look;
+    private final HeadRequests heads;
     private final Clock clock;
     private final List<Finding> findings = new ArrayList<>();
     private boolean isMinio;
 
-    S3Probe(S3Store store, S3Calls calls, S3Requests requests, Look look, Clock clock) {
+    S3Probe(S3Store store, S3Calls calls, S3Requests requests, HeadRequests heads, Clock clock) {
         this.store = store;
         this.calls = calls;
         this.requests = requests;
-        this.look = look;
+        this.heads = heads;
         this.clock = clock;
     }
 
     StoreProbe run(ObjectPrefix prefix) throws ObjectStoreException {
-        Optional<Duration> skew = firstContact(prefix);
+        Optional<Duration> skew = checkList(prefix);
         ObjectKey key = StoreProbe.key(prefix);
         Optional<StoredObject> stored = put(key);
         if (stored.isPresent()) {
-            tryOut(stored.get(), prefix);
+            checkOperations(stored.get(), prefix);
         }
         skew.ifPresent(this::clock);
         findings.addAll(new BucketSettings(calls, requests.options(), prefix, isMinio).findings());
@@ -58,7 +58,7 @@ final class S3Probe {
     }
 
     /** Lists the prefix. AccessDenied becomes a finding; an unreachable store or invalid credentials end the probe. */
-    private Optional<Duration> firstContact(ObjectPrefix prefix) throws ObjectStoreException {
+    private Optional<Duration> checkList(ObjectPrefix prefix) throws ObjectStoreException {
         try {
             ListObjectsV2Response page = calls.send(client -> client.listObjectsV2(
                     request -> request.bucket(requests.options().bucket())
@@ -68,7 +68,7 @@ final class S3Probe {
                     .firstMatchingHeader("Server")
                     .orElse("")
                     .startsWith("MinIO");
-            found(Check.LIST, Verdict.GOOD, "objects below the prefix are listed");
+            addFinding(Check.LIST, Verdict.GOOD, "objects below the prefix are listed");
             return S3Errors.skew(page.sdkHttpResponse(), clock);
         } catch (SdkException e) {
             ObjectStoreException explained = calls.errors().explain("probe", calls.location() + prefix, e);
@@ -76,7 +76,7 @@ final class S3Probe {
                     || !S3Errors.code(service).equals("AccessDenied")) {
                 throw explained;
             }
-            found(Check.LIST, Verdict.BAD, String.valueOf(explained.getMessage()));
+            addFinding(Check.LIST, Verdict.BAD, String.valueOf(explained.getMessage()));
             return Optional.empty();
         }
     }
@@ -84,20 +84,20 @@ final class S3Probe {
     private Optional<StoredObject> put(ObjectKey key) {
         S3Requests unlocked = new S3Requests(
                 requests.options().withWriting(requests.options().writing().withoutRetention()));
-        var attempt = Attempt.at(key, Metadata.NONE, clock.instant());
-        try (var upload = new S3Upload(calls, unlocked, look, attempt, PartSize.of(CANARY.length))) {
+        var attempt = UploadAttempt.at(key, Metadata.NONE, clock.instant());
+        try (var upload = new S3Upload(calls, unlocked, heads, attempt, PartSize.of(CANARY.length))) {
             upload.write(ByteBuffer.wrap(CANARY));
             StoredObject stored = upload.complete();
-            found(Check.PUT, Verdict.GOOD, "an object was written and checked");
+            addFinding(Check.PUT, Verdict.GOOD, "an object was written and checked");
             return Optional.of(stored);
         } catch (ObjectStoreException e) {
-            found(Check.PUT, Verdict.BAD, String.valueOf(e.getMessage()));
+            addFinding(Check.PUT, Verdict.BAD, String.valueOf(e.getMessage()));
             return Optional.empty();
         }
     }
 
-    private void tryOut(StoredObject stored, ObjectPrefix prefix) throws ObjectStoreException {
-        var trials = new ConditionTrials(calls, requests, look, clock, CANARY);
+    private void checkOperations(StoredObject stored, ObjectPrefix prefix) throws ObjectStoreException {
+        var trials = new ConditionalWriteProbe(calls, requests, heads, clock, CANARY);
         try {
             attempt(
                     Check.HEAD,
@@ -108,7 +108,7 @@ final class S3Probe {
             findings.addAll(trials.createOnly(stored));
             findings.add(trials.checksums(StoreProbe.key(prefix)));
         } finally {
-            findings.add(removal(stored));
+            findings.add(checkDelete(stored));
         }
     }
 
@@ -133,16 +133,18 @@ final class S3Probe {
     }
 
     /** Deletes the probe object, and the extra versions if the store ignored conditional writes. */
-    private Finding removal(StoredObject stored) {
+    private Finding checkDelete(StoredObject stored) {
         try {
             store.delete(
-                    stored.key(), look.at(stored.key()).orElseThrow().object().version());
+                    stored.key(),
+                    heads.find(stored.key()).orElseThrow().object().version());
             for (int i = 0;
-                    i < ConditionTrials.OVERWRITES && look.at(stored.key()).isPresent();
+                    i < ConditionalWriteProbe.OVERWRITES
+                            && heads.find(stored.key()).isPresent();
                     i++) {
                 store.delete(
                         stored.key(),
-                        look.at(stored.key()).orElseThrow().object().version());
+                        heads.find(stored.key()).orElseThrow().object().version());
             }
             return new Finding(Check.DELETE, Verdict.GOOD, "the probe object was deleted by version");
         } catch (ObjectStoreException e) {
@@ -156,7 +158,7 @@ final class S3Probe {
     /** A bucket's default retention also locks the probe object. */
     private boolean isLocked(ObjectKey key) {
         try {
-            return look.at(key).flatMap(Seen::lockedUntil).isPresent();
+            return heads.find(key).flatMap(HeadResult::lockedUntil).isPresent();
         } catch (ObjectStoreException e) {
             return false;
         }
@@ -164,7 +166,7 @@ final class S3Probe {
 
     private void clock(Duration skew) {
         boolean notable = skew.abs().compareTo(NOTABLE_SKEW) > 0;
-        found(
+        addFinding(
                 Check.CLOCK,
                 notable ? Verdict.WARNING : Verdict.GOOD,
                 notable
@@ -182,13 +184,13 @@ final class S3Probe {
     private void attempt(Check check, String good, Trial trial) {
         try {
             Object _ = trial.run();
-            found(check, Verdict.GOOD, good);
+            addFinding(check, Verdict.GOOD, good);
         } catch (IOException e) {
-            found(check, Verdict.BAD, String.valueOf(e.getMessage()));
+            addFinding(check, Verdict.BAD, String.valueOf(e.getMessage()));
         }
     }
 
-    private void found(Check check, Verdict verdict, String detail) {
+    private void addFinding(Check check, Verdict verdict, String detail) {
         findings.add(new Finding(check, verdict, detail));
     }
 }

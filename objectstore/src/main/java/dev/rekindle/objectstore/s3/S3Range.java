@@ -26,7 +26,7 @@ final class S3Range implements ReadableByteChannel {
     private static final int CHUNK = 64 << 10;
 
     /** The number of mismatching responses after which the read fails. */
-    private static final int MISFITS = 3;
+    private static final int MAX_MISMATCHES = 3;
 
     private static final Duration PAUSE = Duration.ofMillis(100);
 
@@ -53,15 +53,15 @@ final class S3Range implements ReadableByteChannel {
 
     /** Sends the first request at once, to report errors early. */
     static S3Range open(
-            S3Calls calls, S3Requests requests, Look look, ObjectKey key, S3Version version, ByteRange range)
+            S3Calls calls, S3Requests requests, HeadRequests look, ObjectKey key, S3Version version, ByteRange range)
             throws ObjectStoreException {
         var channel = new S3Range(calls, requests, key, version, range);
         try {
             channel.connect();
         } catch (AwsServiceException e) {
-            channel.endsWhereItBegins(look, e);
+            channel.handleRejectedRead(look, e);
         } catch (SdkException e) {
-            throw calls.errors().explain("read", calls.where(key), e);
+            throw calls.errors().explain("read", calls.locationOf(key), e);
         }
         return channel;
     }
@@ -80,7 +80,7 @@ final class S3Range implements ReadableByteChannel {
         }
         while (true) {
             if (Thread.currentThread().isInterrupted()) {
-                throw new ObjectStoreException(Kind.INTERRUPTED, "interrupted while reading " + calls.where(key));
+                throw new ObjectStoreException(Kind.INTERRUPTED, "interrupted while reading " + calls.locationOf(key));
             }
             int read = tryRead(wanted);
             if (read > 0) {
@@ -100,7 +100,7 @@ final class S3Range implements ReadableByteChannel {
     @Override
     public void close() {
         open = false;
-        drop();
+        disconnect();
     }
 
     /** Returns the number of bytes read, or 0 after a reconnect. */
@@ -111,24 +111,25 @@ final class S3Range implements ReadableByteChannel {
             if (read > 0) {
                 return read;
             }
-            mend(new ObjectStoreException(
+            reconnect(new ObjectStoreException(
                     Kind.UNAVAILABLE,
-                    calls.where(key) + " ended at byte " + position + ", " + (end - position) + " bytes early"));
+                    calls.locationOf(key) + " ended at byte " + position + ", " + (end - position) + " bytes early"));
         } catch (IOException e) {
-            mend(e);
+            reconnect(e);
         } catch (SdkException e) {
-            mend(new IOException("the SDK aborted the stream (" + e.getClass().getSimpleName() + ")"));
+            reconnect(new IOException(
+                    "the SDK aborted the stream (" + e.getClass().getSimpleName() + ")"));
         }
         return 0;
     }
 
-    private void mend(IOException cause) throws ObjectStoreException {
-        drop();
+    private void reconnect(IOException cause) throws ObjectStoreException {
+        disconnect();
         breaks++;
         if (breaks > requests.options().deadlines().attempts()) {
             throw new ObjectStoreException(
                     Kind.UNAVAILABLE,
-                    "cannot read " + calls.where(key) + ": the connection was lost " + breaks + " times at byte "
+                    "cannot read " + calls.locationOf(key) + ": the connection was lost " + breaks + " times at byte "
                             + position + " of " + total + "; check the network and try again",
                     cause);
         }
@@ -137,11 +138,11 @@ final class S3Range implements ReadableByteChannel {
             connect();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new ObjectStoreException(Kind.INTERRUPTED, "interrupted while reading " + calls.where(key), e);
+            throw new ObjectStoreException(Kind.INTERRUPTED, "interrupted while reading " + calls.locationOf(key), e);
         } catch (AwsServiceException e) {
             throw refused(e);
         } catch (SdkException e) {
-            throw calls.errors().explain("read", calls.where(key), e);
+            throw calls.errors().explain("read", calls.locationOf(key), e);
         }
     }
 
@@ -154,12 +155,12 @@ final class S3Range implements ReadableByteChannel {
             try {
                 request();
                 return;
-            } catch (BrokenAnswer e) {
-                if (misfits == MISFITS) {
+            } catch (TruncatedResponseException e) {
+                if (misfits == MAX_MISMATCHES) {
                     throw e;
                 }
             } catch (ObjectStoreException e) {
-                if (misfits == MISFITS || e.kind() == Kind.INTERRUPTED) {
+                if (misfits == MAX_MISMATCHES || e.kind() == Kind.INTERRUPTED) {
                     throw e;
                 }
             }
@@ -177,7 +178,7 @@ final class S3Range implements ReadableByteChannel {
         try {
             check(answer.response());
         } catch (ObjectStoreException | SdkException e) {
-            drop();
+            disconnect();
             throw e;
         }
     }
@@ -193,7 +194,7 @@ final class S3Range implements ReadableByteChannel {
         if (got.first() != position || got.end() - got.first() != length || got.end() != Math.min(end, got.total())) {
             throw new ObjectStoreException(
                     Kind.UNSUPPORTED,
-                    "cannot read " + calls.where(key) + ": requested bytes " + position + " to "
+                    "cannot read " + calls.locationOf(key) + ": requested bytes " + position + " to "
                             + (end == Long.MAX_VALUE ? "the end" : end) + ", got " + got.first() + " to " + got.end()
                             + " of "
                             + got.total() + "; the store does not honour range requests");
@@ -206,17 +207,17 @@ final class S3Range implements ReadableByteChannel {
     }
 
     /** Handles a rejected read. S3 rejects a range that starts exactly at the end, which is a valid empty read here. */
-    private void endsWhereItBegins(Look look, AwsServiceException refusal) throws ObjectStoreException {
+    private void handleRejectedRead(HeadRequests look, AwsServiceException refusal) throws ObjectStoreException {
         // SeaweedFS 4.18 checks If-Match before it checks that there is an object.
-        if (refusal.statusCode() == 412 && look.at(key).isEmpty()) {
-            throw new ObjectStoreException(Kind.NOT_FOUND, "cannot read " + calls.where(key) + ": no such object");
+        if (refusal.statusCode() == 412 && look.find(key).isEmpty()) {
+            throw new ObjectStoreException(Kind.NOT_FOUND, "cannot read " + calls.locationOf(key) + ": no such object");
         }
         if (refusal.statusCode() != 416) {
             throw refused(refusal);
         }
-        Optional<Seen> seen = look.at(key, version.versionId());
+        Optional<HeadResult> seen = look.find(key, version.versionId());
         if (seen.isEmpty() || seen.get().object().size() != position) {
-            throw calls.errors().explain("read", calls.where(key), refusal);
+            throw calls.errors().explain("read", calls.locationOf(key), refusal);
         }
         end = position;
     }
@@ -227,22 +228,22 @@ final class S3Range implements ReadableByteChannel {
         }
         // MinIO and AWS report an unknown version ID as an invalid argument.
         if (version.versionId().isPresent() && e.statusCode() == 400) {
-            ObjectStoreException explained = calls.errors().explain("read", calls.where(key), e);
+            ObjectStoreException explained = calls.errors().explain("read", calls.locationOf(key), e);
             return explained.kind() == Kind.UNSUPPORTED
                     ? new ObjectStoreException(Kind.NOT_FOUND, explained.getMessage() + "; no such version")
                     : explained;
         }
-        return calls.errors().explain("read", calls.where(key), e);
+        return calls.errors().explain("read", calls.locationOf(key), e);
     }
 
     private ObjectStoreException changed(String found) {
         return new ObjectStoreException(
                 Kind.CHANGED,
-                calls.where(key) + " changed: expected version " + version.toVersion() + ", " + found
+                calls.locationOf(key) + " changed: expected version " + version.toVersion() + ", " + found
                         + "; another client wrote this object");
     }
 
-    private void drop() {
+    private void disconnect() {
         ResponseInputStream<GetObjectResponse> source = body;
         body = null;
         if (source != null) {

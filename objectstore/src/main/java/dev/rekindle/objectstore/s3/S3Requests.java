@@ -28,11 +28,11 @@ final class S3Requests {
     private static final String EVERY_VERSION = "*";
 
     private final S3Options options;
-    private final ServerSide sse;
+    private final SseParameters sse;
 
     S3Requests(S3Options options) {
         this.options = options;
-        this.sse = ServerSide.of(options.writing().encryption());
+        this.sse = SseParameters.of(options.writing().encryption());
     }
 
     S3Options options() {
@@ -87,7 +87,7 @@ final class S3Requests {
     }
 
     /** Requests the first byte of the latest version. */
-    GetObjectRequest first(ObjectKey key) {
+    GetObjectRequest firstByte(ObjectKey key) {
         return GetObjectRequest.builder()
                 .bucket(options.bucket())
                 .key(key(key))
@@ -98,7 +98,7 @@ final class S3Requests {
                 .build();
     }
 
-    PutObjectRequest put(Attempt attempt, PartBuffer bytes) {
+    PutObjectRequest put(UploadAttempt attempt, PartBuffer bytes) {
         S3Writing writing = options.writing();
         var request = PutObjectRequest.builder()
                 .bucket(options.bucket())
@@ -110,7 +110,7 @@ final class S3Requests {
             request.ifNoneMatch(EVERY_VERSION);
         }
         if (strict()) {
-            request.checksumCRC32C(StoreSums.base64(bytes.crc32c()));
+            request.checksumCRC32C(S3Checksums.base64(bytes.crc32c()));
         } else {
             request.contentMD5(bytes.md5());
         }
@@ -127,7 +127,7 @@ final class S3Requests {
         return request.build();
     }
 
-    CreateMultipartUploadRequest begin(Attempt attempt) {
+    CreateMultipartUploadRequest createMultipart(UploadAttempt attempt) {
         S3Writing writing = options.writing();
         var request = CreateMultipartUploadRequest.builder()
                 .bucket(options.bucket())
@@ -158,7 +158,7 @@ final class S3Requests {
                 .partNumber(number)
                 .overrideConfiguration(within(options.deadlines().part()));
         if (strict()) {
-            request.checksumCRC32C(StoreSums.base64(bytes.crc32c()));
+            request.checksumCRC32C(S3Checksums.base64(bytes.crc32c()));
         } else {
             request.contentMD5(bytes.md5());
         }
@@ -181,7 +181,7 @@ final class S3Requests {
         }
         if (strict()) {
             request.checksumType(ChecksumType.FULL_OBJECT)
-                    .checksumCRC32C(StoreSums.base64(crc32c))
+                    .checksumCRC32C(S3Checksums.base64(crc32c))
                     .mpuObjectSize(size);
         }
         request.sseCustomerAlgorithm(sse.customerAlgorithm())
@@ -197,9 +197,9 @@ final class S3Requests {
         return request.build();
     }
 
-    private static Map<String, String> metadata(Attempt attempt) {
+    private static Map<String, String> metadata(UploadAttempt attempt) {
         var metadata = new HashMap<>(attempt.metadata().values());
-        metadata.put(Attempt.NAME, attempt.id());
+        metadata.put(UploadAttempt.NAME, attempt.id());
         return metadata;
     }
 

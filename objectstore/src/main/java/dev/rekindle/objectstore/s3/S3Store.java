@@ -36,14 +36,14 @@ import software.amazon.awssdk.services.s3.presigner.S3Presigner;
 public final class S3Store implements ObjectStore {
     private final S3Options options;
     private final Clock clock;
-    private final Keys keys;
+    private final RotatingCredentials keys;
     private final S3Client client;
     private final S3Presigner presigner;
     private final S3Calls calls;
     private final S3Requests requests;
-    private final Look look;
+    private final HeadRequests heads;
 
-    private S3Store(S3Options options, Keys keys, S3Client client, Clock clock) {
+    private S3Store(S3Options options, RotatingCredentials keys, S3Client client, Clock clock) {
         this.options = options;
         this.clock = clock;
         this.keys = keys;
@@ -57,7 +57,7 @@ public final class S3Store implements ObjectStore {
                 "s3://" + options.bucket() + "/"
                         + UrlPath.escaped(options.prefix().value()));
         this.requests = new S3Requests(options);
-        this.look = new Look(calls, requests);
+        this.heads = new HeadRequests(calls, requests);
     }
 
     /**
@@ -73,7 +73,7 @@ public final class S3Store implements ObjectStore {
     /** Opens a store with a custom resolver and clock. */
     static S3Store open(S3Options options, NameResolution resolution, Clock clock) throws ObjectStoreException {
         S3Options usable = options.withConnection(options.connection().reachable(resolution));
-        Keys keys = CredentialSources.keys(usable);
+        RotatingCredentials keys = CredentialSources.keys(usable);
         return new S3Store(usable, keys, S3Clients.client(usable, keys, resolution, clock), clock);
     }
 
@@ -84,18 +84,18 @@ public final class S3Store implements ObjectStore {
 
     @Override
     public Upload create(ObjectKey key, Metadata metadata, long expectedBytes) throws ObjectStoreException {
-        requireRoom(metadata);
+        checkMetadataSize(metadata);
         var upload = new S3Upload(
-                calls, requests, look, Attempt.at(key, metadata, clock.instant()), PartSize.of(expectedBytes));
-        if (look.at(key).isPresent()) {
-            throw Publication.taken(calls.where(key));
+                calls, requests, heads, UploadAttempt.at(key, metadata, clock.instant()), PartSize.of(expectedBytes));
+        if (heads.find(key).isPresent()) {
+            throw S3Publisher.alreadyExists(calls.locationOf(key));
         }
         return upload;
     }
 
     @Override
     public Optional<StoredObject> head(ObjectKey key) throws ObjectStoreException {
-        return look.at(key).map(Seen::object);
+        return heads.find(key).map(HeadResult::object);
     }
 
     /** {@inheritDoc} An S3 listing returns only the ETag, even in a versioned bucket. */
@@ -103,50 +103,50 @@ public final class S3Store implements ObjectStore {
     public boolean stands(StoredObject seen) throws ObjectStoreException {
         S3Version meant = S3Version.parse(seen.version());
         return head(seen.key())
-                .filter(found -> S3Version.parse(found.version()).isMeantBy(meant) && found.size() == seen.size())
+                .filter(found -> S3Version.parse(found.version()).matches(meant) && found.size() == seen.size())
                 .isPresent();
     }
 
     @Override
     public ReadableByteChannel read(ObjectKey key, ObjectVersion version, ByteRange range) throws ObjectStoreException {
-        return S3Range.open(calls, requests, look, key, S3Version.parse(version), range);
+        return S3Range.open(calls, requests, heads, key, S3Version.parse(version), range);
     }
 
     @Override
     public ObjectPage list(ObjectPrefix prefix) throws ObjectStoreException {
-        return new Listing(calls, options).page(prefix, Optional.empty());
+        return new S3Listing(calls, options).page(prefix, Optional.empty());
     }
 
     @Override
     public ObjectPage list(ObjectPrefix prefix, PageToken token) throws ObjectStoreException {
-        return new Listing(calls, options).page(prefix, Optional.of(token));
+        return new S3Listing(calls, options).page(prefix, Optional.of(token));
     }
 
     @Override
     public void delete(ObjectKey key, ObjectVersion version) throws ObjectStoreException {
-        new Deletion(calls, requests).of(key, look.require(key, version));
+        new VersionDeleter(calls, requests).deleteVersion(key, heads.require(key, version));
     }
 
     /** {@inheritDoc} It expires with temporary credentials, and after seven days at the latest. */
     @Override
     public ReadTicket ticket(ObjectKey key, ObjectVersion version, Duration life) throws ObjectStoreException {
-        Seen seen = look.require(key, version);
+        HeadResult seen = heads.require(key, version);
         try {
-            return new Ticketing(presigner, keys, requests, clock).ticket(key, seen.version(), life);
+            return new S3Tickets(presigner, keys, requests, clock).ticket(key, seen.version(), life);
         } catch (SdkException e) {
-            throw calls.errors().explain("sign a ticket for", calls.where(key), e);
+            throw calls.errors().explain("sign a ticket for", calls.locationOf(key), e);
         }
     }
 
     @Override
     public StoreProbe probe(ObjectPrefix prefix) throws ObjectStoreException {
-        return new S3Probe(this, calls, requests, look, clock).run(prefix);
+        return new S3Probe(this, calls, requests, heads, clock).run(prefix);
     }
 
     /** {@inheritDoc} A lifecycle rule of the bucket ({@code AbortIncompleteMultipartUpload}) does the same without a sweep. */
     @Override
     public int sweep(ObjectPrefix prefix, Duration age) throws ObjectStoreException {
-        return new Sweep(calls, options, clock).run(prefix, age);
+        return new StaleMultipartUploads(calls, options, clock).run(prefix, age);
     }
 
     @Override
@@ -162,16 +162,16 @@ public final class S3Store implements ObjectStore {
     }
 
     /** Checks the metadata size, including the attempt ID. */
-    private static void requireRoom(Metadata metadata) throws ObjectStoreException {
-        int bytes = Attempt.BYTES;
+    private static void checkMetadataSize(Metadata metadata) throws ObjectStoreException {
+        int bytes = UploadAttempt.BYTES;
         for (var each : metadata.values().entrySet()) {
             bytes += each.getKey().length() + each.getValue().length();
         }
         if (bytes > Metadata.MAX_BYTES) {
             throw new ObjectStoreException(
                     Kind.UNSUPPORTED,
-                    "the metadata has " + (bytes - Attempt.BYTES) + " bytes, but S3 allows "
-                            + (Metadata.MAX_BYTES - Attempt.BYTES) + " in addition to the upload ID");
+                    "the metadata has " + (bytes - UploadAttempt.BYTES) + " bytes, but S3 allows "
+                            + (Metadata.MAX_BYTES - UploadAttempt.BYTES) + " in addition to the upload ID");
         }
     }
 }

@@ -23,19 +23,19 @@ final class S3Upload implements Upload {
 
     private final S3Calls calls;
     private final S3Requests requests;
-    private final Look look;
-    private final Attempt attempt;
+    private final HeadRequests heads;
+    private final UploadAttempt attempt;
     private final PartSize partSize;
     private final CRC32C crc = new CRC32C();
     private PartBuffer buffer;
-    private @Nullable Parts parts;
+    private @Nullable MultipartUploader parts;
     private long size;
     private State state = State.OPEN;
 
-    S3Upload(S3Calls calls, S3Requests requests, Look look, Attempt attempt, PartSize partSize) {
+    S3Upload(S3Calls calls, S3Requests requests, HeadRequests heads, UploadAttempt attempt, PartSize partSize) {
         this.calls = calls;
         this.requests = requests;
-        this.look = look;
+        this.heads = heads;
         this.attempt = attempt;
         this.partSize = partSize;
         this.buffer = new PartBuffer(partSize.bytes());
@@ -71,20 +71,20 @@ final class S3Upload implements Upload {
     public StoredObject complete() throws ObjectStoreException {
         requireOpen();
         state = State.FAILED;
-        Parts sending = parts;
+        MultipartUploader sending = parts;
         if (sending != null) {
             buffer = sending.send(buffer);
             sending.awaitAll();
         }
-        var publication = new Publication(calls, requests, look, attempt, size, crc.getValue());
+        var publication = new S3Publisher(calls, requests, heads, attempt, size, crc.getValue());
         // Some stores accept the condition and ignore it.
-        if (look.at(attempt.key()).isPresent()) {
-            throw Publication.taken(calls.where(attempt.key()));
+        if (heads.find(attempt.key()).isPresent()) {
+            throw S3Publisher.alreadyExists(calls.locationOf(attempt.key()));
         }
         Compatibility store = calls.compatibility();
         StoredObject stored = publication.publish(client -> sending == null
-                ? store.publish(store.known(requests), way -> put(client, way))
-                : store.publish(sending.requests(), way -> join(client, way, sending)));
+                ? store.publish(store.supported(requests), way -> put(client, way))
+                : store.publish(sending.requests(), way -> completeMultipart(client, way, sending)));
         state = State.COMPLETED;
         return stored;
     }
@@ -110,14 +110,14 @@ final class S3Upload implements Upload {
                 way.put(attempt, buffer), buffer.body(attempt.metadata().contentType()));
     }
 
-    private Object join(S3Client client, S3Requests way, Parts sent) {
+    private Object completeMultipart(S3Client client, S3Requests way, MultipartUploader sent) {
         return client.completeMultipartUpload(
                 way.complete(attempt.key(), sent.uploadId(), sent.done(), size, crc.getValue()));
     }
 
-    private Parts multipart() throws ObjectStoreException {
+    private MultipartUploader multipart() throws ObjectStoreException {
         if (parts == null) {
-            parts = Parts.begin(calls, requests, attempt, partSize);
+            parts = MultipartUploader.start(calls, requests, attempt, partSize);
         }
         return parts;
     }

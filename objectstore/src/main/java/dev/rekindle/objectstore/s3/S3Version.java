@@ -13,7 +13,8 @@ record S3Version(Optional<String> versionId, String etag) {
     /** Converts the SDK's values. The ETag is required to pin the object. */
     static S3Version of(@Nullable String versionId, @Nullable String etag) {
         return new S3Version(
-                Optional.ofNullable(versionId).filter(id -> !id.isEmpty()), unquoted(BrokenAnswer.requireEtag(etag)));
+                Optional.ofNullable(versionId).filter(id -> !id.isEmpty()),
+                unquoted(TruncatedResponseException.requireEtag(etag)));
     }
 
     static S3Version parse(ObjectVersion version) {
@@ -30,7 +31,7 @@ record S3Version(Optional<String> versionId, String etag) {
     }
 
     /** Returns whether this is the requested version. An ETag alone matches any version ID. */
-    boolean isMeantBy(S3Version meant) {
+    boolean matches(S3Version meant) {
         return etag.equals(meant.etag) && (meant.versionId.isEmpty() || meant.versionId.equals(versionId));
     }
 

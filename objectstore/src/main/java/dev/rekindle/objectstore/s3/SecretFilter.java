@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 
 /** Truncates untrusted text, removes control characters and withholds it if it contains secrets. */
 final class SecretFilter {
-    private static final List<String> TELLTALE = List.of(
+    private static final List<String> SECRET_MARKERS = List.of(
             "signature=",
             "credential=",
             "aws4-hmac",
@@ -16,13 +16,13 @@ final class SecretFilter {
             "x-amz-signature",
             "x-amz-credential",
             "customer-key");
-    private static final int SHORTEST_SECRET = 4;
-    private static final int LONGEST_CODE = 64;
+    private static final int MIN_SECRET_LENGTH = 4;
+    private static final int MAX_CODE_LENGTH = 64;
 
-    private final Keys keys;
+    private final RotatingCredentials keys;
     private final List<String> fixed;
 
-    SecretFilter(Keys keys, S3Options options) {
+    SecretFilter(RotatingCredentials keys, S3Options options) {
         this.keys = keys;
         this.fixed = new ArrayList<>();
         if (options.writing().encryption() instanceof Encryption.CustomerKey customer) {
@@ -40,12 +40,12 @@ final class SecretFilter {
      */
     String code(String text) {
         boolean word = text.matches("[A-Za-z0-9]{1,64}") && secrets().noneMatch(text::contains);
-        return word ? text : clean(text, LONGEST_CODE);
+        return word ? text : clean(text, MAX_CODE_LENGTH);
     }
 
     String clean(String text, int limit) {
         String lower = text.toLowerCase(Locale.ROOT);
-        if (TELLTALE.stream().anyMatch(lower::contains) || secrets().anyMatch(text::contains)) {
+        if (SECRET_MARKERS.stream().anyMatch(lower::contains) || secrets().anyMatch(text::contains)) {
             return "(withheld, because it quotes a request)";
         }
         var shown = new StringBuilder();
@@ -56,6 +56,6 @@ final class SecretFilter {
 
     private Stream<String> secrets() {
         return Stream.concat(fixed.stream(), keys.secrets().stream())
-                .filter(secret -> secret.length() >= SHORTEST_SECRET);
+                .filter(secret -> secret.length() >= MIN_SECRET_LENGTH);
     }
 }

@@ -6,7 +6,7 @@ import dev.rekindle.objectstore.gcs.GcsCredentials;
 import dev.rekindle.objectstore.gcs.GcsEncryption;
 import dev.rekindle.objectstore.gcs.GcsOptions;
 import dev.rekindle.objectstore.net.EndpointUrl;
-import dev.rekindle.objectstore.text.TypedText;
+import dev.rekindle.objectstore.text.UserInput;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Map;
@@ -26,7 +26,7 @@ final class GcsParameters {
 
     static GcsOptions options(
             String bucket, ObjectPrefix prefix, Parameters parameters, Map<String, String> environment) {
-        Optional<URI> emulator = new Variables(environment)
+        Optional<URI> emulator = new StoreEnvironment(environment)
                 .first(value -> EndpointUrl.parse(value.contains("://") ? value : "http://" + value), EMULATOR);
         Optional<URI> endpoint = parameters.endpoint();
         Optional<Path> file = parameters.path("credentials");
@@ -56,7 +56,7 @@ final class GcsParameters {
      */
     private static GcsCredentials ambient(Map<String, String> environment) {
         String typed = environment.getOrDefault(KEY_FILE, "");
-        String file = TypedText.value(typed);
+        String file = UserInput.value(typed);
         return file.equals(typed) ? new GcsCredentials.Ambient() : new GcsCredentials.ServiceAccountFile(Path.of(file));
     }
 

@@ -1,7 +1,7 @@
 package dev.rekindle.objectstore.url;
 
 import dev.rekindle.objectstore.net.EndpointUrl;
-import dev.rekindle.objectstore.text.TypedText;
+import dev.rekindle.objectstore.text.UserInput;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -62,7 +62,7 @@ public final class Parameters {
                 return new URI(value);
             } catch (URISyntaxException _) {
                 // The cause would quote the value, which may contain a proxy password.
-                throw wrong(name, "a URL");
+                throw invalid(name, "a URL");
             }
         });
     }
@@ -94,16 +94,16 @@ public final class Parameters {
     <E extends Enum<E>> Optional<E> choice(String name, Class<E> type) {
         return text(name)
                 .map(value -> Arrays.stream(type.getEnumConstants())
-                        .filter(constant -> spelled(constant).equals(value.toLowerCase(Locale.ROOT)))
+                        .filter(constant -> kebabCase(constant).equals(value.toLowerCase(Locale.ROOT)))
                         .findFirst()
-                        .orElseThrow(() -> wrong(
+                        .orElseThrow(() -> invalid(
                                 name,
                                 Arrays.stream(type.getEnumConstants())
-                                        .map(Parameters::spelled)
+                                        .map(Parameters::kebabCase)
                                         .collect(Collectors.joining(" or ")))));
     }
 
-    private static String spelled(Enum<?> constant) {
+    private static String kebabCase(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
@@ -111,7 +111,7 @@ public final class Parameters {
     Optional<Duration> days(String name) {
         return text(name).map(value -> {
             if (!value.matches("[0-9]{1,5}d")) {
-                throw wrong(name, "days, such as 30d");
+                throw invalid(name, "days, such as 30d");
             }
             return Duration.ofDays(Integer.parseInt(value.substring(0, value.length() - 1)));
         });
@@ -122,9 +122,9 @@ public final class Parameters {
         return path(name).map(file -> {
             try {
                 if (Files.size(file) > MAX_KEY_BYTES) {
-                    throw wrong(name, "a file with a key in its first line");
+                    throw invalid(name, "a file with a key in its first line");
                 }
-                return TypedText.value(TypedText.decode(Files.readAllBytes(file))
+                return UserInput.value(UserInput.decode(Files.readAllBytes(file))
                         .lines()
                         .findFirst()
                         .orElse(""));
@@ -138,14 +138,14 @@ public final class Parameters {
     }
 
     /** Rejects parameters that were never read. */
-    void refuseUnread(String scheme) {
+    void rejectUnknown(String scheme) {
         if (!unread.isEmpty()) {
             throw new IllegalArgumentException("unknown parameter '" + unread.first() + "' for " + scheme
                     + (known.isEmpty() ? ", which takes none" : "; valid parameters: " + String.join(", ", known)));
         }
     }
 
-    private static IllegalArgumentException wrong(String name, String expected) {
+    private static IllegalArgumentException invalid(String name, String expected) {
         return new IllegalArgumentException("the parameter " + name + " must be " + expected);
     }
 

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * </ul>
  */
 final class S3Parameters {
-    private static final String USUAL_REGION = "us-east-1";
+    private static final String DEFAULT_REGION = "us-east-1";
 
     private S3Parameters() {}
 
@@ -51,30 +51,30 @@ final class S3Parameters {
     }
 
     private static S3Connection connection(Parameters parameters, Map<String, String> environment) {
-        var variables = new Variables(environment);
+        var variables = new StoreEnvironment(environment);
         String region = parameters
                 .text("region")
                 .or(() -> variables.first(S3Connection::requireRegion, "AWS_REGION", "AWS_DEFAULT_REGION"))
-                .orElse(USUAL_REGION);
+                .orElse(DEFAULT_REGION);
         Optional<URI> endpoint = parameters
                 .endpoint()
                 .or(() -> variables.first(EndpointUrl::parse, "AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL"));
         S3Connection connection =
                 endpoint.map(url -> S3Connection.endpoint(url, region)).orElseGet(() -> S3Connection.aws(region));
         Optional<Addressing> addressing = parameters.choice("addressing", Addressing.class);
-        Optional<Path> authority = parameters.path("ca").or(() -> authority(environment));
+        Optional<Path> caFile = parameters.path("ca").or(() -> caFile(environment));
         Optional<URI> proxy = parameters.uri("proxy");
         Optional<MachineCredentials> machine = parameters.choice("machine-credentials", MachineCredentials.class);
         EndpointRules usual = EndpointRules.PERSONAL;
         return connection
                 .withAddressing(addressing.orElse(connection.addressing()))
-                .withAuthority(authority)
+                .withAuthority(caFile)
                 .withProxy(proxy)
                 .withRules(new EndpointRules(usual.addresses(), usual.plain(), machine.orElse(usual.machine())));
     }
 
-    static Optional<Path> authority(Map<String, String> environment) {
-        return new Variables(environment).first(Path::of, "AWS_CA_BUNDLE");
+    static Optional<Path> caFile(Map<String, String> environment) {
+        return new StoreEnvironment(environment).first(Path::of, "AWS_CA_BUNDLE");
     }
 
     private static S3Credentials credentials(Parameters parameters) {

@@ -7,8 +7,8 @@ import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.file.FileStore;
 import dev.rekindle.objectstore.gcs.GcsStore;
 import dev.rekindle.objectstore.s3.S3Store;
-import dev.rekindle.objectstore.text.TypedText;
 import dev.rekindle.objectstore.text.UrlPath;
+import dev.rekindle.objectstore.text.UserInput;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -48,14 +48,14 @@ public record StoreUrl(Scheme scheme, String bucket, String path, Parameters par
     private static final String FORMS = "s3://bucket/path, gs://bucket/path or file:///path";
 
     /** Returns whether the text has a store scheme, as opposed to being a file path or an HTTP URL. */
-    public static boolean isOne(String text) {
+    public static boolean isStoreUrl(String text) {
         String lower = text.toLowerCase(Locale.ROOT);
         return Set.of(Scheme.values()).stream().anyMatch(scheme -> lower.startsWith(scheme.prefix));
     }
 
     /** Parses a URL. The {@link IllegalArgumentException} for an invalid one quotes no parameter values. */
     public static StoreUrl parse(String typed) {
-        String text = TypedText.value(typed);
+        String text = UserInput.value(typed);
         String lower = text.toLowerCase(Locale.ROOT);
         for (Scheme scheme : Scheme.values()) {
             if (lower.startsWith(scheme.prefix)) {
@@ -108,7 +108,7 @@ public record StoreUrl(Scheme scheme, String bucket, String path, Parameters par
     }
 
     /** Returns the URL of an object in this directory. */
-    public StoreUrl below(String name) {
+    public StoreUrl resolve(String name) {
         return new StoreUrl(scheme, bucket, directory(path) + name, parameters);
     }
 
@@ -125,7 +125,7 @@ public record StoreUrl(Scheme scheme, String bucket, String path, Parameters par
             case FILE -> FileStore.open(Path.of(at));
         };
         try {
-            parameters.refuseUnread(scheme.prefix);
+            parameters.rejectUnknown(scheme.prefix);
             return store;
         } catch (IllegalArgumentException e) {
             store.close();
@@ -145,10 +145,10 @@ public record StoreUrl(Scheme scheme, String bucket, String path, Parameters par
     }
 
     /** Returns the CA file from the URL or from the SDK's environment variable, if any. */
-    public Optional<Path> authority(Map<String, String> environment) {
+    public Optional<Path> caFile(Map<String, String> environment) {
         return parameters
                 .path("ca")
-                .or(() -> scheme == Scheme.S3 ? S3Parameters.authority(environment) : Optional.empty());
+                .or(() -> scheme == Scheme.S3 ? S3Parameters.caFile(environment) : Optional.empty());
     }
 
     /** Returns whether the URL requests an object lock. */

@@ -1,8 +1,8 @@
 package dev.rekindle.objectstore.gcs;
 
 import static dev.rekindle.objectstore.gcs.GcsFixture.KEY;
+import static dev.rekindle.objectstore.gcs.GcsFixture.LONG_TIMEOUTS;
 import static dev.rekindle.objectstore.gcs.GcsFixture.MIB;
-import static dev.rekindle.objectstore.gcs.GcsFixture.PATIENT;
 import static dev.rekindle.objectstore.gcs.GcsFixture.put;
 import static dev.rekindle.objectstore.gcs.GcsFixture.random;
 import static dev.rekindle.objectstore.gcs.GcsFixture.read;
@@ -71,7 +71,7 @@ class FakeGcsServerContractTest {
         return GcsOptions.of(name)
                 .withAccess(
                         new GcsCredentials.None(),
-                        GcsConnection.GOOGLE.withEndpoint(server.endpoint()).withDeadlines(PATIENT))
+                        GcsConnection.GOOGLE.withEndpoint(server.endpoint()).withDeadlines(LONG_TIMEOUTS))
                 .withPageSize(3);
     }
 }

@@ -78,7 +78,7 @@ class GcsAccessTest {
 
             assertThat(read(store, stored)).isEqualTo(bytes);
         }
-        assertThat(gcs.seen(GcsCall.TOKEN)).isEqualTo(2);
+        assertThat(gcs.requestCount(GcsCall.TOKEN)).isEqualTo(2);
     }
 
     @Test
@@ -112,7 +112,7 @@ class GcsAccessTest {
 
     @Test
     void retriesFailedTokenRequest() throws IOException {
-        gcs.fault(GcsCall.TOKEN, 1, 1, GcsFault.Answers.error(503, "backendError", "later"));
+        gcs.fault(GcsCall.TOKEN, 1, 1, GcsFault.Responds.error(503, "backendError", "later"));
 
         try (ObjectStore store = GcsStore.open(GcsFixture.account(gcs, keyFile()))) {
             assertThat(store.head(KEY)).isEmpty();

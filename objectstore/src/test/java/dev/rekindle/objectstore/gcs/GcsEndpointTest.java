@@ -1,8 +1,8 @@
 package dev.rekindle.objectstore.gcs;
 
 import static dev.rekindle.objectstore.gcs.GcsFixture.BUCKET;
-import static dev.rekindle.objectstore.gcs.GcsFixture.HASTY;
 import static dev.rekindle.objectstore.gcs.GcsFixture.KEY;
+import static dev.rekindle.objectstore.gcs.GcsFixture.SHORT_TIMEOUTS;
 import static dev.rekindle.objectstore.gcs.GcsFixture.assertFails;
 import static dev.rekindle.objectstore.gcs.GcsFixture.put;
 import static dev.rekindle.objectstore.gcs.GcsFixture.random;
@@ -14,9 +14,9 @@ import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.ObjectStoreException.Kind;
 import dev.rekindle.objectstore.net.AddressPolicy;
 import dev.rekindle.testing.LoopbackPort;
-import dev.rekindle.testing.TestAuthority;
-import dev.rekindle.testing.TestAuthority.PemPair;
-import dev.rekindle.testing.TestAuthority.Validity;
+import dev.rekindle.testing.TestCa;
+import dev.rekindle.testing.TestCa.PemPair;
+import dev.rekindle.testing.TestCa.Validity;
 import dev.rekindle.testing.gcs.FakeGcs;
 import dev.rekindle.testing.gcs.FakeGcs.Access;
 import java.io.IOException;
@@ -101,7 +101,7 @@ class GcsEndpointTest {
 
     @Test
     void trustsOnlyConfiguredCa() throws IOException {
-        TestAuthority authority = TestAuthority.create("ca");
+        TestCa authority = TestCa.create("ca");
         Path trusted = authority.write(directory);
         PemPair server = authority.issue(directory, "server", Validity.now());
 
@@ -166,7 +166,7 @@ class GcsEndpointTest {
     }
 
     private static GcsConnection connection(URI endpoint) {
-        return GcsConnection.GOOGLE.withEndpoint(endpoint).withDeadlines(HASTY);
+        return GcsConnection.GOOGLE.withEndpoint(endpoint).withDeadlines(SHORT_TIMEOUTS);
     }
 
     private static ObjectStore open(GcsConnection connection) throws ObjectStoreException {

@@ -34,7 +34,7 @@ class GcsErrorsTest {
 
     GcsErrorsTest() throws ObjectStoreException {
         store = GcsStore.open(GcsFixture.nobody(gcs));
-        hasty = GcsStore.open(GcsFixture.hasty(GcsFixture.nobody(gcs)));
+        hasty = GcsStore.open(GcsFixture.withShortTimeouts(GcsFixture.nobody(gcs)));
     }
 
     @AfterEach
@@ -60,8 +60,8 @@ class GcsErrorsTest {
             501 | notImplemented          | not here                          | UNAVAILABLE | try again later
             """)
     void translatesErrorResponses(int status, String reason, String message, Kind kind, String advice) {
-        gcs.fault(GcsCall.BEGIN, 1, ALWAYS, GcsFault.Answers.error(status, reason, message));
-        gcs.fault(GcsCall.LIST, 1, ALWAYS, GcsFault.Answers.error(status, reason, message));
+        gcs.fault(GcsCall.BEGIN, 1, ALWAYS, GcsFault.Responds.error(status, reason, message));
+        gcs.fault(GcsCall.LIST, 1, ALWAYS, GcsFault.Responds.error(status, reason, message));
 
         assertFails(kind, advice, () -> hasty.create(KEY, Metadata.NONE, 1));
         assertFails(kind, message, () -> hasty.list(ObjectPrefix.ROOT));
@@ -75,7 +75,7 @@ class GcsErrorsTest {
             """)
     void reportsLockedObject(String reason, String message) throws IOException {
         StoredObject stored = put(store, KEY, random(10));
-        gcs.fault(GcsCall.DELETE, 1, ALWAYS, GcsFault.Answers.error(403, reason, message));
+        gcs.fault(GcsCall.DELETE, 1, ALWAYS, GcsFault.Responds.error(403, reason, message));
 
         assertFails(Kind.DENIED, "wait until it ends", () -> store.delete(KEY, stored.version()));
 
@@ -84,8 +84,8 @@ class GcsErrorsTest {
 
     @Test
     void handlesNonJsonErrorPages() {
-        gcs.fault(GcsCall.BEGIN, 1, 1, new GcsFault.Answers(502, "<html>bad gateway</html>", Map.of()));
-        gcs.fault(GcsCall.BEGIN, 2, ALWAYS, new GcsFault.Answers(403, "<html>proxy says no</html>", Map.of()));
+        gcs.fault(GcsCall.BEGIN, 1, 1, new GcsFault.Responds(502, "<html>bad gateway</html>", Map.of()));
+        gcs.fault(GcsCall.BEGIN, 2, ALWAYS, new GcsFault.Responds(403, "<html>proxy says no</html>", Map.of()));
 
         assertFails(Kind.DENIED, "the store returned 403;", () -> put(store, KEY, random(10)));
     }
@@ -96,31 +96,31 @@ class GcsErrorsTest {
                 GcsCall.BEGIN,
                 1,
                 ALWAYS,
-                new GcsFault.Answers(307, "", Map.of("Location", gcs.endpoint() + "/elsewhere")));
+                new GcsFault.Responds(307, "", Map.of("Location", gcs.endpoint() + "/elsewhere")));
         gcs.fault(
                 GcsCall.HEAD,
                 1,
                 ALWAYS,
-                new GcsFault.Answers(302, "", Map.of("Location", gcs.endpoint() + "/elsewhere")));
+                new GcsFault.Responds(302, "", Map.of("Location", gcs.endpoint() + "/elsewhere")));
 
         assertFails(Kind.DENIED, "redirect (307), which is not followed", () -> put(store, KEY, random(10)));
         assertFails(Kind.DENIED, "redirect (302), which is not followed", () -> store.head(KEY));
-        assertThat(gcs.seen(GcsCall.OTHER)).isZero();
+        assertThat(gcs.requestCount(GcsCall.OTHER)).isZero();
     }
 
     @Test
     void sendsNothingToASessionOnAnotherHost() {
         String elsewhere = "http://localhost:" + gcs.endpoint().getPort() + "/upload/x?upload_id=canary";
-        gcs.fault(GcsCall.BEGIN, 1, ALWAYS, new GcsFault.Answers(200, "", Map.of("Location", elsewhere)));
+        gcs.fault(GcsCall.BEGIN, 1, ALWAYS, new GcsFault.Responds(200, "", Map.of("Location", elsewhere)));
 
         assertFails(Kind.DENIED, "to another host", () -> put(store, KEY, random(10)));
-        assertThat(gcs.seen(GcsCall.LAST_CHUNK)).isZero();
+        assertThat(gcs.requestCount(GcsCall.LAST_CHUNK)).isZero();
     }
 
     @Test
     void deleteSucceedsAfterLostResponse() throws IOException {
         StoredObject stored = put(store, KEY, random(10));
-        gcs.fault(GcsCall.DELETE, 1, 1, new GcsFault.LosesTheAnswer());
+        gcs.fault(GcsCall.DELETE, 1, 1, new GcsFault.DropsResponse());
 
         store.delete(KEY, stored.version());
 

@@ -6,6 +6,7 @@ import static dev.rekindle.objectstore.gcs.GcsFixture.put;
 import static dev.rekindle.objectstore.gcs.GcsFixture.random;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rekindle.objectstore.ConcurrentTests;
 import dev.rekindle.objectstore.Metadata;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectPage;
@@ -13,7 +14,6 @@ import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.ObjectStoreException.Kind;
-import dev.rekindle.objectstore.SideBySide;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.Upload;
 import dev.rekindle.testing.gcs.FakeGcs;
@@ -43,14 +43,14 @@ class GcsFaultTableTest {
     private static final byte[] OTHERS = random(321);
 
     /** Two chunks of the minimum size, plus a remainder. */
-    private static final byte[] BYTES = random(2 * ResumableSession.QUANTUM + 54_321);
+    private static final byte[] BYTES = random(2 * ResumableSession.CHUNK_ALIGNMENT + 54_321);
 
     /** A short retry period that still allows one retry on a busy machine. */
-    private static final GcsDeadlines HASTY = new GcsDeadlines(
+    private static final GcsDeadlines SHORT_TIMEOUTS = new GcsDeadlines(
             Duration.ofSeconds(30), Duration.ofSeconds(30), Duration.ofMillis(150), Duration.ofMillis(2));
 
     /** Transient faults: the operation succeeds if one occurs once. */
-    private static final Set<String> PASSING = Set.of(
+    private static final Set<String> TRANSIENT = Set.of(
             "408",
             "429",
             "500",
@@ -105,7 +105,7 @@ class GcsFaultTableTest {
 
     @TestFactory
     Stream<DynamicTest> neverReportsFalseSuccessOrPublishesPartialObject() {
-        return cases().stream().map(each -> SideBySide.test(each.toString(), each::check));
+        return cases().stream().map(each -> ConcurrentTests.test(each.toString(), each::check));
     }
 
     @Test
@@ -129,19 +129,19 @@ class GcsFaultTableTest {
         var faults = new ArrayList<Named>();
         IntStream.of(400, 401, 403, 404, 408, 409, 410, 412, 416, 429, 500, 502, 503, 504)
                 .forEach(status ->
-                        faults.add(new Named("" + status, GcsFault.Answers.error(status, "fault", "a fault"))));
-        faults.add(new Named("302", new GcsFault.Answers(302, "", Map.of("Location", "http://127.0.0.1:1/"))));
-        faults.add(new Named("308 without range", new GcsFault.Answers(308, "", Map.of())));
-        faults.add(new Named("308 too far", new GcsFault.Answers(308, "", Map.of("Range", "bytes=0-99999999"))));
-        faults.add(new Named("200 from a proxy", new GcsFault.Answers(200, "<html>hello</html>", Map.of())));
-        faults.add(new Named("503 as HTML", new GcsFault.Answers(503, "<html>no</html>", Map.of())));
-        faults.add(new Named("breaks", new GcsFault.Breaks()));
-        faults.add(new Named("loses the answer", new GcsFault.LosesTheAnswer()));
-        faults.add(new Named("cuts the request at 0", new GcsFault.CutsTheRequest(0)));
-        faults.add(new Named("cuts the request at 100000", new GcsFault.CutsTheRequest(100_000)));
-        faults.add(new Named("cuts the answer at 0", new GcsFault.CutsTheAnswer(0)));
-        faults.add(new Named("cuts the answer at 20", new GcsFault.CutsTheAnswer(20)));
-        faults.add(new Named("tells another checksum", new GcsFault.TellsAnotherChecksum()));
+                        faults.add(new Named("" + status, GcsFault.Responds.error(status, "fault", "a fault"))));
+        faults.add(new Named("302", new GcsFault.Responds(302, "", Map.of("Location", "http://127.0.0.1:1/"))));
+        faults.add(new Named("308 without range", new GcsFault.Responds(308, "", Map.of())));
+        faults.add(new Named("308 too far", new GcsFault.Responds(308, "", Map.of("Range", "bytes=0-99999999"))));
+        faults.add(new Named("200 from a proxy", new GcsFault.Responds(200, "<html>hello</html>", Map.of())));
+        faults.add(new Named("503 as HTML", new GcsFault.Responds(503, "<html>no</html>", Map.of())));
+        faults.add(new Named("breaks", new GcsFault.Disconnects()));
+        faults.add(new Named("loses the answer", new GcsFault.DropsResponse()));
+        faults.add(new Named("cuts the request at 0", new GcsFault.TruncatesRequest(0)));
+        faults.add(new Named("cuts the request at 100000", new GcsFault.TruncatesRequest(100_000)));
+        faults.add(new Named("cuts the answer at 0", new GcsFault.TruncatesResponse(0)));
+        faults.add(new Named("cuts the answer at 20", new GcsFault.TruncatesResponse(20)));
+        faults.add(new Named("tells another checksum", new GcsFault.ReportsWrongChecksum()));
         return faults;
     }
 
@@ -164,7 +164,7 @@ class GcsFaultTableTest {
                     case LIST -> list(gcs, store);
                     case HEAD -> head(gcs, store);
                 }
-                assertThat(gcs.struck(target.call(), fault.fault()))
+                assertThat(gcs.injectedFaults(target.call(), fault.fault()))
                         .as("the fault struck")
                         .isPositive();
                 assertThat(gcs.bytes(BUCKET, OTHER.value()))
@@ -174,14 +174,14 @@ class GcsFaultTableTest {
         }
 
         private boolean passes() {
-            return lasting == Lasting.ONCE && PASSING.contains(fault.name());
+            return lasting == Lasting.ONCE && TRANSIENT.contains(fault.name());
         }
 
         /** Uses long timeouts for cases that must succeed, so that a busy machine does not fail them. */
         private GcsDeadlines deadlines() {
             boolean failsForEver = target.operation() == Operation.UPLOAD
                     && (target.call() == GcsCall.HEAD || target.call() == GcsCall.CANCEL);
-            return passes() && !failsForEver ? GcsFixture.PATIENT : HASTY;
+            return passes() && !failsForEver ? GcsFixture.LONG_TIMEOUTS : SHORT_TIMEOUTS;
         }
 
         /** Asserts that the failure names the object and that the fault was not transient. */
@@ -206,7 +206,7 @@ class GcsFaultTableTest {
                 }
                 kind = e.kind();
             }
-            gcs.heal();
+            gcs.clearFaults();
 
             Optional<byte[]> kept = gcs.bytes(BUCKET, KEY.value());
             kept.ifPresent(bytes -> assertThat(bytes).as("what can be seen").isEqualTo(BYTES));
@@ -223,7 +223,7 @@ class GcsFaultTableTest {
         private void read(FakeGcs gcs, ObjectStore store) throws IOException {
             StoredObject stored = put(store, KEY, BYTES);
             if (target.number() == 2) {
-                gcs.fault(GcsCall.MEDIA, 1, 1, new GcsFault.CutsTheAnswer(100_000));
+                gcs.fault(GcsCall.MEDIA, 1, 1, new GcsFault.TruncatesResponse(100_000));
             }
             strike(gcs);
             try {
@@ -281,16 +281,16 @@ class GcsFaultTableTest {
         private void provoke(FakeGcs gcs) {
             switch (target.call()) {
                 case QUERY -> {
-                    gcs.fault(GcsCall.CHUNK, 1, 1, new GcsFault.CutsTheRequest(100_000));
-                    gcs.fault(GcsCall.LAST_CHUNK, 1, 1, new GcsFault.LosesTheAnswer());
+                    gcs.fault(GcsCall.CHUNK, 1, 1, new GcsFault.TruncatesRequest(100_000));
+                    gcs.fault(GcsCall.LAST_CHUNK, 1, 1, new GcsFault.DropsResponse());
                 }
                 case HEAD -> {
-                    gcs.fault(GcsCall.LAST_CHUNK, 1, 1, new GcsFault.LosesTheAnswer());
-                    gcs.fault(GcsCall.QUERY, 1, Integer.MAX_VALUE, new GcsFault.Breaks());
+                    gcs.fault(GcsCall.LAST_CHUNK, 1, 1, new GcsFault.DropsResponse());
+                    gcs.fault(GcsCall.QUERY, 1, Integer.MAX_VALUE, new GcsFault.Disconnects());
                 }
                 case CANCEL -> {
-                    gcs.fault(GcsCall.LAST_CHUNK, 1, 1, new GcsFault.Breaks());
-                    gcs.fault(GcsCall.QUERY, 1, Integer.MAX_VALUE, new GcsFault.Breaks());
+                    gcs.fault(GcsCall.LAST_CHUNK, 1, 1, new GcsFault.Disconnects());
+                    gcs.fault(GcsCall.QUERY, 1, Integer.MAX_VALUE, new GcsFault.Disconnects());
                 }
                 case BEGIN, CHUNK, LAST_CHUNK, MEDIA, DELETE, LIST, BUCKET, TOKEN, EXCHANGE, SIMPLE, OTHER -> {}
             }

@@ -29,11 +29,11 @@ final class GcsFixture {
     static final int MIB = 1024 * 1024;
 
     /** For calls that must succeed, even on a busy machine. */
-    static final GcsDeadlines PATIENT = new GcsDeadlines(
+    static final GcsDeadlines LONG_TIMEOUTS = new GcsDeadlines(
             Duration.ofMinutes(1), Duration.ofMinutes(1), Duration.ofMinutes(3), Duration.ofMillis(10));
 
     /** For calls whose retries are expected to fail. */
-    static final GcsDeadlines HASTY = new GcsDeadlines(
+    static final GcsDeadlines SHORT_TIMEOUTS = new GcsDeadlines(
             Duration.ofMinutes(1), Duration.ofMinutes(1), Duration.ofMillis(150), Duration.ofMillis(10));
 
     private GcsFixture() {}
@@ -43,8 +43,8 @@ final class GcsFixture {
     }
 
     /** Returns a copy with short timeouts. */
-    static GcsOptions hasty(GcsOptions options) {
-        return options.withAccess(options.credentials(), options.connection().withDeadlines(HASTY));
+    static GcsOptions withShortTimeouts(GcsOptions options) {
+        return options.withAccess(options.credentials(), options.connection().withDeadlines(SHORT_TIMEOUTS));
     }
 
     static GcsOptions account(FakeGcs gcs, Path keyFile) {
@@ -54,7 +54,7 @@ final class GcsFixture {
     static GcsOptions access(FakeGcs gcs, GcsCredentials who) {
         return GcsOptions.of(BUCKET)
                 .withAccess(
-                        who, GcsConnection.GOOGLE.withEndpoint(gcs.endpoint()).withDeadlines(PATIENT))
+                        who, GcsConnection.GOOGLE.withEndpoint(gcs.endpoint()).withDeadlines(LONG_TIMEOUTS))
                 .withPageSize(3);
     }
 

@@ -89,7 +89,7 @@ class GcsProbeTest {
                 GcsCall.BUCKET,
                 1,
                 Integer.MAX_VALUE,
-                GcsFault.Answers.error(403, "forbidden", "no storage.buckets.get"));
+                GcsFault.Responds.error(403, "forbidden", "no storage.buckets.get"));
 
         StoreProbe probe = probe();
 
@@ -103,7 +103,8 @@ class GcsProbeTest {
                 GcsCall.DELETE,
                 1,
                 Integer.MAX_VALUE,
-                GcsFault.Answers.error(403, "retentionPolicyNotMet", "Object is subject to bucket's retention policy"));
+                GcsFault.Responds.error(
+                        403, "retentionPolicyNotMet", "Object is subject to bucket's retention policy"));
 
         StoreProbe probe = probe();
 
@@ -144,9 +145,9 @@ class GcsProbeTest {
 
     @Test
     void doesNotMistakeOverloadForChecksumRejection() throws ObjectStoreException {
-        gcs.fault(GcsCall.BEGIN, 4, Integer.MAX_VALUE, GcsFault.Answers.error(503, "backendError", "later"));
+        gcs.fault(GcsCall.BEGIN, 4, Integer.MAX_VALUE, GcsFault.Responds.error(503, "backendError", "later"));
 
-        try (GcsStore store = GcsStore.open(GcsFixture.hasty(GcsFixture.nobody(gcs)))) {
+        try (GcsStore store = GcsStore.open(GcsFixture.withShortTimeouts(GcsFixture.nobody(gcs)))) {
             StoreProbe probe = store.probe(ObjectPrefix.ROOT);
 
             assertThat(probe.findings())

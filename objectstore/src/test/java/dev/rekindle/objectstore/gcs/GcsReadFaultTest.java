@@ -46,11 +46,11 @@ class GcsReadFaultTest {
     void resumesAtExactByteAfterEveryReset() throws IOException {
         byte[] bytes = random(5 * MIB);
         StoredObject stored = put(store, KEY, bytes);
-        gcs.fault(GcsCall.MEDIA, 1, 4, new GcsFault.CutsTheAnswer(MIB + 13));
+        gcs.fault(GcsCall.MEDIA, 1, 4, new GcsFault.TruncatesResponse(MIB + 13));
 
         assertThat(read(store, stored)).isEqualTo(bytes);
 
-        assertThat(gcs.seen(GcsCall.MEDIA)).isEqualTo(5);
+        assertThat(gcs.requestCount(GcsCall.MEDIA)).isEqualTo(5);
         assertThat(gcs.headers().stream().filter(line -> line.startsWith("Range: [bytes=")))
                 .hasSize(4)
                 .allMatch(line -> line.endsWith("-" + (5 * MIB - 1) + "]"))
@@ -60,10 +60,10 @@ class GcsReadFaultTest {
     @Test
     void failsRatherThanEndEarly() throws IOException {
         StoredObject stored = put(store, KEY, random(MIB));
-        gcs.fault(GcsCall.MEDIA, 1, 1, new GcsFault.CutsTheAnswer(1000));
-        gcs.fault(GcsCall.MEDIA, 2, ALWAYS, new GcsFault.Breaks());
+        gcs.fault(GcsCall.MEDIA, 1, 1, new GcsFault.TruncatesResponse(1000));
+        gcs.fault(GcsCall.MEDIA, 2, ALWAYS, new GcsFault.Disconnects());
 
-        try (ObjectStore hasty = GcsStore.open(GcsFixture.hasty(GcsFixture.nobody(gcs)))) {
+        try (ObjectStore hasty = GcsStore.open(GcsFixture.withShortTimeouts(GcsFixture.nobody(gcs)))) {
             assertFails(Kind.UNAVAILABLE, "cannot read gs://backups/ns/cluster/one.db", () -> read(hasty, stored));
         }
     }
@@ -71,7 +71,7 @@ class GcsReadFaultTest {
     @Test
     void doesNotResumeWithAnotherGeneration() throws IOException {
         StoredObject stored = put(store, KEY, random(MIB));
-        gcs.fault(GcsCall.MEDIA, 1, 1, new GcsFault.CutsTheAnswer(200_000));
+        gcs.fault(GcsCall.MEDIA, 1, 1, new GcsFault.TruncatesResponse(200_000));
 
         try (ReadableByteChannel channel = store.read(KEY, stored.version(), ByteRange.ALL)) {
             gcs.put(BUCKET, KEY.value(), random(MIB));
@@ -96,7 +96,7 @@ class GcsReadFaultTest {
     @Test
     void detectsIgnoredRange() throws IOException {
         StoredObject stored = put(store, KEY, random(100));
-        gcs.fault(GcsCall.MEDIA, 1, 1, new GcsFault.Answers(200, "0123456789", Map.of()));
+        gcs.fault(GcsCall.MEDIA, 1, 1, new GcsFault.Responds(200, "0123456789", Map.of()));
 
         assertFails(
                 Kind.UNSUPPORTED,
@@ -108,7 +108,7 @@ class GcsReadFaultTest {
     void resumesRangeRead() throws IOException {
         byte[] bytes = random(MIB);
         StoredObject stored = put(store, KEY, bytes);
-        gcs.fault(GcsCall.MEDIA, 1, 1, new GcsFault.CutsTheAnswer(10));
+        gcs.fault(GcsCall.MEDIA, 1, 1, new GcsFault.TruncatesResponse(10));
         ByteBuffer target = ByteBuffer.allocateDirect(1000);
 
         try (ReadableByteChannel channel = store.read(KEY, stored.version(), new ByteRange(5000, 100))) {

@@ -126,9 +126,9 @@ class GcsSecretsTest {
     })
     void leaksNoSecretOnFailure(GcsCall call, int status) {
         String hostile = "no: Authorization: Bearer ya29.canary upload_id=canary&X-Goog-Signature=canary";
-        gcs.fault(call, 1, Integer.MAX_VALUE, GcsFault.Answers.error(status, "forbidden", hostile));
+        gcs.fault(call, 1, Integer.MAX_VALUE, GcsFault.Responds.error(status, "forbidden", hostile));
         if (call == GcsCall.QUERY) {
-            gcs.fault(GcsCall.CHUNK, 1, 1, new GcsFault.Breaks());
+            gcs.fault(GcsCall.CHUNK, 1, 1, new GcsFault.Disconnects());
         }
 
         try (ObjectStore store = open()) {
@@ -190,7 +190,7 @@ class GcsSecretsTest {
     }
 
     private GcsOptions options() {
-        return GcsFixture.hasty(GcsFixture.account(gcs, keyFile()))
+        return GcsFixture.withShortTimeouts(GcsFixture.account(gcs, keyFile()))
                 .withEncryption(new GcsEncryption.CustomerKey(customerKey));
     }
 

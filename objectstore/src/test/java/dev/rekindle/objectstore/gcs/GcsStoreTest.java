@@ -68,8 +68,8 @@ class GcsStoreTest {
         try (ObjectStore store = GcsStore.open(GcsFixture.nobody(gcs))) {
             StoredObject stored = put(store, KEY, bytes);
 
-            assertThat(gcs.seen(GcsCall.CHUNK)).isEqualTo(2);
-            assertThat(gcs.seen(GcsCall.LAST_CHUNK)).isEqualTo(1);
+            assertThat(gcs.requestCount(GcsCall.CHUNK)).isEqualTo(2);
+            assertThat(gcs.requestCount(GcsCall.LAST_CHUNK)).isEqualTo(1);
             assertThat(gcs.bytes(BUCKET, KEY.value()))
                     .hasValueSatisfying(kept -> assertThat(kept).isEqualTo(bytes));
             assertThat(read(store, stored)).isEqualTo(bytes);
@@ -102,7 +102,7 @@ class GcsStoreTest {
 
     @Test
     void rejectsExistingKeyAtStartIfStoreDoes() throws IOException {
-        gcs.fault(GcsCall.BEGIN, 1, 1, GcsFault.Answers.error(412, "conditionNotMet", "At least one condition"));
+        gcs.fault(GcsCall.BEGIN, 1, 1, GcsFault.Responds.error(412, "conditionNotMet", "At least one condition"));
 
         try (ObjectStore store = GcsStore.open(GcsFixture.nobody(gcs))) {
             assertFails(

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class GcsUploadFaultTest {
     private static final int ALWAYS = Integer.MAX_VALUE;
-    private static final GcsFault BUSY = GcsFault.Answers.error(503, "backendError", "try later");
+    private static final GcsFault BUSY = GcsFault.Responds.error(503, "backendError", "try later");
 
     private final FakeGcs gcs = FakeGcs.start(Access.ANYBODY).withBucket(BUCKET);
     private final ObjectStore store;
@@ -38,7 +38,7 @@ class GcsUploadFaultTest {
 
     GcsUploadFaultTest() throws ObjectStoreException {
         store = GcsStore.open(GcsFixture.nobody(gcs));
-        hasty = GcsStore.open(GcsFixture.hasty(GcsFixture.nobody(gcs)));
+        hasty = GcsStore.open(GcsFixture.withShortTimeouts(GcsFixture.nobody(gcs)));
     }
 
     @AfterEach
@@ -51,7 +51,7 @@ class GcsUploadFaultTest {
     @ParameterizedTest
     @EnumSource(names = {"BEGIN", "CHUNK", "LAST_CHUNK"})
     void resumesAfterLostResponse(GcsCall call) throws IOException {
-        gcs.fault(call, 1, 1, new GcsFault.LosesTheAnswer());
+        gcs.fault(call, 1, 1, new GcsFault.DropsResponse());
         byte[] bytes = random(18 * MIB);
 
         StoredObject stored = put(store, KEY, bytes);
@@ -72,7 +72,7 @@ class GcsUploadFaultTest {
 
     @Test
     void honoursRetryAfter() throws IOException {
-        gcs.fault(GcsCall.BEGIN, 1, 1, new GcsFault.Answers(429, "", Map.of("Retry-After", "1")));
+        gcs.fault(GcsCall.BEGIN, 1, 1, new GcsFault.Responds(429, "", Map.of("Retry-After", "1")));
         long begin = System.nanoTime();
 
         put(store, KEY, random(10));
@@ -82,19 +82,19 @@ class GcsUploadFaultTest {
 
     @Test
     void resumesAtReportedOffsetAfterPartialChunk() throws IOException {
-        gcs.fault(GcsCall.CHUNK, 1, 1, new GcsFault.CutsTheRequest(3 * MIB + 77));
+        gcs.fault(GcsCall.CHUNK, 1, 1, new GcsFault.TruncatesRequest(3 * MIB + 77));
         byte[] bytes = random(18 * MIB);
 
         StoredObject stored = put(store, KEY, bytes);
 
-        assertThat(gcs.seen(GcsCall.QUERY)).isEqualTo(1);
+        assertThat(gcs.requestCount(GcsCall.QUERY)).isEqualTo(1);
         assertThat(gcs.headers()).contains("Content-range: [bytes " + 3 * MIB + "-" + (8 * MIB - 1) + "/*]");
         assertThat(read(store, stored)).isEqualTo(bytes);
     }
 
     @Test
     void recognizesOwnObjectWithoutSessionResponse() throws IOException {
-        gcs.fault(GcsCall.LAST_CHUNK, 1, 1, new GcsFault.LosesTheAnswer());
+        gcs.fault(GcsCall.LAST_CHUNK, 1, 1, new GcsFault.DropsResponse());
         gcs.fault(GcsCall.QUERY, 1, ALWAYS, BUSY);
         byte[] bytes = random(1000);
 
@@ -105,7 +105,7 @@ class GcsUploadFaultTest {
 
     @Test
     void doesNotClaimForeignObject() throws IOException {
-        gcs.fault(GcsCall.LAST_CHUNK, 1, 1, new GcsFault.Breaks());
+        gcs.fault(GcsCall.LAST_CHUNK, 1, 1, new GcsFault.Disconnects());
         gcs.fault(GcsCall.QUERY, 1, ALWAYS, BUSY);
 
         try (Upload upload = hasty.create(KEY, Metadata.NONE, 10)) {
@@ -118,7 +118,7 @@ class GcsUploadFaultTest {
 
     @Test
     void cancelsSessionToPreventLatePublication() {
-        gcs.fault(GcsCall.LAST_CHUNK, 1, 1, new GcsFault.Breaks());
+        gcs.fault(GcsCall.LAST_CHUNK, 1, 1, new GcsFault.Disconnects());
         gcs.fault(GcsCall.QUERY, 1, ALWAYS, BUSY);
 
         assertFails(Kind.UNAVAILABLE, "the store returned 503", () -> put(hasty, KEY, random(1000)));
@@ -129,7 +129,7 @@ class GcsUploadFaultTest {
 
     @Test
     void reportsUnknownOutcome() {
-        gcs.fault(GcsCall.LAST_CHUNK, 1, 1, new GcsFault.LosesTheAnswer());
+        gcs.fault(GcsCall.LAST_CHUNK, 1, 1, new GcsFault.DropsResponse());
         gcs.fault(GcsCall.QUERY, 1, ALWAYS, BUSY);
         gcs.fault(GcsCall.HEAD, 1, ALWAYS, BUSY);
 
@@ -138,7 +138,7 @@ class GcsUploadFaultTest {
 
     @Test
     void reportsUnknownOutcomeIfCancelFails() {
-        gcs.fault(GcsCall.LAST_CHUNK, 1, 1, new GcsFault.Breaks());
+        gcs.fault(GcsCall.LAST_CHUNK, 1, 1, new GcsFault.Disconnects());
         gcs.fault(GcsCall.QUERY, 1, ALWAYS, BUSY);
         gcs.fault(GcsCall.CANCEL, 1, ALWAYS, BUSY);
 
@@ -147,7 +147,7 @@ class GcsUploadFaultTest {
 
     @Test
     void deletesObjectWithWrongChecksum() {
-        gcs.fault(GcsCall.LAST_CHUNK, 1, 1, new GcsFault.TellsAnotherChecksum());
+        gcs.fault(GcsCall.LAST_CHUNK, 1, 1, new GcsFault.ReportsWrongChecksum());
 
         assertFails(Kind.UNAVAILABLE, "the store has 1000 with crc32c:00000000", () -> put(store, KEY, random(1000)));
 
@@ -156,8 +156,8 @@ class GcsUploadFaultTest {
 
     @Test
     void reportsGenerationOfUndeletableDamagedObject() {
-        gcs.fault(GcsCall.LAST_CHUNK, 1, 1, new GcsFault.TellsAnotherChecksum());
-        gcs.fault(GcsCall.DELETE, 1, ALWAYS, GcsFault.Answers.error(403, "forbidden", "no storage.objects.delete"));
+        gcs.fault(GcsCall.LAST_CHUNK, 1, 1, new GcsFault.ReportsWrongChecksum());
+        gcs.fault(GcsCall.DELETE, 1, ALWAYS, GcsFault.Responds.error(403, "forbidden", "no storage.objects.delete"));
 
         assertFails(Kind.OUTCOME_UNKNOWN, "delete generation 17", () -> put(store, KEY, random(1000)));
     }
@@ -169,7 +169,7 @@ class GcsUploadFaultTest {
         gcs.put(BUCKET, KEY.value(), random(10));
         String generation = store.head(KEY).orElseThrow().version().value();
         String done = "{\"name\":\"" + KEY + "\",\"generation\":\"" + generation + "\",\"size\":\"10\"}";
-        gcs.fault(GcsCall.CHUNK, 1, 1, new GcsFault.Answers(200, done, Map.of("Content-Type", "application/json")));
+        gcs.fault(GcsCall.CHUNK, 1, 1, new GcsFault.Responds(200, done, Map.of("Content-Type", "application/json")));
 
         assertFails(Kind.UNAVAILABLE, "try again", () -> upload.write(ByteBuffer.wrap(bytes)));
         upload.close();
@@ -179,7 +179,7 @@ class GcsUploadFaultTest {
 
     @Test
     void reportsLostSession() throws IOException {
-        gcs.fault(GcsCall.CHUNK, 1, 1, GcsFault.Answers.error(410, "gone", "session expired"));
+        gcs.fault(GcsCall.CHUNK, 1, 1, GcsFault.Responds.error(410, "gone", "session expired"));
 
         assertFails(Kind.UNAVAILABLE, "upload session no longer exists", () -> put(store, KEY, random(18 * MIB)));
 

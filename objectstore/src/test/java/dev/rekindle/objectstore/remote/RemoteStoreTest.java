@@ -137,19 +137,19 @@ class RemoteStoreTest {
         byte[] bytes = bytes(3 * StoreServer.PIECE);
         for (long at : List.of(100L, 5_000L, StoreServer.PIECE + 50_000L, 2L * StoreServer.PIECE + 20_000L)) {
             StoredObject stored;
-            try (TcpFaultProxy proxy =
-                            TcpFaultProxy.before(served.port()).arm(TcpFault.reset(TcpFault.Direction.TO_SERVER, at));
+            try (TcpFaultProxy proxy = TcpFaultProxy.inFrontOf(served.port())
+                            .arm(TcpFault.reset(TcpFault.Direction.TO_SERVER, at));
                     ObjectStore store = served.store(proxy.port())) {
                 stored = put(store, bytes);
-                assertThat(proxy.struck()).isPositive();
+                assertThat(proxy.injectedFaults()).isPositive();
             }
-            try (TcpFaultProxy proxy =
-                            TcpFaultProxy.before(served.port()).arm(TcpFault.close(TcpFault.Direction.TO_CLIENT, at));
+            try (TcpFaultProxy proxy = TcpFaultProxy.inFrontOf(served.port())
+                            .arm(TcpFault.close(TcpFault.Direction.TO_CLIENT, at));
                     ObjectStore store = served.store(proxy.port())) {
                 assertThat(read(store, stored, ByteRange.ALL))
                         .as("broken after %d", at)
                         .isEqualTo(bytes);
-                assertThat(proxy.struck()).isPositive();
+                assertThat(proxy.injectedFaults()).isPositive();
                 store.delete(KEY, stored.version());
             }
         }
@@ -188,7 +188,7 @@ class RemoteStoreTest {
     void completionIsIdempotent() throws IOException {
         var uploads = new PendingUploads(4, Duration.ofMinutes(10), clock);
         try (ObjectStore store = FileStore.open(served.root())) {
-            String id = uploads.begin(() -> store.create(KEY, Metadata.NONE, 4));
+            String id = uploads.start(() -> store.create(KEY, Metadata.NONE, 4));
             uploads.write(id, 0, ByteBuffer.wrap(new byte[] {1, 2}));
             uploads.write(id, 0, ByteBuffer.wrap(new byte[] {1, 2}));
             uploads.write(id, 2, ByteBuffer.wrap(new byte[] {3}));
@@ -235,12 +235,12 @@ class RemoteStoreTest {
         var slow = new PendingUploads(4, Duration.ofMinutes(10), clock);
         try (ObjectStore store = FileStore.open(served.root());
                 var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            String id = slow.begin(() -> new SlowUpload(store.create(KEY, Metadata.NONE, 1), hold));
+            String id = slow.start(() -> new SlowUpload(store.create(KEY, Metadata.NONE, 1), hold));
             String crc = String.format("%08x", crc32c(new byte[0]));
             Future<StoredObject> first = threads.submit(() -> slow.complete(id, 0, crc));
             Future<StoredObject> second = threads.submit(() -> slow.complete(id, 0, crc));
 
-            slow.begin(() -> store.create(new ObjectKey("ns/cluster/two.db"), Metadata.NONE, 1));
+            slow.start(() -> store.create(new ObjectKey("ns/cluster/two.db"), Metadata.NONE, 1));
             assertThat(first.isDone()).isFalse();
             hold.countDown();
             assertThat(first.get()).isEqualTo(second.get());
@@ -290,7 +290,7 @@ class RemoteStoreTest {
         var uploads = new PendingUploads(4, Duration.ofMinutes(10), clock);
         try (ObjectStore store = FileStore.open(served.root())) {
             for (List<Object> wrong : List.<List<Object>>of(List.of(2L, "00000000"), List.of(3L, "00000000"))) {
-                String id = uploads.begin(() -> store.create(KEY, Metadata.NONE, 4));
+                String id = uploads.start(() -> store.create(KEY, Metadata.NONE, 4));
                 uploads.write(id, 0, ByteBuffer.wrap(new byte[] {1, 2, 3}));
                 assertKind(
                         Kind.UNAVAILABLE,
@@ -299,7 +299,7 @@ class RemoteStoreTest {
                         Kind.UNAVAILABLE,
                         () -> uploads.complete(id, (long) wrong.getFirst(), (String) wrong.getLast()));
             }
-            String id = uploads.begin(() -> store.create(KEY, Metadata.NONE, 4));
+            String id = uploads.start(() -> store.create(KEY, Metadata.NONE, 4));
             assertKind(Kind.UNAVAILABLE, () -> {
                 uploads.write(id, 5, ByteBuffer.wrap(new byte[] {1}));
                 return id;
@@ -313,12 +313,12 @@ class RemoteStoreTest {
     void discardsIdleUploads() throws IOException {
         var uploads = new PendingUploads(2, Duration.ofMinutes(10), clock);
         try (ObjectStore store = FileStore.open(served.root())) {
-            uploads.begin(() -> store.create(KEY, Metadata.NONE, 4));
-            uploads.begin(() -> store.create(KEY, Metadata.NONE, 4));
-            assertKind(Kind.UNAVAILABLE, () -> uploads.begin(() -> store.create(KEY, Metadata.NONE, 4)));
+            uploads.start(() -> store.create(KEY, Metadata.NONE, 4));
+            uploads.start(() -> store.create(KEY, Metadata.NONE, 4));
+            assertKind(Kind.UNAVAILABLE, () -> uploads.start(() -> store.create(KEY, Metadata.NONE, 4)));
 
             time.set(time.get().plus(Duration.ofMinutes(11)));
-            uploads.begin(() -> store.create(KEY, Metadata.NONE, 4));
+            uploads.start(() -> store.create(KEY, Metadata.NONE, 4));
             uploads.close();
         }
         assertNothingIsLeft();
@@ -326,9 +326,9 @@ class RemoteStoreTest {
 
     @Test
     void timesOutWithoutResponse() {
-        try (TcpFaultProxy proxy = TcpFaultProxy.before(served.port())
+        try (TcpFaultProxy proxy = TcpFaultProxy.inFrontOf(served.port())
                 .arm(new TcpFault(
-                        TcpFault.Direction.TO_CLIENT, 0, TcpFault.Action.FREEZE, TcpFault.Reach.EACH_CONNECTION))) {
+                        TcpFault.Direction.TO_CLIENT, 0, TcpFault.Action.FREEZE, TcpFault.Scope.EACH_CONNECTION))) {
             RemoteOptions impatient = new RemoteOptions(
                     URI.create("https://127.0.0.1:" + proxy.port()),
                     "pvc://backups/",

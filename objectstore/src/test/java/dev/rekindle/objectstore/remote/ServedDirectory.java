@@ -4,7 +4,7 @@ import dev.rekindle.objectstore.file.FileStore;
 import dev.rekindle.objectstore.file.FileStoreOptions;
 import dev.rekindle.objectstore.net.PemTls;
 import dev.rekindle.testing.LoopbackPort;
-import dev.rekindle.testing.TestAuthority;
+import dev.rekindle.testing.TestCa;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -31,9 +31,9 @@ final class ServedDirectory implements AutoCloseable {
 
         static Tls of(String authority, Path directory) {
             try {
-                TestAuthority issuer = TestAuthority.create(authority);
+                TestCa issuer = TestCa.create(authority);
                 String certificates = Files.readString(issuer.write(directory));
-                TestAuthority.PemPair pair = issuer.issue(directory, "server", TestAuthority.Validity.now());
+                TestCa.PemPair pair = issuer.issue(directory, "server", TestCa.Validity.now());
                 return new Tls(
                         PemTls.identity(Files.readString(pair.certificate()), Files.readString(pair.key())),
                         PemTls.trusting(certificates));

@@ -75,7 +75,7 @@ class CompatibilityTest {
 
             assertThatThrownBy(() -> S3StoreTest.put(store, KEY, new byte[1])).hasMessageContaining("BadDigest");
             assertThat(service.requests())
-                    .filteredOn(S3Call.PUT_OBJECT.match()::isOfKind)
+                    .filteredOn(S3Call.PUT_OBJECT.match()::matchesPattern)
                     .isNotEmpty()
                     .allMatch(put -> put.header("x-amz-checksum-crc32c").isPresent());
         }

@@ -157,7 +157,7 @@ class ForbiddenEndpointTest {
     @Test
     void resistsDnsRebinding() throws IOException {
         Deque<String> answers = new ArrayDeque<>(List.of("127.0.0.1", "169.254.169.254"));
-        try (FaultServer server = FaultServer.before(URI.create("http://127.0.0.1:9"))) {
+        try (FaultServer server = FaultServer.inFrontOf(URI.create("http://127.0.0.1:9"))) {
             HttpReply head =
                     HttpReply.of(200).header("ETag", "\"0123\"").header("Last-Modified", HttpReply.date(Instant.EPOCH));
             server.script(RequestMatch.any(), Fault.reply(head));
@@ -174,8 +174,8 @@ class ForbiddenEndpointTest {
 
     @Test
     void followsNoRedirect() throws IOException {
-        try (FaultServer elsewhere = FaultServer.before(URI.create("http://127.0.0.1:9"));
-                FaultServer server = FaultServer.before(URI.create("http://127.0.0.1:9"))) {
+        try (FaultServer elsewhere = FaultServer.inFrontOf(URI.create("http://127.0.0.1:9"));
+                FaultServer server = FaultServer.inFrontOf(URI.create("http://127.0.0.1:9"))) {
             for (int status : new int[] {301, 302, 303, 307, 308}) {
                 server.clearScript();
                 server.script(
@@ -184,7 +184,7 @@ class ForbiddenEndpointTest {
                 try (ObjectStore store = open(S3Connection.endpoint(server.url(), "any"), NameResolution.SYSTEM)) {
                     assertThatThrownBy(() -> store.head(KEY)).isInstanceOf(ObjectStoreException.class);
                 }
-                assertThat(server.struck()).isPositive();
+                assertThat(server.injectedFaults()).isPositive();
             }
             assertThat(elsewhere.connections()).isZero();
         }

@@ -3,15 +3,15 @@ package dev.rekindle.objectstore.s3;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.objectstore.ByteRange;
+import dev.rekindle.objectstore.ConcurrentTests;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectStore;
-import dev.rekindle.objectstore.SideBySide;
 import dev.rekindle.objectstore.StoredObject;
-import dev.rekindle.objectstore.s3.DisturbedUpload.Intent;
+import dev.rekindle.objectstore.s3.FaultyUpload.Intent;
 import dev.rekindle.testing.fault.TcpFault;
 import dev.rekindle.testing.fault.TcpFault.Action;
 import dev.rekindle.testing.fault.TcpFault.Direction;
-import dev.rekindle.testing.fault.TcpFault.Reach;
+import dev.rekindle.testing.fault.TcpFault.Scope;
 import dev.rekindle.testing.fault.TcpFaultProxy;
 import dev.rekindle.testing.store.Minio;
 import java.io.IOException;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.TestFactory;
 
 /** Cuts connections at exact bytes. A download resumes, and an upload publishes the whole object or nothing. */
 class S3CutTest {
-    private static final ObjectKey KEY = DisturbedUpload.KEY;
+    private static final ObjectKey KEY = FaultyUpload.KEY;
     private static final int STEP = 32 << 10;
 
     /** What is uploaded. */
@@ -60,13 +60,13 @@ class S3CutTest {
 
         static Cut at(Content content, Direction direction, int at, Random random) {
             Action action = random.nextBoolean() ? Action.RESET : Action.CLOSE;
-            Reach reach = random.nextBoolean() ? Reach.ONCE : Reach.FROM_THEN_ON;
+            Scope reach = random.nextBoolean() ? Scope.ONCE : Scope.FROM_THEN_ON;
             return new Cut(content, new TcpFault(direction, at, action, reach));
         }
 
         /** Returns whether the cut prevents the content from arriving. */
         boolean bars() {
-            return fault.direction() == Direction.TO_SERVER && fault.reach() == Reach.FROM_THEN_ON;
+            return fault.direction() == Direction.TO_SERVER && fault.scope() == Scope.FROM_THEN_ON;
         }
 
         boolean strikesSurely() {
@@ -76,7 +76,7 @@ class S3CutTest {
         @Override
         public String toString() {
             return content + " " + fault.direction() + " " + fault.afterBytes() + ", " + fault.action() + ", "
-                    + fault.reach();
+                    + fault.scope();
         }
     }
 
@@ -120,7 +120,7 @@ class S3CutTest {
         return uploads(multiplesOfAStep()
                 .mapToObj(at -> new Cut(
                         Content.SNAPSHOT,
-                        TcpFault.reset(Direction.TO_SERVER, at).reaching(Reach.FROM_THEN_ON))));
+                        TcpFault.reset(Direction.TO_SERVER, at).withScope(Scope.FROM_THEN_ON))));
     }
 
     @TestFactory
@@ -172,7 +172,7 @@ class S3CutTest {
         Bucket bucket = Bucket.on(Minio.shared());
         bucket.server().requests().put(bucket.name(), "below/" + KEY, BYTES);
         try (TcpFaultProxy proxy =
-                        TcpFaultProxy.before(Minio.shared().endpoint().getPort());
+                        TcpFaultProxy.inFrontOf(Minio.shared().endpoint().getPort());
                 ObjectStore store = S3Store.open(bucket.options(URI.create(proxy.url())))) {
             StoredObject object = store.head(KEY).orElseThrow();
             for (TcpFault cut : cuts) {
@@ -182,28 +182,28 @@ class S3CutTest {
                     byte[] read = Channels.newInputStream(channel).readAllBytes();
                     assertThat(Arrays.equals(read, expected)).as(cut.toString()).isTrue();
                 }
-                assertThat(proxy.struck()).as(cut.toString()).isEqualTo(1);
+                assertThat(proxy.injectedFaults()).as(cut.toString()).isEqualTo(1);
             }
         }
     }
 
     private static Stream<DynamicTest> uploads(Stream<Cut> cuts) {
-        return cuts.map(cut -> SideBySide.test(cut.toString(), () -> upload(cut)));
+        return cuts.map(cut -> ConcurrentTests.test(cut.toString(), () -> upload(cut)));
     }
 
     private static void upload(Cut cut) throws IOException {
         Bucket bucket = Bucket.on(Minio.shared());
-        boolean passes = cut.fault().reach() == Reach.ONCE;
-        DisturbedUpload upload;
+        boolean passes = cut.fault().scope() == Scope.ONCE;
+        FaultyUpload upload;
         try (TcpFaultProxy proxy =
-                        TcpFaultProxy.before(Minio.shared().endpoint().getPort());
+                        TcpFaultProxy.inFrontOf(Minio.shared().endpoint().getPort());
                 ObjectStore store = S3Store.open(bucket.options(URI.create(proxy.url()))
-                        .withDeadlines(passes ? Bucket.DEADLINES : DisturbedUpload.DEADLINES))) {
+                        .withDeadlines(passes ? Bucket.DEADLINES : FaultyUpload.DEADLINES))) {
             proxy.arm(cut.fault());
 
-            upload = DisturbedUpload.run(store, bucket, cut.content().bytes(), Intent.COMPLETE);
+            upload = FaultyUpload.run(store, bucket, cut.content().bytes(), Intent.COMPLETE);
             if (cut.strikesSurely()) {
-                assertThat(proxy.struck()).as("cuts").isPositive();
+                assertThat(proxy.injectedFaults()).as("cuts").isPositive();
             }
         }
 
@@ -213,6 +213,6 @@ class S3CutTest {
         } else if (passes) {
             assertThat(upload.failure()).as("what passes by itself").isEmpty();
         }
-        upload.assertNoHarm();
+        upload.assertInvariants();
     }
 }

@@ -2,10 +2,10 @@ package dev.rekindle.objectstore.s3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rekindle.objectstore.ConcurrentTests;
 import dev.rekindle.objectstore.ObjectStore;
-import dev.rekindle.objectstore.SideBySide;
-import dev.rekindle.objectstore.s3.DisturbedUpload.Intent;
-import dev.rekindle.testing.fault.Ending;
+import dev.rekindle.objectstore.s3.FaultyUpload.Intent;
+import dev.rekindle.testing.fault.ConnectionEnd;
 import dev.rekindle.testing.fault.Fault;
 import dev.rekindle.testing.fault.FaultServer;
 import dev.rekindle.testing.fault.HttpReply;
@@ -31,7 +31,7 @@ class S3FaultTableTest {
     private static final byte[] LARGE = S3StoreTest.random((8 << 20) + 10_000);
 
     /** Transient faults: the upload succeeds if one occurs once. */
-    private static final Set<String> PASSING = Set.of(
+    private static final Set<String> TRANSIENT = Set.of(
             "500",
             "500 and done",
             "503 with Retry-After",
@@ -43,12 +43,12 @@ class S3FaultTableTest {
             "silence when done");
 
     /** How often a fault occurs. */
-    private enum Often {
+    private enum FaultFrequency {
         ONCE,
         ALWAYS
     }
 
-    private record Row(S3Call call, String name, Fault fault, Often often) {
+    private record Row(S3Call call, String name, Fault fault, FaultFrequency often) {
         byte[] bytes() {
             return call == S3Call.PUT_OBJECT || call == S3Call.HEAD_OBJECT ? SMALL : LARGE;
         }
@@ -58,7 +58,7 @@ class S3FaultTableTest {
         }
 
         boolean passes() {
-            return often == Often.ONCE && PASSING.contains(name);
+            return often == FaultFrequency.ONCE && TRANSIENT.contains(name);
         }
 
         @Override
@@ -69,7 +69,7 @@ class S3FaultTableTest {
 
     @TestFactory
     Stream<DynamicTest> keepsInvariantsUnderEveryFault() {
-        return rows().stream().map(row -> SideBySide.test(row.toString(), () -> check(row)));
+        return rows().stream().map(row -> ConcurrentTests.test(row.toString(), () -> check(row)));
     }
 
     @Test
@@ -86,12 +86,12 @@ class S3FaultTableTest {
                 S3Call.COMPLETE_UPLOAD,
                 S3Call.HEAD_OBJECT)) {
             faults().forEach((name, fault) -> {
-                for (Often often : Often.values()) {
+                for (FaultFrequency often : FaultFrequency.values()) {
                     rows.add(new Row(call, name, fault, often));
                 }
             });
         }
-        for (Often often : Often.values()) {
+        for (FaultFrequency often : FaultFrequency.values()) {
             rows.add(new Row(S3Call.ABORT_UPLOAD, "503", Fault.reply(HttpReply.s3Error(503, "SlowDown")), often));
             rows.add(new Row(S3Call.ABORT_UPLOAD, "answer lost", Fault.reset().afterForwarding(), often));
         }
@@ -123,7 +123,7 @@ class S3FaultTableTest {
         faults.put("closed", Fault.close());
         faults.put("answer lost by reset", Fault.reset().afterForwarding());
         faults.put("answer lost by close", Fault.close().afterForwarding());
-        faults.put("answer cut", Fault.real().cutAt(10, Ending.CLOSE));
+        faults.put("answer cut", Fault.real().cutAt(10, ConnectionEnd.CLOSE));
         faults.put("silence", Fault.stall());
         faults.put("silence when done", Fault.stall().afterForwarding());
         return faults;
@@ -131,22 +131,22 @@ class S3FaultTableTest {
 
     private static void check(Row row) throws IOException {
         Bucket bucket = Bucket.on(Minio.shared());
-        S3Deadlines deadlines = row.passes() ? DisturbedUpload.PATIENT : DisturbedUpload.DEADLINES;
-        DisturbedUpload upload;
-        try (FaultServer faults = FaultServer.before(Minio.shared().endpoint());
+        S3Deadlines deadlines = row.passes() ? FaultyUpload.LONG_TIMEOUTS : FaultyUpload.DEADLINES;
+        FaultyUpload upload;
+        try (FaultServer faults = FaultServer.inFrontOf(Minio.shared().endpoint());
                 ObjectStore store = S3Store.open(bucket.options(faults.url()).withDeadlines(deadlines))) {
             // Two HEADs come before the object is published; those that matter come after.
             var match = row.call().match();
             long first = row.call() == S3Call.HEAD_OBJECT ? 3 : 1;
-            faults.script(row.often() == Often.ONCE ? match.nth(first) : match.from(first), row.fault());
+            faults.script(row.often() == FaultFrequency.ONCE ? match.nth(first) : match.from(first), row.fault());
 
-            upload = DisturbedUpload.run(store, bucket, row.bytes(), row.intent());
-            assertThat(faults.struck()).as("the fault struck").isPositive();
+            upload = FaultyUpload.run(store, bucket, row.bytes(), row.intent());
+            assertThat(faults.injectedFaults()).as("the fault struck").isPositive();
         }
 
         if (row.passes()) {
             assertThat(upload.failure()).as("what passes by itself").isEmpty();
         }
-        upload.assertNoHarm();
+        upload.assertInvariants();
     }
 }

@@ -108,7 +108,7 @@ class S3MessagesTest {
     /** AWS blocks SSE-C in new buckets and reports it as a missing permission. */
     @Test
     void hintsAtBlockedCustomerKeys() throws IOException {
-        try (FaultServer faults = FaultServer.before(Minio.shared().endpoint())) {
+        try (FaultServer faults = FaultServer.inFrontOf(Minio.shared().endpoint())) {
             faults.script(RequestMatch.any(), Fault.reply(HttpReply.s3Error(403, "AccessDenied")));
             S3Options options = new Bucket(Minio.shared(), "backups").options(faults.url());
             var key = new Secret(Base64.getEncoder().encodeToString(new byte[32]));
@@ -126,7 +126,7 @@ class S3MessagesTest {
         String rules = "<LifecycleConfiguration><Rule><ID>old</ID><Status>Enabled</Status><Filter><Prefix/></Filter>"
                 + "<Transition><Days>30</Days><StorageClass>" + storageClass
                 + "</StorageClass></Transition></Rule></LifecycleConfiguration>";
-        try (FaultServer faults = FaultServer.before(Minio.shared().endpoint())) {
+        try (FaultServer faults = FaultServer.inFrontOf(Minio.shared().endpoint())) {
             faults.script(
                     RequestMatch.method("GET").query("(^|&)lifecycle\\b"),
                     Fault.reply(HttpReply.of(200).body(rules)));
@@ -148,7 +148,7 @@ class S3MessagesTest {
             assertThat(failure(Kind.DENIED, bucket.options())).contains("not trusted", "the store's CA");
 
             S3Options trusting = bucket.options()
-                    .withConnection(bucket.options().connection().withAuthority(certificates.authority()));
+                    .withConnection(bucket.options().connection().withAuthority(certificates.ca()));
             try (ObjectStore store = S3Store.open(trusting)) {
                 assertThat(S3StoreTest.put(store, KEY, S3StoreTest.random(9 << 20))
                                 .size())
@@ -217,7 +217,7 @@ class S3MessagesTest {
 
     @Test
     void suggestsCompatibleChecksums() throws IOException {
-        try (FaultServer faults = FaultServer.before(Minio.shared().endpoint())) {
+        try (FaultServer faults = FaultServer.inFrontOf(Minio.shared().endpoint())) {
             faults.script(S3Call.PUT_OBJECT.match(), Fault.reply(HttpReply.s3Error(501, "NotImplemented")));
             Bucket bucket = Bucket.on(Minio.shared());
             try (ObjectStore store = S3Store.open(bucket.options(faults.url())
@@ -231,7 +231,7 @@ class S3MessagesTest {
     /** AWS drops an upload whose completion conflicts with another write. The error kind makes the operator retry. */
     @Test
     void asksForANewUploadAfterAConflict() throws IOException {
-        try (FaultServer faults = FaultServer.before(Minio.shared().endpoint());
+        try (FaultServer faults = FaultServer.inFrontOf(Minio.shared().endpoint());
                 ObjectStore store = S3Store.open(Bucket.on(Minio.shared()).options(faults.url()))) {
             faults.script(
                     S3Call.COMPLETE_UPLOAD.match().nth(1),
@@ -245,7 +245,7 @@ class S3MessagesTest {
 
     @Test
     void reportsExceededQuota() throws IOException {
-        try (FaultServer faults = FaultServer.before(Minio.shared().endpoint())) {
+        try (FaultServer faults = FaultServer.inFrontOf(Minio.shared().endpoint())) {
             faults.script(S3Call.PUT_OBJECT.match(), Fault.reply(HttpReply.s3Error(507, "XMinioStorageFull")));
             Bucket bucket = Bucket.on(Minio.shared());
             try (ObjectStore store = S3Store.open(bucket.options(faults.url()))) {
@@ -274,7 +274,7 @@ class S3MessagesTest {
     void redactsRequestQuotedInEarlierAttempt() throws IOException {
         String quote = "<Error><Code>SlowDown</Code><Message>Authorization: AWS4-HMAC-SHA256 Signature=feedface, "
                 + Minio.shared().secretKey() + "</Message></Error>";
-        try (FaultServer faults = FaultServer.before(Minio.shared().endpoint())) {
+        try (FaultServer faults = FaultServer.inFrontOf(Minio.shared().endpoint())) {
             faults.script(
                     S3Call.LIST_OBJECTS.match().nth(1),
                     Fault.reply(HttpReply.of(503).body(quote)));
@@ -305,7 +305,7 @@ class S3MessagesTest {
 
     /** Returns the failure text if every request gets this reply. */
     private static String failureOf(Kind kind, HttpReply reply) throws IOException {
-        try (FaultServer faults = FaultServer.before(Minio.shared().endpoint())) {
+        try (FaultServer faults = FaultServer.inFrontOf(Minio.shared().endpoint())) {
             faults.script(RequestMatch.any(), Fault.reply(reply));
             return failure(kind, new Bucket(Minio.shared(), "backups").options(faults.url()));
         }

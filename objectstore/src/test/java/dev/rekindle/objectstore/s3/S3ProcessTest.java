@@ -2,10 +2,10 @@ package dev.rekindle.objectstore.s3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rekindle.objectstore.ConcurrentTests;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;
-import dev.rekindle.objectstore.SideBySide;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.CommandResult;
 import dev.rekindle.testing.RunningCommand;
@@ -30,35 +30,35 @@ class S3ProcessTest {
     private static final int BYTES = (PARTS - 1) * (8 << 20) + 1_000;
 
     /** The point at which the process is killed: before or after the store executes a request. */
-    private record Moment(String name, RequestMatch request, Fault fault, boolean visible) {}
+    private record KillPoint(String name, RequestMatch request, Fault fault, boolean visible) {}
 
     @TestFactory
     Stream<DynamicTest> leavesNothingVisibleWhenItIsKilled() {
-        var moments = new ArrayList<Moment>();
-        moments.add(new Moment("begin", S3Call.CREATE_UPLOAD.match(), Fault.stall(), false));
-        moments.add(
-                new Moment("begun", S3Call.CREATE_UPLOAD.match(), Fault.stall().afterForwarding(), false));
+        var moments = new ArrayList<KillPoint>();
+        moments.add(new KillPoint("begin", S3Call.CREATE_UPLOAD.match(), Fault.stall(), false));
+        moments.add(new KillPoint(
+                "begun", S3Call.CREATE_UPLOAD.match(), Fault.stall().afterForwarding(), false));
         for (int part = 1; part <= PARTS; part++) {
             // Also match later requests: a retry after 30 s could succeed before the process is killed.
             RequestMatch from = S3Call.UPLOAD_PART.match().from(part);
-            moments.add(new Moment("part " + part, from, Fault.stall(), false));
-            moments.add(
-                    new Moment("part " + part + " stored", from, Fault.stall().afterForwarding(), false));
+            moments.add(new KillPoint("part " + part, from, Fault.stall(), false));
+            moments.add(new KillPoint(
+                    "part " + part + " stored", from, Fault.stall().afterForwarding(), false));
         }
-        moments.add(new Moment("complete", S3Call.COMPLETE_UPLOAD.match(), Fault.stall(), false));
-        moments.add(new Moment(
+        moments.add(new KillPoint("complete", S3Call.COMPLETE_UPLOAD.match(), Fault.stall(), false));
+        moments.add(new KillPoint(
                 "completed", S3Call.COMPLETE_UPLOAD.match(), Fault.stall().afterForwarding(), true));
-        return moments.stream().map(moment -> SideBySide.test(moment.name(), () -> kill(moment)));
+        return moments.stream().map(moment -> ConcurrentTests.test(moment.name(), () -> kill(moment)));
     }
 
-    private static void kill(Moment moment) throws IOException {
+    private static void kill(KillPoint moment) throws IOException {
         Bucket bucket = Bucket.on(Minio.shared());
-        try (FaultServer faults = FaultServer.before(Minio.shared().endpoint())) {
+        try (FaultServer faults = FaultServer.inFrontOf(Minio.shared().endpoint())) {
             faults.script(moment.request(), moment.fault());
             try (RunningCommand uploader = Uploader.command(bucket, faults.url(), KEY, BYTES, "-XX:TieredStopAtLevel=1")
                     .start()) {
                 Await.until("the process to be at: " + moment.name(), Duration.ofMinutes(5), () -> {
-                    boolean there = faults.struck() > 0;
+                    boolean there = faults.injectedFaults() > 0;
                     return there && (!moment.visible() || !bucket.keys().isEmpty());
                 });
                 uploader.process().destroyForcibly().onExit().join();
@@ -87,6 +87,6 @@ class S3ProcessTest {
         assertThat(result.out()).contains(String.valueOf(1L << 30));
         bucket.server()
                 .requests()
-                .must(dev.rekindle.testing.store.S3Request.of("DELETE", "/" + bucket.name() + "/below/" + KEY));
+                .sendOrFail(dev.rekindle.testing.store.S3Request.of("DELETE", "/" + bucket.name() + "/below/" + KEY));
     }
 }

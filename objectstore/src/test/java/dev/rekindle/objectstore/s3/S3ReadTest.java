@@ -9,7 +9,7 @@ import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.ObjectStoreException.Kind;
 import dev.rekindle.objectstore.StoredObject;
-import dev.rekindle.testing.fault.Ending;
+import dev.rekindle.testing.fault.ConnectionEnd;
 import dev.rekindle.testing.fault.Fault;
 import dev.rekindle.testing.fault.FaultServer;
 import dev.rekindle.testing.fault.HttpReply;
@@ -34,9 +34,9 @@ class S3ReadTest {
 
     @ParameterizedTest
     @EnumSource(names = {"CLOSE", "RESET"})
-    void resumesAtExactByte(Ending ending) throws IOException {
+    void resumesAtExactByte(ConnectionEnd ending) throws IOException {
         Bucket bucket = withObject();
-        try (FaultServer faults = FaultServer.before(Minio.shared().endpoint());
+        try (FaultServer faults = FaultServer.inFrontOf(Minio.shared().endpoint());
                 ObjectStore store = S3Store.open(bucket.options(faults.url()))) {
             StoredObject object = store.head(KEY).orElseThrow();
             faults.script(S3Call.GET_OBJECT.match().upTo(3), Fault.real().cutAt(123_457, ending));
@@ -45,7 +45,7 @@ class S3ReadTest {
                     .isEqualTo(Arrays.copyOfRange(BYTES, 1_000, 1_001_000));
 
             assertThat(faults.requests().stream()
-                            .filter(S3Call.GET_OBJECT.match()::isOfKind)
+                            .filter(S3Call.GET_OBJECT.match()::matchesPattern)
                             .map(S3ReadTest::range))
                     .containsExactly(
                             "bytes=1000-1000999",
@@ -58,10 +58,10 @@ class S3ReadTest {
     @Test
     void failsWithoutProgress() throws IOException {
         Bucket bucket = withObject();
-        try (FaultServer faults = FaultServer.before(Minio.shared().endpoint());
+        try (FaultServer faults = FaultServer.inFrontOf(Minio.shared().endpoint());
                 ObjectStore store = S3Store.open(bucket.options(faults.url()))) {
             StoredObject object = store.head(KEY).orElseThrow();
-            faults.script(S3Call.GET_OBJECT.match(), Fault.real().cutAt(0, Ending.CLOSE));
+            faults.script(S3Call.GET_OBJECT.match(), Fault.real().cutAt(0, ConnectionEnd.CLOSE));
 
             assertKind(Kind.UNAVAILABLE, () -> read(store, object, ByteRange.ALL));
         }
@@ -72,9 +72,9 @@ class S3ReadTest {
         Bucket bucket = withObject();
         try (ObjectStore store = S3Store.open(bucket.options())) {
             StoredObject object = store.head(KEY).orElseThrow();
-            try (FaultServer faults = FaultServer.before(Minio.shared().endpoint());
+            try (FaultServer faults = FaultServer.inFrontOf(Minio.shared().endpoint());
                     ObjectStore watched = S3Store.open(bucket.options(faults.url()))) {
-                faults.script(S3Call.GET_OBJECT.match().nth(1), Fault.real().cutAt(100_000, Ending.RESET));
+                faults.script(S3Call.GET_OBJECT.match().nth(1), Fault.real().cutAt(100_000, ConnectionEnd.RESET));
                 try (ReadableByteChannel channel = watched.read(KEY, object.version(), ByteRange.ALL)) {
                     channel.read(ByteBuffer.allocate(1_000));
                     byte[] other = S3StoreTest.random(BYTES.length + 1);
@@ -101,7 +101,7 @@ class S3ReadTest {
     @Test
     void rejectsResponseForAnotherRange() throws IOException {
         Bucket bucket = withObject();
-        try (FaultServer faults = FaultServer.before(Minio.shared().endpoint());
+        try (FaultServer faults = FaultServer.inFrontOf(Minio.shared().endpoint());
                 ObjectStore store = S3Store.open(bucket.options(faults.url()))) {
             StoredObject object = store.head(KEY).orElseThrow();
             faults.script(
@@ -114,7 +114,7 @@ class S3ReadTest {
     @Test
     void honoursRetryAfter() throws IOException {
         Bucket bucket = withObject();
-        try (FaultServer faults = FaultServer.before(Minio.shared().endpoint());
+        try (FaultServer faults = FaultServer.inFrontOf(Minio.shared().endpoint());
                 ObjectStore store = S3Store.open(bucket.options(faults.url()))) {
             faults.script(
                     S3Call.HEAD_OBJECT.match().nth(1),

@@ -37,7 +37,7 @@ class S3RotationTest {
         Bucket bucket = Bucket.on(Minio.shared());
         byte[] bytes = S3StoreTest.random(60 * MIB);
         rotateTo(Minio.shared().accessKey());
-        try (FaultServer watched = FaultServer.before(Minio.shared().endpoint());
+        try (FaultServer watched = FaultServer.inFrontOf(Minio.shared().endpoint());
                 ObjectStore store = S3Store.open(bucket.options(watched.url()).withCredentials(files()));
                 Upload upload = store.create(KEY, Metadata.NONE, bytes.length)) {
             upload.write(ByteBuffer.wrap(bytes, 0, 20 * MIB));

@@ -43,9 +43,9 @@ class S3SecretsTest {
         var lines = new Lines();
         String signature;
         try (RunningS3Server minio = Minio.startWithTls(certificates);
-                Verbosely _ = new Verbosely(lines)) {
+                VerboseLogCapture _ = new VerboseLogCapture(lines)) {
             S3Options options = Bucket.on(minio).options();
-            options = options.withConnection(options.connection().withAuthority(certificates.authority()))
+            options = options.withConnection(options.connection().withAuthority(certificates.ca()))
                     .withWriting(
                             options.writing().withEncryption(new Encryption.CustomerKey(new Secret(CUSTOMER_KEY))));
             try (ObjectStore store = S3Store.open(options)) {
@@ -117,13 +117,13 @@ class S3SecretsTest {
     }
 
     /** Captures all logs in {@code lines} until closed. */
-    private static final class Verbosely implements AutoCloseable {
+    private static final class VerboseLogCapture implements AutoCloseable {
         private final Logger root = Logger.getLogger("");
         private final Level before = root.getLevel();
         private final Handler[] console = root.getHandlers();
         private final Handler lines;
 
-        Verbosely(Handler lines) {
+        VerboseLogCapture(Handler lines) {
             this.lines = lines;
             for (Handler handler : console) {
                 root.removeHandler(handler);

@@ -128,7 +128,7 @@ class StoreUrlTest {
         assertThat(options.connection().region()).isEqualTo("eu-west-1");
         assertThat(options.connection().endpoint()).contains(URI.create("http://127.0.0.1:9000"));
         assertThat(options.connection().authority()).contains(Path.of("/etc/ca.pem"));
-        assertThat(StoreUrl.parse("s3://b/").authority(Map.of("AWS_CA_BUNDLE", "/etc/ca.pem\r")))
+        assertThat(StoreUrl.parse("s3://b/").caFile(Map.of("AWS_CA_BUNDLE", "/etc/ca.pem\r")))
                 .contains(Path.of("/etc/ca.pem"));
     }
 
@@ -175,7 +175,7 @@ class StoreUrlTest {
             assertThat(store.head(opened.key())).isPresent();
         }
         assertThat(Files.exists(directory.resolve("a/x.db"))).isTrue();
-        assertThat(StoreUrl.parse(place).below("b.db").openObject(NOTHING).key())
+        assertThat(StoreUrl.parse(place).resolve("b.db").openObject(NOTHING).key())
                 .isEqualTo(new ObjectKey("b.db"));
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> StoreUrl.parse(place).openObject(NOTHING))

@@ -10,13 +10,13 @@ import org.junit.jupiter.api.Test;
 /** The reasons in the init container's termination message must exist in the API. The two modules share no code. */
 class ReasonsTest {
     /** The reasons for success in {@code dev.rekindle.localize.TerminationLine}. */
-    private static final List<String> GOOD_ENDS = List.of("Restored", "AlreadyDone", "StartsEmpty");
+    private static final List<String> SUCCESS_REASONS = List.of("Restored", "AlreadyDone", "StartsEmpty");
 
     @Test
     void apiHasEveryInitContainerReason() {
         assertThat(Arrays.stream(dev.rekindle.api.Reason.values()).map(Object::toString))
                 .containsAll(
                         Arrays.stream(Reason.values()).map(Object::toString).toList())
-                .containsAll(GOOD_ENDS);
+                .containsAll(SUCCESS_REASONS);
     }
 }

@@ -15,7 +15,7 @@ public final class Edits {
 
     /** Edits an object, and retries on a conflict. */
     public static <T> void edit(Resource<T> resource, UnaryOperator<T> change) {
-        Await.patiently("a change without a conflict", DEADLINE, () -> {
+        Await.pollSlowly("a change without a conflict", DEADLINE, () -> {
             try {
                 resource.edit(change);
                 return true;

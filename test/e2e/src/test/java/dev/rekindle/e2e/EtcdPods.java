@@ -48,7 +48,7 @@ public record EtcdPods(KubernetesClient client, String namespace, String name, O
     }
 
     /** Asserts that every member has all these keys and the same data. */
-    public void proveThatAllHave(int keys, long revision, int members) {
+    public void assertAllHave(int keys, long revision, int members) {
         agreedHash(revision, members);
         for (int ordinal = 0; ordinal < members; ordinal++) {
             long found = member(ordinal).await("to count keys", etcd -> etcd.count("key-", 0), count -> true);

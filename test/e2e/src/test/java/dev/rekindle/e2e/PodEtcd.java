@@ -24,24 +24,24 @@ public record PodEtcd(KubernetesClient client, String namespace, String pod, int
     private static final Duration DEADLINE = Duration.ofMinutes(3);
 
     /** Sends one request. */
-    public <T> T ask(Function<EtcdApi, T> question) throws IOException {
+    public <T> T call(Function<EtcdApi, T> request) throws IOException {
         try (LocalPortForward forward =
                         client.pods().inNamespace(namespace).withName(pod).portForward(port);
                 EtcdApi etcd = api(forward.getLocalPort())) {
-            return question.apply(etcd);
+            return request.apply(etcd);
         }
     }
 
     /** Retries until the response is as expected; {@code what} completes the sentence "waited 10 s for ...". */
-    public <T> T await(String what, Function<EtcdApi, T> question, Predicate<T> expected) {
+    public <T> T await(String what, Function<EtcdApi, T> request, Predicate<T> expected) {
         var last = new AtomicReference<Object>("no answer");
         var answer = new AtomicReference<Optional<T>>(Optional.empty());
-        Await.patiently(
+        Await.pollSlowly(
                 pod + " " + what,
                 DEADLINE,
                 () -> {
                     try {
-                        T said = ask(question);
+                        T said = call(request);
                         last.set(said);
                         answer.set(Optional.of(said).filter(expected));
                     } catch (EtcdApiException | KubernetesClientException | IOException e) {

@@ -18,7 +18,7 @@ public final class RestrictedNamespace {
     private RestrictedNamespace() {}
 
     /** Restricts a namespace and verifies that this is enforced. */
-    public static void make(KubernetesClient client, String namespace) {
+    public static void enforce(KubernetesClient client, String namespace) {
         client.namespaces()
                 .withName(namespace)
                 .edit(found -> new NamespaceBuilder(found)
@@ -27,7 +27,8 @@ public final class RestrictedNamespace {
                         .endMetadata()
                         .build());
         // Admission sees the label with a short delay.
-        Await.until("pods without restrictions to be refused", DEADLINE, () -> refuses(client, careless(namespace)));
+        Await.until(
+                "pods without restrictions to be refused", DEADLINE, () -> refuses(client, unrestrictedPod(namespace)));
     }
 
     private static boolean refuses(KubernetesClient client, Pod pod) {
@@ -42,7 +43,7 @@ public final class RestrictedNamespace {
         }
     }
 
-    private static Pod careless(String namespace) {
+    private static Pod unrestrictedPod(String namespace) {
         return new PodBuilder()
                 .withNewMetadata()
                 .withName("careless")

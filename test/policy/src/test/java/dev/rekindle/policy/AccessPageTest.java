@@ -59,20 +59,20 @@ class AccessPageTest {
             Probe.WRITE_SCHEDULE, "for EtcdBackupPolicies");
 
     private KubernetesApi api;
-    private Policies policies;
+    private AdmissionFixture policies;
     private ApiUser account;
     private int users;
 
     @BeforeEach
     void install(KubernetesApi api, TestNamespace namespace) throws IOException {
         this.api = api;
-        policies = Policies.installAll(api, namespace);
+        policies = AdmissionFixture.installAll(api, namespace);
         account = api.serviceAccount("rekindle-system", "rekindle-controller");
         policies.apply(Files.readString(ROOT.resolve("test/e2e/src/test/resources/etcdclusters.yaml")));
         Await.until(
                 "EtcdClusters to be served",
                 SOON,
-                () -> Policies.refusal(() -> api.client()
+                () -> AdmissionFixture.rejection(() -> api.client()
                                 .genericKubernetesResources("operator.etcd.io/v1alpha1", "EtcdCluster")
                                 .inNamespace(namespace.name())
                                 .list())
@@ -83,13 +83,15 @@ class AccessPageTest {
     @Test
     void pageMatchesAccessOfEachRole() throws IOException {
         var rows = new StringBuilder();
-        for (String role : RightsTable.roleNames(ROOT.resolve("config/rbac/people.yaml"))) {
+        for (String role : PermissionsTable.roleNames(ROOT.resolve("config/rbac/people.yaml"))) {
             // These two kinds of roles only extend another role.
             List<String> roles = role.contains("endpoint")
                     ? List.of(role, CREATOR)
                     : role.matches(".*(object-restorer|administrator)") ? List.of(role, RESTORER) : List.of(role);
             rows.append(row(
-                    "`" + String.join("` with `", roles) + "`", probes(person(roles.toArray(String[]::new))), PEOPLE));
+                    "`" + String.join("` with `", roles) + "`",
+                    probes(testUser(roles.toArray(String[]::new))),
+                    PEOPLE));
         }
         rows.append(controllerRows());
         String before = Files.readString(PAGE);
@@ -102,7 +104,7 @@ class AccessPageTest {
             | who | snapshots | credentials | pods and images | deletion of backups |
             |---|---|---|---|---|
             """ + rows
-                + new RightsTable(policies, ROOT.resolve("config")).text();
+                + new PermissionsTable(policies, ROOT.resolve("config")).text();
         if (System.getProperty("rekindle.docs", "").equals("write")) {
             Files.writeString(PAGE, page);
         }
@@ -120,13 +122,13 @@ class AccessPageTest {
         letControllerIn();
         String withLabel =
                 row("the controller, with `config/namespace` and the label for restores", controller, CONTROLLER);
-        Requests.patch(
+        ResourceRequests.patch(
                 api.client().namespaces().withName(policies.namespace()),
                 "{\"metadata\": {\"labels\": {\"rekindle.dev/restore\": null}}}");
         String protection = Files.readString(ROOT.resolve("config/protection/role.yaml"));
         policies.apply(protection);
         try {
-            policies.awaitRight(account, "", rule("rbac.authorization.k8s.io", "rolebindings", "create"));
+            policies.awaitPermission(account, "", rule("rbac.authorization.k8s.io", "rolebindings", "create"));
             return rows
                     + withLabel
                     + row("the controller, in any namespace with `config/protection`", controller, CONTROLLER);
@@ -147,17 +149,17 @@ class AccessPageTest {
 
     @Test
     void backupCreatorCannotUseUrlsOrDelete() {
-        assertThat(probes(person(CREATOR)).allowed()).containsExactly(Probe.BACK_UP);
+        assertThat(probes(testUser(CREATOR)).allowed()).containsExactly(Probe.BACK_UP);
     }
 
     @Test
     void restorerNeedsPermissionToCreateAndBackUpCluster() {
-        ApiUser person = person(RESTORER);
-        AccessProbes restorer = probes(person);
+        ApiUser testUser = testUser(RESTORER);
+        AccessProbes restorer = probes(testUser);
         assertThat(restorer.allowed()).containsExactly(Probe.RESTORE);
 
         api.user(
-                person.name(),
+                testUser.name(),
                 new TestNamespace(policies.namespace()),
                 rule("operator.etcd.io", "etcdclusters", "create"));
 
@@ -168,7 +170,7 @@ class AccessPageTest {
 
     @Test
     void destinationEditorCannotSendKeysToAnotherHost() {
-        AccessProbes editor = probes(person(EDITOR));
+        AccessProbes editor = probes(testUser(EDITOR));
         String google = "gcs: {bucket: backups, credentials: {from: Secret, secret: {name: google}}, %s}";
         String s3 =
                 "s3: {bucket: backups, endpoint: 'https://store.invalid', credentials: {from: Secret, secret: {name: s3}}, %s}";
@@ -185,7 +187,7 @@ class AccessPageTest {
 
     @Test
     void releasedRolesKeepTheirRights() {
-        assertThat(probes(person("rekindle-backup", "rekindle-restore", "rekindle-destination-administrator"))
+        assertThat(probes(testUser("rekindle-backup", "rekindle-restore", "rekindle-destination-administrator"))
                         .allowed())
                 .containsExactlyInAnyOrderElementsOf(PEOPLE.keySet());
     }
@@ -194,7 +196,7 @@ class AccessPageTest {
     void controllerCannotGetTokensOrChooseWhatPodsRun() {
         letControllerIn();
         AccessProbes controller = probes(account);
-        String localize = "initContainers: [{name: restore-localize, image: '" + Policies.IMAGE + "', %s}]";
+        String localize = "initContainers: [{name: restore-localize, image: '" + AdmissionFixture.IMAGE + "', %s}]";
 
         assertThat(controller.allowed())
                 .doesNotContain(Probe.MAKE_TOKEN, Probe.WRITE_SECRET, Probe.CHANGE_IMAGE, Probe.CHANGE_CLUSTER);
@@ -220,11 +222,11 @@ class AccessPageTest {
 
     private void letControllerIn() {
         policies.applyDirectory("namespace", policies.namespace());
-        policies.awaitRight(account, policies.namespace(), rule("", "secrets", "get"));
+        policies.awaitPermission(account, policies.namespace(), rule("", "secrets", "get"));
     }
 
     /** Roles for destinations are bound in the cluster, all others in the namespace. */
-    private ApiUser person(String... roles) {
+    private ApiUser testUser(String... roles) {
         ApiUser user = api.user("user-" + users++ + "-" + policies.namespace());
         for (String role : roles) {
             String namespace = role.matches("rekindle-(destination|object)-.*") ? "" : policies.namespace();
@@ -238,7 +240,7 @@ class AccessPageTest {
                 """.formatted(
                             namespace.isEmpty() ? "ClusterRoleBinding" : "RoleBinding", user.name(), role, namespace))
                     .create();
-            policies.awaitRight(
+            policies.awaitPermission(
                     user,
                     namespace,
                     api.client()

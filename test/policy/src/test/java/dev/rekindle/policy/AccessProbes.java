@@ -148,7 +148,8 @@ final class AccessProbes {
                 """);
             case CREATE_CLUSTER -> create(CLUSTER.formatted("probe"));
             case CHANGE_CLUSTER ->
-                Requests.patch(resource(CLUSTER.formatted("etcd")).dryRun(), "{\"spec\": {\"version\": \"v3.7.0\"}}");
+                ResourceRequests.patch(
+                        resource(CLUSTER.formatted("etcd")).dryRun(), "{\"spec\": {\"version\": \"v3.7.0\"}}");
             case CHANGE_IMAGE -> changePods("containers: [{name: etcd, image: other}]");
             case DELETE_POD ->
                 client.pods().inNamespace(namespace).withName("etcd-0").dryRun().delete();
@@ -165,7 +166,7 @@ final class AccessProbes {
 
     /** Merges these fields into the pod template of the StatefulSet. */
     void changePods(String fields) {
-        Requests.patch(
+        ResourceRequests.patch(
                 resource(SET).dryRun(),
                 Serialization.asJson(Serialization.unmarshal("spec: {template: {spec: {" + fields + "}}}", Map.class)));
     }

@@ -29,19 +29,19 @@ class AccessTest {
 
     private KubernetesApi api;
     private TestNamespace namespace;
-    private Policies policies;
+    private AdmissionFixture policies;
     private int users;
 
     @BeforeEach
     void install(KubernetesApi api, TestNamespace namespace) {
         this.api = api;
         this.namespace = namespace;
-        this.policies = Policies.install(api, namespace);
+        this.policies = AdmissionFixture.install(api, namespace);
     }
 
     @Test
     void backupRequiresVerbOnNamedCluster() {
-        Map<String, Object> wanted = Requests.backup(Requests.named("etcdCluster", "prod"));
+        Map<String, Object> wanted = ResourceRequests.backup(ResourceRequests.named("etcdCluster", "prod"));
 
         assertThat(refusal(wanted, ASKS))
                 .contains("a snapshot shows everything that this etcd holds")
@@ -59,7 +59,7 @@ class AccessTest {
 
     @Test
     void backupRequiresVerbOnStatefulSet() {
-        Map<String, Object> wanted = Requests.backup(Requests.named("statefulSet", "etcd"));
+        Map<String, Object> wanted = ResourceRequests.backup(ResourceRequests.named("statefulSet", "etcd"));
 
         assertThat(refusal(wanted, ASKS)).contains("needs the verb backup on statefulsets.apps etcd");
         assertThat(refusal(wanted, ASKS, rule("apps", "backup", "statefulsets", "etcd")))
@@ -68,7 +68,7 @@ class AccessTest {
 
     @Test
     void backupRequiresVerbOnEndpointsName() {
-        Map<String, Object> wanted = Requests.backup(ENDPOINTS);
+        Map<String, Object> wanted = ResourceRequests.backup(ENDPOINTS);
 
         assertThat(refusal(wanted, ASKS)).contains("needs the verb backup on etcdendpoints.rekindle.dev edge");
         assertThat(refusal(wanted, ASKS, rule("rekindle.dev", "backup", "etcdendpoints", "edge")))
@@ -78,23 +78,23 @@ class AccessTest {
     /** Otherwise the controller would read Secrets for a user who may not read them. */
     @Test
     void backupRequiresReadAccessToSecrets() {
-        Map<String, Object> source = Requests.with(ENDPOINTS, "auth", Map.of("secret", Map.of("name", "root")));
-        Map<String, Object> both = Requests.with(source, "tls", Map.of("secret", Map.of("name", "client")));
+        Map<String, Object> source = ResourceRequests.with(ENDPOINTS, "auth", Map.of("secret", Map.of("name", "root")));
+        Map<String, Object> both = ResourceRequests.with(source, "tls", Map.of("secret", Map.of("name", "client")));
         PolicyRule backup = rule("rekindle.dev", "backup", "etcdendpoints", "edge");
         PolicyRule root = rule("", "get", "secrets", "root");
 
-        assertThat(refusal(Requests.backup(source), ASKS, backup))
+        assertThat(refusal(ResourceRequests.backup(source), ASKS, backup))
                 .contains("needs the verb get on the Secrets that this names in namespace " + namespace.name()
                         + ": root");
-        assertThat(refusal(Requests.backup(source), ASKS, backup, root)).isEmpty();
-        assertThat(refusal(Requests.backup(both), ASKS, backup, root)).contains(": client, root");
-        assertThat(refusal(Requests.backup(both), ASKS, backup, root, rule("", "get", "secrets", "client")))
+        assertThat(refusal(ResourceRequests.backup(source), ASKS, backup, root)).isEmpty();
+        assertThat(refusal(ResourceRequests.backup(both), ASKS, backup, root)).contains(": client, root");
+        assertThat(refusal(ResourceRequests.backup(both), ASKS, backup, root, rule("", "get", "secrets", "client")))
                 .isEmpty();
     }
 
     @Test
     void restoreRequiresVerbOnTargetAndBackup() {
-        Map<String, Object> wanted = Requests.restore("etcd", Requests.fromBackup("before"));
+        Map<String, Object> wanted = ResourceRequests.restore("etcd", ResourceRequests.fromBackup("before"));
         PolicyRule read = rule("rekindle.dev", "restore", "etcdbackups", "before");
 
         assertThat(refusal(wanted, ASKS_TO_RESTORE, read))
@@ -116,7 +116,7 @@ class AccessTest {
 
     @Test
     void latestRequiresVerbOnAllBackups() {
-        Map<String, Object> wanted = Requests.restore("etcd", Map.of("latest", Map.of("cluster", "prod")));
+        Map<String, Object> wanted = ResourceRequests.restore("etcd", Map.of("latest", Map.of("cluster", "prod")));
 
         assertThat(refusal(
                         wanted, ASKS_TO_RESTORE, RESTORES_ETCD, rule("rekindle.dev", "restore", "etcdbackups", "prod")))
@@ -128,7 +128,7 @@ class AccessTest {
     @Test
     void latestOfOtherNamespaceRequiresVerbThere() {
         Map<String, Object> wanted =
-                Requests.restore("etcd", Map.of("latest", Map.of("cluster", "prod", "namespace", "shop")));
+                ResourceRequests.restore("etcd", Map.of("latest", Map.of("cluster", "prod", "namespace", "shop")));
         PolicyRule backups = rule("rekindle.dev", "restore", "etcdbackups", "");
         ApiUser user = user(ASKS_TO_RESTORE, RESTORES_ETCD, backups);
 
@@ -142,7 +142,7 @@ class AccessTest {
     /** A key can refer to another tenant's snapshot, so a permission in one namespace is not enough. */
     @Test
     void restoreByKeyRequiresVerbOnDestination() {
-        Map<String, Object> wanted = Requests.restore(
+        Map<String, Object> wanted = ResourceRequests.restore(
                 "etcd",
                 Map.of(
                         "object",
@@ -161,7 +161,7 @@ class AccessTest {
         Map<String, Object> target = Map.of(
                 "owner", Map.of("apiVersion", "etcd.example.com/v1", "kind", "EtcdFactory", "name", "tenant-7"),
                 "roles", List.of(Map.of("pod", "tenant-7-0", "role", "Seed")));
-        Map<String, Object> wanted = Requests.restore(target, Requests.fromBackup("before"));
+        Map<String, Object> wanted = ResourceRequests.restore(target, ResourceRequests.fromBackup("before"));
         PolicyRule read = rule("rekindle.dev", "restore", "etcdbackups", "before");
 
         assertThat(refusal(wanted, ASKS_TO_RESTORE, read))
@@ -178,7 +178,7 @@ class AccessTest {
     void restoreRequiresReadAccessToSecrets() {
         Map<String, Object> target =
                 Map.of("statefulSet", Map.of("name", "etcd"), "auth", Map.of("secret", Map.of("name", "root")));
-        Map<String, Object> wanted = Requests.restore(target, Requests.fromBackup("before"));
+        Map<String, Object> wanted = ResourceRequests.restore(target, ResourceRequests.fromBackup("before"));
         PolicyRule read = rule("rekindle.dev", "restore", "etcdbackups", "before");
 
         assertThat(refusal(wanted, ASKS_TO_RESTORE, RESTORES_ETCD, read))
@@ -194,8 +194,8 @@ class AccessTest {
     }
 
     private String refusal(ApiUser user, Map<String, Object> wanted) {
-        String path = Policies.collection(namespace.name(), wanted) + "?dryRun=All";
-        return Policies.refusal(() -> policies.as(user).raw(path, "POST", wanted));
+        String path = AdmissionFixture.collection(namespace.name(), wanted) + "?dryRun=All";
+        return AdmissionFixture.rejection(() -> policies.as(user).raw(path, "POST", wanted));
     }
 
     private ApiUser user(PolicyRule... rules) {
@@ -218,7 +218,7 @@ class AccessTest {
                 .addNewSubject("rbac.authorization.k8s.io", "User", user.name(), null)
                 .build();
         Stream.of(role, binding).forEach(one -> api.client().resource(one).create());
-        policies.awaitRight(user, "", rules[0]);
+        policies.awaitPermission(user, "", rules[0]);
     }
 
     /** Returns a rule for one object, or for all objects if the name is empty. */

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the policies against a user who has permissions only in a tenant's namespace. */
 @ApiServer
 class AttackTest {
-    private static final Shape SHAPE = Shape.UPSTREAM_SET;
+    private static final SamplePod SHAPE = SamplePod.UPSTREAM_SET;
 
     private static final PolicyRule PODS_AND_CONFIG_MAPS = new PolicyRuleBuilder()
             .withApiGroups("")
@@ -36,81 +36,85 @@ class AttackTest {
             .withVerbs("*")
             .build();
 
-    private Policies policies;
+    private AdmissionFixture policies;
     private KubernetesClient tenant;
     private KubernetesClient owner;
 
     @BeforeEach
     void install(KubernetesApi api, TestNamespace namespace) {
-        policies = Policies.install(api, namespace);
+        policies = AdmissionFixture.install(api, namespace);
         tenant = policies.as(api.user("mallory-" + namespace.name(), namespace, PODS_AND_CONFIG_MAPS));
         owner = policies.as(api.user("owner-" + namespace.name(), namespace, EVERYTHING));
     }
 
     @Test
     void cannotWriteInjection() {
-        Map<String, Object> order = Order.of(SHAPE).json();
+        Map<String, Object> injection = TestInjection.of(SHAPE).json();
 
-        assertThat(Policies.refusal(() -> created(tenant, order)))
+        assertThat(AdmissionFixture.rejection(() -> created(tenant, injection)))
                 .contains("cannot create resource \"restoreinjections\"");
-        assertThat(Policies.refusal(() -> created(owner, order)))
-                .contains("only Rekindle (" + Policies.CONTROLLER + ") writes restoreinjections; you are owner-");
-        assertThat(Policies.refusal(() -> created(policies.admin(), order)))
-                .contains("only Rekindle (" + Policies.CONTROLLER + ") writes restoreinjections; you are admin");
+        assertThat(AdmissionFixture.rejection(() -> created(owner, injection)))
+                .contains(
+                        "only Rekindle (" + AdmissionFixture.CONTROLLER + ") writes restoreinjections; you are owner-");
+        assertThat(AdmissionFixture.rejection(() -> created(policies.admin(), injection)))
+                .contains(
+                        "only Rekindle (" + AdmissionFixture.CONTROLLER + ") writes restoreinjections; you are admin");
     }
 
     @Test
     void cannotDeleteInjection() {
-        Order order = Order.of(SHAPE);
-        policies.order(order, SHAPE);
+        TestInjection injection = TestInjection.of(SHAPE);
+        policies.injection(injection, SHAPE);
 
-        assertThat(Policies.refusal(() -> deleted(owner, "RestoreInjection", order.name())))
+        assertThat(AdmissionFixture.rejection(() -> deleted(owner, "RestoreInjection", injection.name())))
                 .contains("only Rekindle")
                 .contains("writes restoreinjections");
-        assertThat(Injected.is(policies.tried(SHAPE.pod()))).isTrue();
+        assertThat(InjectedPods.isInjected(policies.dryRun(SHAPE.pod()))).isTrue();
     }
 
     /** A storage version migration does this. */
     @Test
     void allowsUnchangedUpdateOfInjection() {
-        Order order = Order.of(SHAPE);
-        policies.order(order, SHAPE);
+        TestInjection injection = TestInjection.of(SHAPE);
+        policies.injection(injection, SHAPE);
         var stored = owner.genericKubernetesResources("internal.rekindle.dev/v1alpha1", "RestoreInjection")
                 .inNamespace(policies.namespace())
-                .withName(order.name());
+                .withName(injection.name());
 
-        assertThat(Policies.refusal(() -> owner.resource(stored.require()).update()))
+        assertThat(AdmissionFixture.rejection(
+                        () -> owner.resource(stored.require()).update()))
                 .isEmpty();
-        assertThat(Policies.refusal(
-                        () -> Requests.patch(stored, "{\"metadata\": {\"finalizers\": [\"example.com/stay\"]}}")))
+        assertThat(AdmissionFixture.rejection(() ->
+                        ResourceRequests.patch(stored, "{\"metadata\": {\"finalizers\": [\"example.com/stay\"]}}")))
                 .contains("only Rekindle");
     }
 
     /** The cleanup of a terminating namespace may delete injections, but not write them. */
     @Test
     void allowsDeletingInjectionWithNamespace(KubernetesApi api) {
-        Order order = Order.of(SHAPE);
-        policies.order(order, SHAPE);
+        TestInjection injection = TestInjection.of(SHAPE);
+        policies.injection(injection, SHAPE);
         KubernetesClient collector =
                 policies.as(api.user("system:serviceaccount:kube-system:namespace-controller", "system:masters"));
 
-        assertThat(Policies.refusal(() ->
-                        created(collector, order.named("another", "0another").json())))
+        assertThat(AdmissionFixture.rejection(() -> created(
+                        collector, injection.named("another", "0another").json())))
                 .contains("only Rekindle");
-        assertThat(Policies.refusal(() -> deleted(collector, "RestoreInjection", order.name())))
+        assertThat(AdmissionFixture.rejection(() -> deleted(collector, "RestoreInjection", injection.name())))
                 .isEmpty();
     }
 
     @Test
     void cannotWriteRestoreOrBackupStatus() {
-        Map<String, Object> restore = Requests.restore("etcd", Requests.fromBackup("before"));
+        Map<String, Object> restore = ResourceRequests.restore("etcd", ResourceRequests.fromBackup("before"));
         created(policies.admin(), restore);
         var status = owner.genericKubernetesResources("rekindle.dev/v1alpha1", "EtcdRestore")
                 .inNamespace(policies.namespace())
                 .withName("restore")
                 .subresource("status");
 
-        String refusal = Policies.refusal(() -> Requests.patch(status, "{\"status\": {\"phase\": \"Completed\"}}"));
+        String refusal = AdmissionFixture.rejection(
+                () -> ResourceRequests.patch(status, "{\"status\": {\"phase\": \"Completed\"}}"));
 
         assertThat(refusal).contains("only Rekindle").contains("writes etcdrestores/status; you are owner-");
     }
@@ -118,7 +122,7 @@ class AttackTest {
     /** Whatever a tenant writes into pods and ConfigMaps, the image is the installed one. */
     @Test
     void cannotChooseTheImage() {
-        policies.order(Order.of(SHAPE), SHAPE);
+        policies.injection(TestInjection.of(SHAPE), SHAPE);
         tenant.resource(new ConfigMapBuilder()
                         .withNewMetadata()
                         .withName("rekindle-policy-values")
@@ -134,16 +138,16 @@ class AttackTest {
                 .addToLabels("rekindle.dev/image", "evil")
                 .endMetadata()
                 .build();
-        Injected.etcd(pod).setImage("evil:1");
+        InjectedPods.etcd(pod).setImage("evil:1");
 
         Pod created = tenant.resource(pod).inNamespace(policies.namespace()).create();
 
-        assertThat(Injected.container(created).getImage()).isEqualTo(Policies.ROOT_IMAGE);
+        assertThat(InjectedPods.container(created).getImage()).isEqualTo(AdmissionFixture.ROOT_IMAGE);
     }
 
     @Test
     void cannotHaveAnotherSecretMountedAsTheTicket() {
-        policies.order(Order.of(SHAPE), SHAPE);
+        policies.injection(TestInjection.of(SHAPE), SHAPE);
         Pod pod = new PodBuilder(SHAPE.pod())
                 .editSpec()
                 .addNewVolume()
@@ -155,7 +159,7 @@ class AttackTest {
                 .endSpec()
                 .build();
 
-        String refusal = Policies.refusal(
+        String refusal = AdmissionFixture.rejection(
                 () -> tenant.resource(pod).inNamespace(policies.namespace()).create());
 
         assertThat(refusal).contains("rekindle-ticket").containsAnyOf("Duplicate value", "its ticket is not");
@@ -167,7 +171,7 @@ class AttackTest {
      */
     @Test
     void gainsNothingByAForgedOwner() {
-        policies.order(Order.of(SHAPE), SHAPE);
+        policies.injection(TestInjection.of(SHAPE), SHAPE);
         Pod plain = SHAPE.pod();
 
         Pod created = tenant.resource(plain).inNamespace(policies.namespace()).create();
@@ -184,17 +188,20 @@ class AttackTest {
         owner.resource(set).create();
         String lock = "annotation rekindle.dev/restore-lock on statefulsets etcd is set and removed by Rekindle";
 
-        assertThat(Policies.refusal(() -> annotate(owner, "mine"))).contains(lock);
-        assertThat(Policies.refusal(() -> annotate(policies.admin(), "mine"))).contains(lock);
-        assertThat(Policies.refusal(() -> annotate(policies.controller(), "restore/uid/token")))
-                .isEmpty();
-        assertThat(Policies.refusal(() -> annotate(owner, "mine"))).contains(lock);
-        assertThat(Policies.refusal(() -> annotate(owner, null))).contains(lock);
-        assertThat(Policies.refusal(() -> Requests.patch(set(owner).subresource("status"), annotations("mine"))))
+        assertThat(AdmissionFixture.rejection(() -> annotate(owner, "mine"))).contains(lock);
+        assertThat(AdmissionFixture.rejection(() -> annotate(policies.admin(), "mine")))
                 .contains(lock);
-        assertThat(Policies.refusal(() -> Requests.patch(set(owner), "{\"spec\": {\"replicas\": 5}}")))
+        assertThat(AdmissionFixture.rejection(() -> annotate(policies.controller(), "restore/uid/token")))
                 .isEmpty();
-        assertThat(Policies.refusal(() -> annotate(policies.controller(), null)))
+        assertThat(AdmissionFixture.rejection(() -> annotate(owner, "mine"))).contains(lock);
+        assertThat(AdmissionFixture.rejection(() -> annotate(owner, null))).contains(lock);
+        assertThat(AdmissionFixture.rejection(
+                        () -> ResourceRequests.patch(set(owner).subresource("status"), annotations("mine"))))
+                .contains(lock);
+        assertThat(AdmissionFixture.rejection(
+                        () -> ResourceRequests.patch(set(owner), "{\"spec\": {\"replicas\": 5}}")))
+                .isEmpty();
+        assertThat(AdmissionFixture.rejection(() -> annotate(policies.controller(), null)))
                 .isEmpty();
     }
 
@@ -202,21 +209,22 @@ class AttackTest {
     void cannotCreateLockedTarget() {
         StatefulSet locked = new StatefulSetBuilder(set())
                 .editMetadata()
-                .addToAnnotations(Policies.LOCK, "mine")
+                .addToAnnotations(AdmissionFixture.LOCK, "mine")
                 .endMetadata()
                 .build();
 
-        assertThat(Policies.refusal(() -> owner.resource(locked).create())).contains("is set and removed by Rekindle");
+        assertThat(AdmissionFixture.rejection(() -> owner.resource(locked).create()))
+                .contains("is set and removed by Rekindle");
     }
 
     @Test
     void evenTheControllerCreatesPodsInADryRunOnly() {
-        assertThat(Policies.refusal(() -> policies.controller()
+        assertThat(AdmissionFixture.rejection(() -> policies.controller()
                         .resource(SHAPE.pod())
                         .inNamespace(policies.namespace())
                         .create()))
                 .contains("Rekindle's controller creates pods in a dry run only");
-        assertThat(Policies.refusal(() -> policies.controller()
+        assertThat(AdmissionFixture.rejection(() -> policies.controller()
                         .resource(SHAPE.pod())
                         .inNamespace(policies.namespace())
                         .dryRun()
@@ -239,18 +247,18 @@ class AttackTest {
                 .withNewMetadata()
                 .addToLabels("app", "etcd")
                 .endMetadata()
-                .withSpec(Shape.PLAIN_FLAGS.pod().getSpec())
+                .withSpec(SamplePod.PLAIN_FLAGS.pod().getSpec())
                 .endTemplate()
                 .endSpec()
                 .build();
     }
 
     private String annotate(KubernetesClient who, @Nullable String value) {
-        return Requests.patch(set(who), annotations(value));
+        return ResourceRequests.patch(set(who), annotations(value));
     }
 
     private static String annotations(@Nullable String value) {
-        return "{\"metadata\": {\"annotations\": {\"" + Policies.LOCK + "\": "
+        return "{\"metadata\": {\"annotations\": {\"" + AdmissionFixture.LOCK + "\": "
                 + (value == null ? "null" : "\"" + value + "\"") + "}}}";
     }
 
@@ -259,7 +267,7 @@ class AttackTest {
     }
 
     private String created(KubernetesClient who, Map<String, Object> object) {
-        Policies.create(who, policies.namespace(), object);
+        AdmissionFixture.create(who, policies.namespace(), object);
         return "";
     }
 

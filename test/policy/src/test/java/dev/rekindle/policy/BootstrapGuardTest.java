@@ -26,33 +26,33 @@ class BootstrapGuardTest {
     private static final String STATE = "ETCD_INITIAL_CLUSTER_STATE";
     private static final String CLUSTER = "ETCD_INITIAL_CLUSTER";
 
-    private Policies policies;
+    private AdmissionFixture policies;
 
     @BeforeEach
     void install(KubernetesApi api, TestNamespace namespace) {
-        policies = Policies.install(api, namespace);
+        policies = AdmissionFixture.install(api, namespace);
     }
 
     @Test
     void joinsExistingCluster() {
-        Pod plain = policies.tried(Shape.UPSTREAM_BARE.pod());
-        guard(Shape.UPSTREAM_BARE, MEMBERS);
+        Pod plain = policies.dryRun(SamplePod.UPSTREAM_BARE.pod());
+        guard(SamplePod.UPSTREAM_BARE, MEMBERS);
 
-        Pod guarded = policies.tried(Shape.UPSTREAM_BARE.pod());
+        Pod guarded = policies.dryRun(SamplePod.UPSTREAM_BARE.pod());
 
-        Container expected = Injected.etcd(plain);
+        Container expected = InjectedPods.etcd(plain);
         expected.getEnv().set(2, variable(STATE, "existing"));
         expected.getEnv().set(3, variable(CLUSTER, MEMBERS));
-        assertThat(withoutToken(Injected.etcd(guarded))).isEqualTo(withoutToken(expected));
+        assertThat(withoutToken(InjectedPods.etcd(guarded))).isEqualTo(withoutToken(expected));
         assertThat(guarded.getSpec().getInitContainers()).isEmpty();
     }
 
     @Test
     void keepsInitialClusterIfGuardHasNoMembers() {
-        guard(Shape.UPSTREAM_BARE, "");
+        guard(SamplePod.UPSTREAM_BARE, "");
 
-        List<EnvVar> environment =
-                Injected.etcd(policies.tried(Shape.UPSTREAM_BARE.pod())).getEnv();
+        List<EnvVar> environment = InjectedPods.etcd(policies.dryRun(SamplePod.UPSTREAM_BARE.pod()))
+                .getEnv();
 
         assertThat(environment)
                 .contains(
@@ -63,10 +63,10 @@ class BootstrapGuardTest {
     /** The owner is adding this member. An outdated list would keep it from starting, and nothing would recreate it. */
     @Test
     void keepsInitialClusterForPodMissingFromGuard() {
-        guard(Shape.UPSTREAM_BARE, "bare-1=https://bare-1.bare:2380,bare-00=https://bare-00.bare:2380");
+        guard(SamplePod.UPSTREAM_BARE, "bare-1=https://bare-1.bare:2380,bare-00=https://bare-00.bare:2380");
 
-        List<EnvVar> environment =
-                Injected.etcd(policies.tried(Shape.UPSTREAM_BARE.pod())).getEnv();
+        List<EnvVar> environment = InjectedPods.etcd(policies.dryRun(SamplePod.UPSTREAM_BARE.pod()))
+                .getEnv();
 
         assertThat(environment)
                 .contains(
@@ -77,9 +77,9 @@ class BootstrapGuardTest {
     /** A container's own variable overrides the ConfigMap's. */
     @Test
     void overridesVariablesFromConfigMap() {
-        guard(Shape.UPSTREAM_SET, "prod-0=http://prod-0.prod:2380");
+        guard(SamplePod.UPSTREAM_SET, "prod-0=http://prod-0.prod:2380");
 
-        Container etcd = Injected.etcd(policies.tried(Shape.UPSTREAM_SET.pod()));
+        Container etcd = InjectedPods.etcd(policies.dryRun(SamplePod.UPSTREAM_SET.pod()));
 
         assertThat(etcd.getEnv())
                 .endsWith(variable(STATE, "existing"), variable(CLUSTER, "prod-0=http://prod-0.prod:2380"));
@@ -89,9 +89,9 @@ class BootstrapGuardTest {
     /** A flag overrides a variable, so it is changed too, in every syntax that etcd accepts. */
     @Test
     void changesTheFlags() {
-        guard(Shape.UPSTREAM_BARE, MEMBERS);
-        Pod pod = Shape.UPSTREAM_BARE.pod();
-        Container etcd = Injected.etcd(pod);
+        guard(SamplePod.UPSTREAM_BARE, MEMBERS);
+        Pod pod = SamplePod.UPSTREAM_BARE.pod();
+        Container etcd = InjectedPods.etcd(pod);
         etcd.setCommand(List.of("etcd", "-initial-cluster-state", "new", "--initial-cluster=bare-0=https://a:2380"));
         etcd.setArgs(List.of(
                 "--initial-cluster-state=new",
@@ -101,7 +101,7 @@ class BootstrapGuardTest {
                 "--name=--initial-cluster"));
         etcd.setEnv(List.of());
 
-        Container guarded = Injected.etcd(policies.tried(pod));
+        Container guarded = InjectedPods.etcd(policies.dryRun(pod));
 
         assertThat(guarded.getCommand())
                 .containsExactly("etcd", "-initial-cluster-state", "existing", "--initial-cluster=" + MEMBERS);
@@ -117,47 +117,49 @@ class BootstrapGuardTest {
 
     @Test
     void leavesOtherPodsAlone() {
-        guard(Shape.UPSTREAM_BARE, MEMBERS);
-        Pod ofTheNext = Shape.UPSTREAM_BARE.pod();
+        guard(SamplePod.UPSTREAM_BARE, MEMBERS);
+        Pod ofTheNext = SamplePod.UPSTREAM_BARE.pod();
         ofTheNext.getMetadata().getOwnerReferences().getFirst().setUid("99999999-9999-9999-9999-999999999999");
-        Pod ofNobody = new PodBuilder(Shape.UPSTREAM_BARE.pod())
+        Pod ofNobody = new PodBuilder(SamplePod.UPSTREAM_BARE.pod())
                 .editMetadata()
                 .withOwnerReferences(List.of())
                 .endMetadata()
                 .build();
 
-        assertThat(Injected.etcd(policies.tried(ofTheNext)).getEnv()).contains(variable(STATE, "new"));
-        assertThat(Injected.etcd(policies.tried(ofNobody)).getEnv()).contains(variable(STATE, "new"));
-        assertThat(Injected.etcd(policies.tried(Shape.PLAIN_ENVIRONMENT.pod())).getEnv())
+        assertThat(InjectedPods.etcd(policies.dryRun(ofTheNext)).getEnv()).contains(variable(STATE, "new"));
+        assertThat(InjectedPods.etcd(policies.dryRun(ofNobody)).getEnv()).contains(variable(STATE, "new"));
+        assertThat(InjectedPods.etcd(policies.dryRun(SamplePod.PLAIN_ENVIRONMENT.pod()))
+                        .getEnv())
                 .contains(variable(STATE, "new"));
     }
 
     /** The guard is created before the injection is deleted, so both apply for a while. */
     @Test
     void worksDuringRestore() {
-        guard(Shape.UPSTREAM_BARE, MEMBERS);
-        policies.order(Order.of(Shape.UPSTREAM_BARE).withRole("bare-0", "Seed"), Shape.UPSTREAM_BARE);
+        guard(SamplePod.UPSTREAM_BARE, MEMBERS);
+        policies.injection(
+                TestInjection.of(SamplePod.UPSTREAM_BARE).withRole("bare-0", "Seed"), SamplePod.UPSTREAM_BARE);
 
-        Pod pod = policies.tried(Shape.UPSTREAM_BARE.pod());
+        Pod pod = policies.dryRun(SamplePod.UPSTREAM_BARE.pod());
 
-        assertThat(Injected.container(pod).getArgs()).contains("--role=Seed");
-        assertThat(Injected.etcd(pod).getEnv()).contains(variable(STATE, "existing"), variable(CLUSTER, MEMBERS));
+        assertThat(InjectedPods.container(pod).getArgs()).contains("--role=Seed");
+        assertThat(InjectedPods.etcd(pod).getEnv()).contains(variable(STATE, "existing"), variable(CLUSTER, MEMBERS));
     }
 
     @Test
     void worksDuringRestoreOfEtcdConfiguredByFlags() {
-        guard(Shape.PLAIN_FLAGS, "etcd-0=http://etcd-0.etcd:2380");
-        policies.order(Order.of(Shape.PLAIN_FLAGS), Shape.PLAIN_FLAGS);
+        guard(SamplePod.PLAIN_FLAGS, "etcd-0=http://etcd-0.etcd:2380");
+        policies.injection(TestInjection.of(SamplePod.PLAIN_FLAGS), SamplePod.PLAIN_FLAGS);
 
-        Pod pod = policies.tried(Shape.PLAIN_FLAGS.pod());
+        Pod pod = policies.dryRun(SamplePod.PLAIN_FLAGS.pod());
 
-        assertThat(Injected.is(pod)).isTrue();
-        assertThat(Injected.etcd(pod).getCommand()).contains("--initial-cluster=etcd-0=http://etcd-0.etcd:2380");
+        assertThat(InjectedPods.isInjected(pod)).isTrue();
+        assertThat(InjectedPods.etcd(pod).getCommand()).contains("--initial-cluster=etcd-0=http://etcd-0.etcd:2380");
     }
 
     /** Creates a guard as the controller and waits until it takes effect. */
-    private void guard(Shape shape, String members) {
-        OwnerReference owner = shape.owner();
+    private void guard(SamplePod sample, String members) {
+        OwnerReference owner = sample.owner();
         var spec = new TreeMap<String, Object>(Map.of(
                 "container",
                 "etcd",
@@ -166,7 +168,7 @@ class BootstrapGuardTest {
         if (!members.isEmpty()) {
             spec.put("initialCluster", members);
         }
-        Policies.create(
+        AdmissionFixture.create(
                 policies.controller(),
                 policies.namespace(),
                 Map.of(
@@ -181,7 +183,7 @@ class BootstrapGuardTest {
         Await.until(
                 "the guard to be acted on",
                 Duration.ofSeconds(60),
-                () -> Injected.etcd(policies.tried(shape.pod())).getEnv().contains(variable(STATE, "existing")));
+                () -> InjectedPods.etcd(policies.dryRun(sample.pod())).getEnv().contains(variable(STATE, "existing")));
     }
 
     private static EnvVar variable(String name, String value) {

@@ -16,14 +16,14 @@ class InstallBefore136Test {
 
     @Test
     void installsWithoutMutatingPolicies(KubernetesApi api, TestNamespace namespace) {
-        Policies policies = Policies.installBefore136(api, namespace);
+        AdmissionFixture policies = AdmissionFixture.installBefore136(api, namespace);
 
-        policies.order(Order.of(Shape.PLAIN_FLAGS));
+        policies.injection(TestInjection.of(SamplePod.PLAIN_FLAGS));
 
         Await.until(
                 "the gate to refuse a pod without the init container",
                 SOON,
-                () -> policies.refusal(Shape.PLAIN_FLAGS.pod())
+                () -> policies.rejection(SamplePod.PLAIN_FLAGS.pod())
                         .contains("its init container restore-localize is not there"));
         assertThat(policies.admin()
                         .apps()

@@ -43,14 +43,14 @@ class InstallTest {
     private KubernetesApi api;
     private KubernetesClient admin;
     private TestNamespace namespace;
-    private Policies policies;
+    private AdmissionFixture policies;
 
     @BeforeEach
     void install(KubernetesApi api, TestNamespace namespace) {
         this.api = api;
         this.admin = api.client();
         this.namespace = namespace;
-        this.policies = Policies.installAll(api, namespace);
+        this.policies = AdmissionFixture.installAll(api, namespace);
     }
 
     @Test
@@ -80,9 +80,10 @@ class InstallTest {
                 .endSpec()
                 .build();
 
-        assertThat(Policies.refusal(() -> admin.resource(pod).dryRun().create()))
+        assertThat(AdmissionFixture.rejection(() -> admin.resource(pod).dryRun().create()))
                 .isEmpty();
-        assertThat(Policies.refusal(() -> admin.resource(root).dryRun().create()))
+        assertThat(AdmissionFixture.rejection(
+                        () -> admin.resource(root).dryRun().create()))
                 .contains("violates PodSecurity \"restricted");
     }
 
@@ -99,8 +100,8 @@ class InstallTest {
                 .filteredOn(variable -> variable.getName().startsWith("REKINDLE_LOCALIZE"))
                 .extracting(EnvVar::getName, EnvVar::getValue)
                 .containsExactly(
-                        tuple("REKINDLE_LOCALIZE_IMAGE", Policies.IMAGE),
-                        tuple("REKINDLE_LOCALIZE_ROOT_IMAGE", Policies.ROOT_IMAGE));
+                        tuple("REKINDLE_LOCALIZE_IMAGE", AdmissionFixture.IMAGE),
+                        tuple("REKINDLE_LOCALIZE_ROOT_IMAGE", AdmissionFixture.ROOT_IMAGE));
     }
 
     /** These are volume servers and backup Jobs. */
@@ -140,7 +141,7 @@ class InstallTest {
     @ValueSource(strings = {"list", "watch", "deletecollection"})
     void noRoleCanListSecrets(String verb) {
         policies.applyDirectory("namespace", namespace.name());
-        awaitRight("get", "", "secrets", namespace.name());
+        awaitPermission("get", "", "secrets", namespace.name());
 
         assertThat(Stream.of(namespace.name(), SYSTEM, "kube-system", ""))
                 .allSatisfy(where ->
@@ -155,9 +156,9 @@ class InstallTest {
 
         policies.applyDirectory("namespace", namespace.name());
 
-        awaitRight("get", "", "secrets", namespace.name());
-        awaitRight("delete", "", "pods", namespace.name());
-        awaitRight("patch", "apps", "statefulsets", namespace.name());
+        awaitPermission("get", "", "secrets", namespace.name());
+        awaitPermission("delete", "", "pods", namespace.name());
+        awaitPermission("patch", "apps", "statefulsets", namespace.name());
         assertThat(may("get", "", "secrets", "kube-system")).isFalse();
         assertThat(may("delete", "", "pods", "kube-system")).isFalse();
     }
@@ -184,11 +185,11 @@ class InstallTest {
     @Test
     void backupRoleAllowsBackupButNotRestore() {
         ApiUser person = bound("anna", "rekindle-backup");
-        Map<String, Object> backup = Requests.backup(Requests.named("statefulSet", "etcd"));
+        Map<String, Object> backup = ResourceRequests.backup(ResourceRequests.named("statefulSet", "etcd"));
 
-        Policies.create(policies.as(person), namespace.name(), backup);
+        AdmissionFixture.create(policies.as(person), namespace.name(), backup);
 
-        assertThat(Policies.refusal(() -> policies.as(person)
+        assertThat(AdmissionFixture.rejection(() -> policies.as(person)
                         .raw("/apis/rekindle.dev/v1alpha1/namespaces/" + namespace.name() + "/etcdrestores")))
                 .contains("forbidden");
     }
@@ -204,7 +205,7 @@ class InstallTest {
                         .build())
                 .create();
         ApiUser user = api.user(name);
-        policies.awaitRight(
+        policies.awaitPermission(
                 user,
                 namespace.name(),
                 new PolicyRuleBuilder()
@@ -216,7 +217,7 @@ class InstallTest {
     }
 
     /** Waits for a permission, because roles and bindings take effect with a short delay. */
-    private void awaitRight(String verb, String group, String resource, String where) {
+    private void awaitPermission(String verb, String group, String resource, String where) {
         Await.until(
                 "the controller to have the right to " + verb + " " + resource,
                 Duration.ofSeconds(60),

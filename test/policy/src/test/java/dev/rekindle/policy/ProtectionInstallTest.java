@@ -26,13 +26,13 @@ class ProtectionInstallTest {
     private KubernetesClient admin;
     private KubernetesClient controller;
     private TestNamespace namespace;
-    private Policies policies;
+    private AdmissionFixture policies;
 
     @BeforeEach
     void install(KubernetesApi api, TestNamespace namespace) {
         this.admin = api.client();
         this.namespace = namespace;
-        this.policies = Policies.installAll(api, namespace);
+        this.policies = AdmissionFixture.installAll(api, namespace);
         ApiUser account = api.serviceAccount("rekindle-system", "rekindle-controller");
         this.controller = api.server().client(account);
         policies.applyDirectory("protection", "");
@@ -93,7 +93,7 @@ class ProtectionInstallTest {
 
     @Test
     void controllerCanBindItsNamespaceRole() {
-        assertThat(Policies.refusal(() -> controller
+        assertThat(AdmissionFixture.rejection(() -> controller
                         .secrets()
                         .inNamespace(namespace.name())
                         .withName("any")
@@ -105,7 +105,7 @@ class ProtectionInstallTest {
         Await.until(
                 "the right to be in force",
                 SOON,
-                () -> Policies.refusal(() -> controller
+                () -> AdmissionFixture.rejection(() -> controller
                                 .secrets()
                                 .inNamespace(namespace.name())
                                 .withName("any")
@@ -115,13 +115,14 @@ class ProtectionInstallTest {
 
     @Test
     void controllerCannotBindOtherRoles() {
-        assertThat(Policies.refusal(
+        assertThat(AdmissionFixture.rejection(
                         () -> controller.resource(binding("cluster-admin")).create()))
                 .contains("attempting to grant RBAC permissions not currently held");
-        assertThat(Policies.refusal(
+        assertThat(AdmissionFixture.rejection(
                         () -> controller.resource(binding("rekindle-restore")).create()))
                 .contains("attempting to grant RBAC permissions not currently held");
-        assertThat(Policies.refusal(() -> controller.secrets().inAnyNamespace().list()))
+        assertThat(AdmissionFixture.rejection(
+                        () -> controller.secrets().inAnyNamespace().list()))
                 .contains("forbidden");
     }
 

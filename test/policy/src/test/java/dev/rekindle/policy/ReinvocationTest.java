@@ -16,28 +16,28 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests other mutating policies that run before or after Rekindle's. All policies are invoked twice. */
 @ApiServer
 class ReinvocationTest {
-    private static final Shape SHAPE = Shape.CHART;
+    private static final SamplePod SHAPE = SamplePod.CHART;
 
-    private Policies policies;
+    private AdmissionFixture policies;
 
     @BeforeEach
     void install(KubernetesApi api, TestNamespace namespace) {
-        policies = Policies.install(api, namespace);
+        policies = AdmissionFixture.install(api, namespace);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"aaa", "zzz"})
     void coexistsWithAnotherInitContainer(String first) {
-        try (Meddler _ = meddle(
+        try (OtherPolicy _ = installOtherPolicy(
                 first,
                 "JSONPatch{op: \"add\", path: \"/spec/initContainers/-\", value: Object.spec.initContainers{name: \"meddler\", image: \"x\"}}")) {
-            policies.order(Order.of(SHAPE), SHAPE);
+            policies.injection(TestInjection.of(SHAPE), SHAPE);
 
-            Pod pod = policies.tried(SHAPE.pod());
+            Pod pod = policies.dryRun(SHAPE.pod());
 
             assertThat(pod.getSpec().getInitContainers())
                     .extracting(Container::getName)
-                    .containsExactlyInAnyOrder("volume-permissions", Policies.LOCALIZE, "meddler");
+                    .containsExactlyInAnyOrder("volume-permissions", AdmissionFixture.LOCALIZE, "meddler");
         }
     }
 
@@ -45,16 +45,16 @@ class ReinvocationTest {
     @ParameterizedTest
     @ValueSource(strings = {"aaa", "zzz"})
     void copiesAddedEtcdArgumentOrRejectsPod(String first) {
-        policies.order(Order.of(SHAPE), SHAPE);
-        try (Meddler _ = meddle(
+        policies.injection(TestInjection.of(SHAPE), SHAPE);
+        try (OtherPolicy _ = installOtherPolicy(
                 first,
                 "JSONPatch{op: \"add\", path: \"/spec/containers/1/args/-\", value: \"--data-dir=/data/moved\"}")) {
-            String refusal = policies.refusal(SHAPE.pod());
+            String refusal = policies.rejection(SHAPE.pod());
 
             if (refusal.isEmpty()) {
-                Pod pod = policies.tried(SHAPE.pod());
-                assertThat(Injected.etcd(pod).getArgs()).endsWith("--data-dir=/data/moved");
-                assertThat(Injected.container(pod).getArgs()).endsWith("--data-dir=/data/moved");
+                Pod pod = policies.dryRun(SHAPE.pod());
+                assertThat(InjectedPods.etcd(pod).getArgs()).endsWith("--data-dir=/data/moved");
+                assertThat(InjectedPods.container(pod).getArgs()).endsWith("--data-dir=/data/moved");
             } else {
                 assertThat(refusal).contains("was changed after restore-localize had been given it");
             }
@@ -62,8 +62,8 @@ class ReinvocationTest {
     }
 
     /** Installs a third-party policy for the test's namespace until the result is closed. */
-    private Meddler meddle(String first, String patch) {
-        var meddler = new Meddler(policies, first + "-" + policies.namespace());
+    private OtherPolicy installOtherPolicy(String first, String patch) {
+        var meddler = new OtherPolicy(policies, first + "-" + policies.namespace());
         policies.apply("""
                 apiVersion: admissionregistration.k8s.io/v1
                 kind: MutatingAdmissionPolicy
@@ -93,14 +93,14 @@ class ReinvocationTest {
                 meddler.name() + " to be in force",
                 Duration.ofSeconds(60),
                 () -> "yes"
-                        .equals(policies.tried(probe)
+                        .equals(policies.dryRun(probe)
                                 .getMetadata()
                                 .getAnnotations()
                                 .get("meddled")));
         return meddler;
     }
 
-    private record Meddler(Policies policies, String name) implements AutoCloseable {
+    private record OtherPolicy(AdmissionFixture policies, String name) implements AutoCloseable {
         @Override
         public void close() {
             String version = "admissionregistration.k8s.io/v1";

@@ -28,95 +28,95 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Tests how the pods of an etcd under restore are mutated, and that other pods are not. */
 @ApiServer
 class RestoreInjectionTest {
-    private Policies policies;
+    private AdmissionFixture policies;
 
     @BeforeEach
     void install(KubernetesApi api, TestNamespace namespace) {
-        policies = Policies.install(api, namespace);
+        policies = AdmissionFixture.install(api, namespace);
     }
 
     @ParameterizedTest
     @EnumSource
-    void addsOneInitContainerWithItsTicketAndNothingElse(Shape shape) {
-        Pod plain = policies.tried(shape.pod());
-        Order order = Order.of(shape);
-        policies.order(order, shape);
+    void addsOneInitContainerWithItsTicketAndNothingElse(SamplePod sample) {
+        Pod plain = policies.dryRun(sample.pod());
+        TestInjection injection = TestInjection.of(sample);
+        policies.injection(injection, sample);
 
         Pod created = policies.admin()
-                .resource(shape.pod())
+                .resource(sample.pod())
                 .inNamespace(policies.namespace())
                 .create();
 
-        String image = switch (shape) {
-            case CHART, PLAIN_RESTRICTED -> Policies.IMAGE;
+        String image = switch (sample) {
+            case CHART, PLAIN_RESTRICTED -> AdmissionFixture.IMAGE;
             case UPSTREAM_SET, UPSTREAM_BARE, PLAIN_FLAGS, PLAIN_ENVIRONMENT, PLAIN_TLS, PLAIN_WAL_DIR ->
-                Policies.ROOT_IMAGE;
+                AdmissionFixture.ROOT_IMAGE;
         };
-        Injected.assertAddedTo(plain, created, order, "Member", image);
+        InjectedPods.assertAddedTo(plain, created, injection, "Member", image);
     }
 
     @Test
     void runsAfterExistingInitContainers() {
-        policies.order(Order.of(Shape.CHART), Shape.CHART);
+        policies.injection(TestInjection.of(SamplePod.CHART), SamplePod.CHART);
 
-        Pod pod = policies.tried(Shape.CHART.pod());
+        Pod pod = policies.dryRun(SamplePod.CHART.pod());
 
         assertThat(pod.getSpec().getInitContainers())
                 .extracting(Container::getName)
-                .containsExactly("volume-permissions", Policies.LOCALIZE);
+                .containsExactly("volume-permissions", AdmissionFixture.LOCALIZE);
     }
 
     @ParameterizedTest
     @CsvSource({"prod-0, Seed", "prod-1, Joiner", "prod-2, Rollback", "prod-rekindle-probe, Member"})
     void givesEachPodItsRole(String name, String role) {
-        policies.order(
-                Order.of(Shape.UPSTREAM_SET)
+        policies.injection(
+                TestInjection.of(SamplePod.UPSTREAM_SET)
                         .withRole("prod-0", "Seed")
                         .withRole("prod-1", "Joiner")
                         .withRole("prod-2", "Rollback"),
-                Shape.UPSTREAM_SET);
+                SamplePod.UPSTREAM_SET);
 
-        Pod pod = policies.tried(named(Shape.UPSTREAM_SET.pod(), name));
+        Pod pod = policies.dryRun(named(SamplePod.UPSTREAM_SET.pod(), name));
 
-        assertThat(Injected.container(pod).getArgs()).contains("--role=" + role);
+        assertThat(InjectedPods.container(pod).getArgs()).contains("--role=" + role);
     }
 
     /** docs/decisions/0013: only the listed probes, and only from the etcd container. */
     @ParameterizedTest
     @CsvSource({"'', true, true", "Readiness, false, true", "Startup, true, false", "Readiness Startup, false, false"})
     void removesOnlyListedProbes(String lifted, boolean readiness, boolean startup) {
-        Pod probed = probed(Shape.CHART.pod());
-        Pod plain = policies.tried(probed);
-        Order order = Order.of(Shape.CHART);
-        policies.order(lifted.isEmpty() ? order : order.withoutProbes(lifted.split(" ")), Shape.CHART);
+        Pod withProbes = withProbes(SamplePod.CHART.pod());
+        Pod plain = policies.dryRun(withProbes);
+        TestInjection injection = TestInjection.of(SamplePod.CHART);
+        policies.injection(lifted.isEmpty() ? injection : injection.withoutProbes(lifted.split(" ")), SamplePod.CHART);
 
         Pod created = policies.admin()
-                .resource(probed)
+                .resource(withProbes)
                 .inNamespace(policies.namespace())
                 .create();
 
-        assertThat(Injected.etcd(created).getReadinessProbe() != null).isEqualTo(readiness);
-        assertThat(Injected.etcd(created).getStartupProbe() != null).isEqualTo(startup);
-        Container etcd = Injected.etcd(plain);
+        assertThat(InjectedPods.etcd(created).getReadinessProbe() != null).isEqualTo(readiness);
+        assertThat(InjectedPods.etcd(created).getStartupProbe() != null).isEqualTo(startup);
+        Container etcd = InjectedPods.etcd(plain);
         etcd.setReadinessProbe(readiness ? etcd.getReadinessProbe() : null);
         etcd.setStartupProbe(startup ? etcd.getStartupProbe() : null);
-        Injected.assertAddedTo(plain, created, order, "Member", Policies.IMAGE);
+        InjectedPods.assertAddedTo(plain, created, injection, "Member", AdmissionFixture.IMAGE);
     }
 
     @Test
     void toleratesMissingProbes() {
-        Pod plain = policies.tried(Shape.PLAIN_TLS.pod());
-        Order order = Order.of(Shape.PLAIN_TLS).withoutProbes("Readiness", "Startup");
-        policies.order(order, Shape.PLAIN_TLS);
+        Pod plain = policies.dryRun(SamplePod.PLAIN_TLS.pod());
+        TestInjection injection = TestInjection.of(SamplePod.PLAIN_TLS).withoutProbes("Readiness", "Startup");
+        policies.injection(injection, SamplePod.PLAIN_TLS);
 
-        Pod created = policies.tried(Shape.PLAIN_TLS.pod());
+        Pod created = policies.dryRun(SamplePod.PLAIN_TLS.pod());
 
-        Injected.etcd(plain).setReadinessProbe(null);
-        Injected.assertAddedTo(plain, created, order, "Member", Policies.ROOT_IMAGE);
+        InjectedPods.etcd(plain).setReadinessProbe(null);
+        InjectedPods.assertAddedTo(plain, created, injection, "Member", AdmissionFixture.ROOT_IMAGE);
     }
 
     /** Adds all kinds of probes to every container except the first init container. */
-    private static Pod probed(Pod pod) {
+    private static Pod withProbes(Pod pod) {
         pod.getSpec().getContainers().forEach(container -> {
             container.setReadinessProbe(probe("/health"));
             container.setStartupProbe(probe("/health"));
@@ -154,18 +154,18 @@ class RestoreInjectionTest {
             @Nullable Long podUser,
             @Nullable Boolean podNonRoot,
             String image) {
-        policies.order(Order.of(Shape.PLAIN_FLAGS), Shape.PLAIN_FLAGS);
-        Pod pod = Shape.PLAIN_FLAGS.pod();
+        policies.injection(TestInjection.of(SamplePod.PLAIN_FLAGS), SamplePod.PLAIN_FLAGS);
+        Pod pod = SamplePod.PLAIN_FLAGS.pod();
         var own = new SecurityContext();
         own.setRunAsUser(user);
         own.setRunAsNonRoot(nonRoot);
-        Injected.etcd(pod).setSecurityContext(own);
+        InjectedPods.etcd(pod).setSecurityContext(own);
         var ofPod = new PodSecurityContext();
         ofPod.setRunAsUser(podUser);
         ofPod.setRunAsNonRoot(podNonRoot);
         pod.getSpec().setSecurityContext(ofPod);
 
-        Container added = Injected.container(policies.tried(pod));
+        Container added = InjectedPods.container(policies.dryRun(pod));
 
         assertThat(added.getImage()).isEqualTo(image);
         assertThat(added.getSecurityContext()).isEqualTo(own);
@@ -173,31 +173,33 @@ class RestoreInjectionTest {
 
     @Test
     void changesNoPodWithoutInjection() {
-        Pod pod = policies.tried(Shape.UPSTREAM_SET.pod());
+        Pod pod = policies.dryRun(SamplePod.UPSTREAM_SET.pod());
 
-        assertThat(Injected.is(pod)).isFalse();
+        assertThat(InjectedPods.isInjected(pod)).isFalse();
         assertThat(pod.getSpec().getVolumes())
                 .noneMatch(volume -> volume.getName().startsWith("rekindle"));
     }
 
     @Test
     void changesNoPodAfterInjectionIsDeleted() {
-        Order order = Order.of(Shape.UPSTREAM_SET);
-        policies.order(order, Shape.UPSTREAM_SET);
-        Pod before = policies.tried(Shape.UPSTREAM_SET.pod());
+        TestInjection injection = TestInjection.of(SamplePod.UPSTREAM_SET);
+        policies.injection(injection, SamplePod.UPSTREAM_SET);
+        Pod before = policies.dryRun(SamplePod.UPSTREAM_SET.pod());
 
-        policies.withdraw(order, Shape.UPSTREAM_SET);
+        policies.deleteInjection(injection, SamplePod.UPSTREAM_SET);
 
-        assertThat(Injected.is(before)).isTrue();
-        assertThat(Injected.is(policies.tried(Shape.UPSTREAM_SET.pod()))).isFalse();
+        assertThat(InjectedPods.isInjected(before)).isTrue();
+        assertThat(InjectedPods.isInjected(policies.dryRun(SamplePod.UPSTREAM_SET.pod())))
+                .isFalse();
     }
 
     @Test
     void leavesPodsOfOtherNamesAlone() {
-        policies.order(Order.of(Shape.UPSTREAM_SET), Shape.UPSTREAM_SET);
+        policies.injection(TestInjection.of(SamplePod.UPSTREAM_SET), SamplePod.UPSTREAM_SET);
 
         Stream.of("prod-3", "prod-00", "prod", "other-0")
-                .forEach(name -> assertThat(Injected.is(policies.tried(named(Shape.UPSTREAM_SET.pod(), name))))
+                .forEach(name -> assertThat(
+                                InjectedPods.isInjected(policies.dryRun(named(SamplePod.UPSTREAM_SET.pod(), name))))
                         .as(name)
                         .isFalse());
     }
@@ -205,14 +207,14 @@ class RestoreInjectionTest {
     /** Their names match the injection, so restore-gate rejects them. */
     @Test
     void doesNotInjectPodsOfOtherOwners() {
-        String uid = Shape.UPSTREAM_SET.owner().getUid();
-        policies.order(Order.of(Shape.UPSTREAM_SET).ofUid(uid), Shape.UPSTREAM_SET);
+        String uid = SamplePod.UPSTREAM_SET.owner().getUid();
+        policies.injection(TestInjection.of(SamplePod.UPSTREAM_SET).ofUid(uid), SamplePod.UPSTREAM_SET);
 
         assertRefused(owned(owner -> owner.withKind("ReplicaSet")));
         assertRefused(owned(owner -> owner.withName("product")));
         assertRefused(owned(owner -> owner.withUid("99999999-9999-9999-9999-999999999999")));
         assertRefused(owned(owner -> owner.withController(false)));
-        assertRefused(new PodBuilder(Shape.UPSTREAM_SET.pod())
+        assertRefused(new PodBuilder(SamplePod.UPSTREAM_SET.pod())
                 .editMetadata()
                 .withOwnerReferences(List.of())
                 .endMetadata()
@@ -227,37 +229,40 @@ class RestoreInjectionTest {
         makeNamespace(closed);
         policies.optIn(other);
         // Created first: the API server sees injections in order, so this one is active once the second is.
-        Policies.create(
-                policies.controller(), closed, Order.of(Shape.UPSTREAM_SET).json());
-        policies.order(Order.of(Shape.UPSTREAM_SET), Shape.UPSTREAM_SET);
+        AdmissionFixture.create(
+                policies.controller(),
+                closed,
+                TestInjection.of(SamplePod.UPSTREAM_SET).json());
+        policies.injection(TestInjection.of(SamplePod.UPSTREAM_SET), SamplePod.UPSTREAM_SET);
 
-        assertThat(Injected.is(policies.tried(other, Shape.UPSTREAM_SET.pod())))
+        assertThat(InjectedPods.isInjected(policies.dryRun(other, SamplePod.UPSTREAM_SET.pod())))
                 .as("opted in, without an order")
                 .isFalse();
-        assertThat(Injected.is(policies.tried(closed, Shape.UPSTREAM_SET.pod())))
+        assertThat(InjectedPods.isInjected(policies.dryRun(closed, SamplePod.UPSTREAM_SET.pod())))
                 .as("not opted in")
                 .isFalse();
-        assertThat(Injected.is(policies.tried(Shape.UPSTREAM_SET.pod()))).isTrue();
+        assertThat(InjectedPods.isInjected(policies.dryRun(SamplePod.UPSTREAM_SET.pod())))
+                .isTrue();
     }
 
     /** This happens when an exported pod is applied again, or an owner copies an existing pod. */
     @Test
     void doesNotInjectTwice() {
-        policies.order(Order.of(Shape.PLAIN_TLS), Shape.PLAIN_TLS);
-        Pod first = policies.tried(Shape.PLAIN_TLS.pod());
+        policies.injection(TestInjection.of(SamplePod.PLAIN_TLS), SamplePod.PLAIN_TLS);
+        Pod first = policies.dryRun(SamplePod.PLAIN_TLS.pod());
         first.getMetadata().setUid(null);
         first.getMetadata().setResourceVersion(null);
 
-        Pod second = policies.tried(first);
+        Pod second = policies.dryRun(first);
 
         assertThat(second.getSpec()).isEqualTo(first.getSpec());
     }
 
     @Test
     void findsEtcdByTheNameOfItsContainer() {
-        policies.order(Order.of(Shape.CHART).inContainer("metrics"), Shape.CHART);
+        policies.injection(TestInjection.of(SamplePod.CHART).inContainer("metrics"), SamplePod.CHART);
 
-        Container added = Injected.container(policies.tried(Shape.CHART.pod()));
+        Container added = InjectedPods.container(policies.dryRun(SamplePod.CHART.pod()));
 
         assertThat(added.getArgs()).hasSize(5);
         assertThat(added.getSecurityContext().getReadOnlyRootFilesystem()).isNull();
@@ -265,8 +270,8 @@ class RestoreInjectionTest {
 
     @Test
     void copiesEtcdSettingsVerbatim() {
-        policies.order(Order.of(Shape.PLAIN_FLAGS), Shape.PLAIN_FLAGS);
-        Pod pod = Shape.PLAIN_FLAGS.pod();
+        policies.injection(TestInjection.of(SamplePod.PLAIN_FLAGS), SamplePod.PLAIN_FLAGS);
+        Pod pod = SamplePod.PLAIN_FLAGS.pod();
         List<String> hostile = List.of(
                 "--",
                 "--token=stolen",
@@ -284,11 +289,11 @@ class RestoreInjectionTest {
                 "ключ",
                 "\u0001",
                 "a".repeat(100_000));
-        Injected.etcd(pod).setArgs(hostile);
+        InjectedPods.etcd(pod).setArgs(hostile);
 
-        List<String> arguments = Injected.container(policies.tried(pod)).getArgs();
+        List<String> arguments = InjectedPods.container(policies.dryRun(pod)).getArgs();
 
-        int before = 5 + Injected.etcd(pod).getCommand().size();
+        int before = 5 + InjectedPods.etcd(pod).getCommand().size();
         assertThat(arguments.subList(before, arguments.size())).isEqualTo(hostile);
         assertThat(arguments.subList(0, 5))
                 .containsExactly(
@@ -300,7 +305,7 @@ class RestoreInjectionTest {
     }
 
     private void assertRefused(Pod pod) {
-        assertThat(policies.refusal(pod))
+        assertThat(policies.rejection(pod))
                 .contains(
                         "prod-0 is reserved by EtcdRestore after-outage as one of StatefulSet prod, and this one is not");
     }
@@ -329,9 +334,9 @@ class RestoreInjectionTest {
     }
 
     private static Pod owned(UnaryOperator<OwnerReferenceBuilder> change) {
-        Pod pod = Shape.UPSTREAM_SET.pod();
+        Pod pod = SamplePod.UPSTREAM_SET.pod();
         pod.getMetadata()
-                .setOwnerReferences(List.of(change.apply(new OwnerReferenceBuilder(Shape.UPSTREAM_SET.owner()))
+                .setOwnerReferences(List.of(change.apply(new OwnerReferenceBuilder(SamplePod.UPSTREAM_SET.owner()))
                         .build()));
         return pod;
     }

@@ -19,11 +19,11 @@ class RetentionWarningTest {
     @TempDir
     private Path directory;
 
-    private Policies policies;
+    private AdmissionFixture policies;
 
     @BeforeEach
     void install(KubernetesApi api, TestNamespace namespace) {
-        policies = Policies.install(api, namespace);
+        policies = AdmissionFixture.install(api, namespace);
     }
 
     @ParameterizedTest

@@ -19,17 +19,17 @@ import org.junit.jupiter.api.Test;
 /** A schedule creates backups as the controller, so it must not give its author more access than they have. */
 @ApiServer
 class ScheduleAccessTest {
-    private static final Map<String, Object> ETCD = Requests.named("statefulSet", "etcd");
+    private static final Map<String, Object> ETCD = ResourceRequests.named("statefulSet", "etcd");
 
     private KubernetesApi api;
     private TestNamespace namespace;
-    private Policies policies;
+    private AdmissionFixture policies;
 
     @BeforeEach
     void install(KubernetesApi api, TestNamespace namespace) {
         this.api = api;
         this.namespace = namespace;
-        this.policies = Policies.install(api, namespace);
+        this.policies = AdmissionFixture.install(api, namespace);
     }
 
     @Test
@@ -45,7 +45,7 @@ class ScheduleAccessTest {
 
     @Test
     void scheduleRequiresReadAccessToSecrets() {
-        Map<String, Object> source = Requests.with(ETCD, "tls", Map.of("secret", Map.of("name", "client")));
+        Map<String, Object> source = ResourceRequests.with(ETCD, "tls", Map.of("secret", Map.of("name", "client")));
         var backup = rule("apps", "backup", "statefulsets", "etcd");
 
         assertThat(created(user("reads-none", backup), source)).contains("needs the verb get on the Secrets", "client");
@@ -55,7 +55,7 @@ class ScheduleAccessTest {
 
     @Test
     void updateRequiresAccessToNewSource() {
-        Policies.create(api.client(), namespace.name(), Requests.schedule(ETCD));
+        AdmissionFixture.create(api.client(), namespace.name(), ResourceRequests.schedule(ETCD));
         ApiUser may = user("may", rule("apps", "backup", "statefulsets", "etcd"));
         ApiUser none = user("none");
 
@@ -71,48 +71,48 @@ class ScheduleAccessTest {
     @Test
     void onlyControllerSetsScheduleLabels() {
         ApiUser may = user("may", rule("apps", "backup", "statefulsets", "etcd"));
-        Map<String, Object> plain = Requests.backup(ETCD);
-        Map<String, Object> marked = Requests.with(
+        Map<String, Object> plain = ResourceRequests.backup(ETCD);
+        Map<String, Object> marked = ResourceRequests.with(
                 plain, "metadata", Map.of("name", "marked", "labels", Map.of("rekindle.dev/schedule", "nightly")));
 
         assertThat(created(plain, may)).isEmpty();
         assertThat(created(marked, may)).contains("are set by Rekindle").contains("alone: leave them out");
-        assertThat(Policies.refusal(() -> Requests.patch(
+        assertThat(AdmissionFixture.rejection(() -> ResourceRequests.patch(
                         backup(may), "{\"metadata\": {\"labels\": {\"rekindle.dev/schedule-uid\": \"x\"}}}")))
                 .contains("are set by Rekindle");
-        assertThat(Policies.refusal(() -> Requests.patch(
+        assertThat(AdmissionFixture.rejection(() -> ResourceRequests.patch(
                         backup(may),
                         "{\"metadata\": {\"annotations\": {\"rekindle.dev/retention-removes\": \"Retain\"}}}")))
                 .contains("are set by Rekindle");
         assertThat(
-                        Policies.refusal(
-                                () -> Requests.patch(
+                        AdmissionFixture.rejection(
+                                () -> ResourceRequests.patch(
                                         backup(may),
                                         "{\"metadata\": {\"annotations\": {\"rekindle.dev/taken-before\": \"2026-11-27T03:00:00Z\"}}}")))
                 .contains("are set by Rekindle");
-        assertThat(Policies.refusal(() -> Requests.patch(
+        assertThat(AdmissionFixture.rejection(() -> ResourceRequests.patch(
                         backup(may), "{\"metadata\": {\"labels\": {\"rekindle.dev/discovered\": \"offsite\"}}}")))
                 .contains("are set by Rekindle");
-        assertThat(Policies.refusal(() -> Requests.patch(
+        assertThat(AdmissionFixture.rejection(() -> ResourceRequests.patch(
                         backup(may),
                         "{\"metadata\": {\"annotations\": {\"rekindle.dev/discovered-key\": \"a/b/c.db\"}}}")))
                 .contains("are set by Rekindle");
-        assertThat(Policies.refusal(() -> Requests.patch(
+        assertThat(AdmissionFixture.rejection(() -> ResourceRequests.patch(
                         backup(may), "{\"metadata\": {\"annotations\": {\"rekindle.dev/verify\": \"1\"}}}")))
                 .isEmpty();
-        assertThat(Policies.refusal(
-                        () -> Requests.patch(backup(may), "{\"metadata\": {\"labels\": {\"team\": \"a\"}}}")))
+        assertThat(AdmissionFixture.rejection(
+                        () -> ResourceRequests.patch(backup(may), "{\"metadata\": {\"labels\": {\"team\": \"a\"}}}")))
                 .isEmpty();
     }
 
     @Test
     void onlyControllerRemovesDiscoveryLabels() {
         ApiUser may = user("may", rule("apps", "backup", "statefulsets", "etcd"));
-        Policies.create(
+        AdmissionFixture.create(
                 policies.controller(),
                 namespace.name(),
-                Requests.with(
-                        Requests.backup(ETCD),
+                ResourceRequests.with(
+                        ResourceRequests.backup(ETCD),
                         "metadata",
                         Map.of(
                                 "name",
@@ -129,11 +129,12 @@ class ScheduleAccessTest {
                 "{\"annotations\": {\"rekindle.dev/discovered-key\": null}}",
                 "{\"annotations\": {\"rekindle.dev/discovered-key\": \"a/b/d.db\"}}",
                 "{\"annotations\": null}")) {
-            assertThat(Policies.refusal(() -> Requests.patch(backup(may), "{\"metadata\": " + mark + "}")))
+            assertThat(AdmissionFixture.rejection(
+                            () -> ResourceRequests.patch(backup(may), "{\"metadata\": " + mark + "}")))
                     .as(mark)
                     .contains("are set by Rekindle");
         }
-        assertThat(Policies.refusal(() -> Requests.patch(
+        assertThat(AdmissionFixture.rejection(() -> ResourceRequests.patch(
                         backup(may),
                         "{\"metadata\": {\"labels\": {\"rekindle.dev/schedule\": null, \"team\": \"a\"}}}")))
                 .as("a schedule's")
@@ -141,8 +142,8 @@ class ScheduleAccessTest {
     }
 
     private String created(Map<String, Object> object, ApiUser user) {
-        return Policies.refusal(() -> {
-            Policies.create(policies.as(user), namespace.name(), object);
+        return AdmissionFixture.rejection(() -> {
+            AdmissionFixture.create(policies.as(user), namespace.name(), object);
             return "";
         });
     }
@@ -155,13 +156,13 @@ class ScheduleAccessTest {
     }
 
     private String created(ApiUser user, Map<String, Object> source) {
-        Map<String, Object> wanted = Requests.schedule(source);
-        String path = Policies.collection(namespace.name(), wanted) + "?dryRun=All";
-        return Policies.refusal(() -> policies.as(user).raw(path, "POST", wanted));
+        Map<String, Object> wanted = ResourceRequests.schedule(source);
+        String path = AdmissionFixture.collection(namespace.name(), wanted) + "?dryRun=All";
+        return AdmissionFixture.rejection(() -> policies.as(user).raw(path, "POST", wanted));
     }
 
     private String changed(ApiUser user, String patch) {
-        return Policies.refusal(() -> Requests.patch(
+        return AdmissionFixture.rejection(() -> ResourceRequests.patch(
                 policies.as(user)
                         .genericKubernetesResources("rekindle.dev/v1alpha1", "EtcdBackupSchedule")
                         .inNamespace(namespace.name())

@@ -30,11 +30,11 @@ class TrialPodTest {
 
     private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
 
-    private Policies policies;
+    private AdmissionFixture policies;
 
     @BeforeEach
     void install(KubernetesApi api, TestNamespace namespace) {
-        policies = Policies.install(api, namespace);
+        policies = AdmissionFixture.install(api, namespace);
     }
 
     @Test
@@ -45,7 +45,7 @@ class TrialPodTest {
                 .endMetadata()
                 .editSpec()
                 .editFirstContainer()
-                .withImage(Policies.ROOT_IMAGE)
+                .withImage(AdmissionFixture.ROOT_IMAGE)
                 .endContainer()
                 .endSpec()
                 .build();
@@ -150,7 +150,7 @@ class TrialPodTest {
                 .serverSideApply();
 
         assertThat(refusal(orphan)).contains("belongs to no EtcdRestore of an enabled namespace");
-        assertThat(Policies.refusal(() -> policies.controller()
+        assertThat(AdmissionFixture.rejection(() -> policies.controller()
                         .resource(trial())
                         .inNamespace("default")
                         .create()))
@@ -158,7 +158,7 @@ class TrialPodTest {
     }
 
     private String refusal(Pod pod) {
-        return Policies.refusal(() -> policies.controller()
+        return AdmissionFixture.rejection(() -> policies.controller()
                 .resource(pod)
                 .inNamespace(policies.namespace())
                 .create());

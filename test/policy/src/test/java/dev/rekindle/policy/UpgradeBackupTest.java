@@ -33,18 +33,18 @@ class UpgradeBackupTest {
     private static final String NEW_VERSION = "{\"spec\": {\"version\": \"v3.6.17\"}}";
 
     private KubernetesClient admin;
-    private Policies policies;
+    private AdmissionFixture policies;
 
     @BeforeEach
     void install(KubernetesApi api, TestNamespace namespace) throws IOException {
         admin = api.client();
-        policies = Policies.install(api, namespace);
+        policies = AdmissionFixture.install(api, namespace);
         policies.apply(Files.readString(ETCD_CLUSTERS));
         policies.applyDirectory("upgrade-backup", "");
         Await.until(
                 "the kind to be served",
                 SOON,
-                () -> Policies.refusal(() -> cluster("any").get()).isEmpty());
+                () -> AdmissionFixture.rejection(() -> cluster("any").get()).isEmpty());
         asking("trial");
         Await.until("the policies to be in force", SOON, () -> refusal("trial").contains(REFUSAL));
     }
@@ -83,7 +83,7 @@ class UpgradeBackupTest {
         assertThat(refusal("prod")).as("not complete yet").contains(REFUSAL);
         ended(backup, "Completed", Instant.now());
         awaitAllowed("prod");
-        Requests.patch(cluster("prod"), NEW_VERSION);
+        ResourceRequests.patch(cluster("prod"), NEW_VERSION);
         assertThat(cluster("prod").get().getMetadata().getAnnotations().get("rekindle.dev/upgrade-backup-found"))
                 .startsWith(backup + "@");
     }
@@ -114,15 +114,15 @@ class UpgradeBackupTest {
         asking("prod");
         backup("first", "prod", "Completed", Instant.now());
         awaitAllowed("prod");
-        Requests.patch(cluster("prod"), NEW_VERSION);
+        ResourceRequests.patch(cluster("prod"), NEW_VERSION);
 
         policies.delete(admin, "rekindle.dev/v1alpha1", "EtcdBackup", "first");
 
         Await.until(
                 "the backup to be forgotten",
                 SOON,
-                () -> Policies.refusal(
-                                () -> Requests.patch(cluster("prod").dryRun(), "{\"spec\": {\"version\": \"v3.7.0\"}}"))
+                () -> AdmissionFixture.rejection(() -> ResourceRequests.patch(
+                                cluster("prod").dryRun(), "{\"spec\": {\"version\": \"v3.7.0\"}}"))
                         .contains(REFUSAL));
     }
 
@@ -149,15 +149,17 @@ class UpgradeBackupTest {
     void allowsOtherChanges() {
         asking("prod");
 
-        assertThat(Policies.refusal(() -> Requests.patch(cluster("prod"), "{\"spec\": {\"size\": 5}}")))
+        assertThat(AdmissionFixture.rejection(
+                        () -> ResourceRequests.patch(cluster("prod"), "{\"spec\": {\"size\": 5}}")))
                 .isEmpty();
-        assertThat(Policies.refusal(() -> Requests.patch(
+        assertThat(AdmissionFixture.rejection(() -> ResourceRequests.patch(
                         cluster("prod"),
                         "{\"metadata\": {\"annotations\": {\"rekindle.dev/upgrade-backup\": null}},"
                                 + " \"spec\": {\"version\": \"v3.6.17\"}}")))
                 .as("who does not ask any more")
                 .isEmpty();
-        assertThat(Policies.refusal(() -> Requests.patch(cluster("prod"), "{\"spec\": {\"version\": \"v3.7.0\"}}")))
+        assertThat(AdmissionFixture.rejection(
+                        () -> ResourceRequests.patch(cluster("prod"), "{\"spec\": {\"version\": \"v3.7.0\"}}")))
                 .isEmpty();
     }
 
@@ -170,16 +172,18 @@ class UpgradeBackupTest {
         replaced.setAdditionalProperty(
                 "spec", Map.of("size", 3, "version", "v3.6.17", "storageSpec", Map.of("volumeSizeRequest", "1Gi")));
 
-        assertThat(Policies.refusal(
+        assertThat(AdmissionFixture.rejection(
                         () -> admin.resource(applied).forceConflicts().serverSideApply()))
                 .contains(REFUSAL);
-        assertThat(Policies.refusal(() -> admin.resource(replaced).update())).contains(REFUSAL);
+        assertThat(AdmissionFixture.rejection(() -> admin.resource(replaced).update()))
+                .contains(REFUSAL);
         backup("now", "prod", "Completed", Instant.now());
         awaitAllowed("prod");
-        assertThat(Policies.refusal(
+        assertThat(AdmissionFixture.rejection(
                         () -> admin.resource(applied).dryRun().forceConflicts().serverSideApply()))
                 .isEmpty();
-        assertThat(Policies.refusal(() -> admin.resource(replaced).dryRun().update()))
+        assertThat(AdmissionFixture.rejection(
+                        () -> admin.resource(replaced).dryRun().update()))
                 .isEmpty();
     }
 
@@ -198,16 +202,18 @@ class UpgradeBackupTest {
 
     /** Creates a backup with this final status. */
     private void backup(String name, String cluster, String phase, Instant completed) {
-        Policies.create(
+        AdmissionFixture.create(
                 admin,
                 policies.namespace(),
-                Requests.with(
-                        Requests.backup(Requests.named("etcdCluster", cluster)), "metadata", Map.of("name", name)));
+                ResourceRequests.with(
+                        ResourceRequests.backup(ResourceRequests.named("etcdCluster", cluster)),
+                        "metadata",
+                        Map.of("name", name)));
         ended(name, phase, completed);
     }
 
     private void ended(String name, String phase, Instant completed) {
-        Requests.patch(
+        ResourceRequests.patch(
                 policies.controller()
                         .genericKubernetesResources("rekindle.dev/v1alpha1", "EtcdBackup")
                         .inNamespace(policies.namespace())
@@ -226,7 +232,8 @@ class UpgradeBackupTest {
 
     /** Returns the error for a version change in a dry run. */
     private String refusal(String name) {
-        return Policies.refusal(() -> Requests.patch(cluster(name).dryRun(), NEW_VERSION));
+        return AdmissionFixture.rejection(
+                () -> ResourceRequests.patch(cluster(name).dryRun(), NEW_VERSION));
     }
 
     private Resource<GenericKubernetesResource> cluster(String name) {

@@ -30,7 +30,7 @@ class BackupsTest {
             restore.addAll(List.of("--initial-cluster", plan.initialCluster()));
             restore.addAll(List.of("--initial-advertise-peer-urls", plan.peerUrl()));
 
-            backup.release().taken("a backup", RekindleCommand.run(restore));
+            backup.release().assertAccepted("a backup", RekindleCommand.run(restore));
 
             try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6)
                     .plan(plan)

@@ -35,7 +35,7 @@ class DataDirectoryTest {
 
         CommandResult again = restore(release, "--restore-id", SECOND);
 
-        assertThat(release.taken("a restored member", again)
+        assertThat(release.assertAccepted("a restored member", again)
                         .json()
                         .path("result")
                         .asText())
@@ -69,7 +69,7 @@ class DataDirectoryTest {
 
         CommandResult third = restore(release, "--restore-id", "third", "--existing-data", "archive");
 
-        assertThat(release.taken("a restored member", third)
+        assertThat(release.assertAccepted("a restored member", third)
                         .json()
                         .path("archived")
                         .asText())
@@ -92,7 +92,7 @@ class DataDirectoryTest {
                 .with(List.of("etcd", "--name=m", "--data-dir=" + data()))
                 .run();
 
-        release.taken("a restored member", back);
+        release.assertAccepted("a restored member", back);
         assertThat(token("member"))
                 .as("the member that is in service after a rollback of what release %s had restored", release)
                 .isEqualTo("first");

@@ -16,8 +16,8 @@ final class JsonComparison {
     }
 
     /** Returns the fields that are missing or have another value or type. */
-    static List<String> losses(JsonNode released, JsonNode today) {
-        return losses(released, today, Set.of());
+    static List<String> losses(JsonNode released, JsonNode current) {
+        return losses(released, current, Set.of());
     }
 
     /**
@@ -25,20 +25,20 @@ final class JsonComparison {
      *
      * @param variable fields whose values, including nested ones, may differ; their types may not
      */
-    static List<String> losses(JsonNode released, JsonNode today, Set<String> variable) {
-        return new JsonComparison(variable).compare("", released, today, false);
+    static List<String> losses(JsonNode released, JsonNode current, Set<String> variable) {
+        return new JsonComparison(variable).compare("", released, current, false);
     }
 
-    private List<String> compare(String path, JsonNode released, JsonNode today, boolean typeOnly) {
+    private List<String> compare(String path, JsonNode released, JsonNode current, boolean typeOnly) {
         String name = path.isEmpty() ? "all of it" : path;
-        if (today.isMissingNode()) {
+        if (current.isMissingNode()) {
             return List.of(name + " is gone; it was " + released);
         }
         if (released.isNull() && typeOnly) {
             return List.of();
         }
-        if (released.getNodeType() != today.getNodeType()) {
-            return List.of(name + " was " + typed(released) + " and is " + typed(today));
+        if (released.getNodeType() != current.getNodeType()) {
+            return List.of(name + " was " + typed(released) + " and is " + typed(current));
         }
         if (released.isObject()) {
             var losses = new ArrayList<String>();
@@ -46,27 +46,29 @@ final class JsonComparison {
                 losses.addAll(compare(
                         path.isEmpty() ? field.getKey() : path + "." + field.getKey(),
                         field.getValue(),
-                        today.path(field.getKey()),
+                        current.path(field.getKey()),
                         typeOnly || variable.contains(field.getKey())));
             }
             return losses;
         }
         if (released.isArray()) {
-            return compareItems(path, released, today, typeOnly);
+            return compareItems(path, released, current, typeOnly);
         }
-        return typeOnly || released.equals(today) ? List.of() : List.of(name + " was " + released + " and is " + today);
+        return typeOnly || released.equals(current)
+                ? List.of()
+                : List.of(name + " was " + released + " and is " + current);
     }
 
     /** Requires every released item; new items may appear between them. */
-    private List<String> compareItems(String path, JsonNode released, JsonNode today, boolean typeOnly) {
-        if (typeOnly && today.isEmpty()) {
+    private List<String> compareItems(String path, JsonNode released, JsonNode current, boolean typeOnly) {
+        if (typeOnly && current.isEmpty()) {
             return List.of();
         }
         var losses = new ArrayList<String>();
         for (int i = 0; i < released.size(); i++) {
             String name = path + "[" + i + "]";
-            List<String> closest = compare(name, released.get(i), today.path(i), typeOnly);
-            for (JsonNode item : today) {
+            List<String> closest = compare(name, released.get(i), current.path(i), typeOnly);
+            for (JsonNode item : current) {
                 List<String> found = closest.isEmpty() ? closest : compare(name, released.get(i), item, typeOnly);
                 closest = found.size() < closest.size() ? found : closest;
             }

@@ -32,7 +32,7 @@ class LibrariesTest {
                 .with(List.of(release.file("java/ReadSnapshot.java").toString(), snapshot.toString()))
                 .run();
 
-        assertThat(release.taken("a program", program).out())
+        assertThat(release.assertAccepted("a program", program).out())
                 .as("what a program prints that was written for bbolt-reader of release %s", release)
                 .isEqualTo(Release.text(release.file("java/expected.txt")));
     }

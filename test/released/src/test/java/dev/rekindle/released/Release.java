@@ -81,7 +81,7 @@ record Release(Path folder) {
     }
 
     /** Asserts that a command accepted an artifact of this release, and returns its result. */
-    CommandResult taken(String what, CommandResult command) {
+    CommandResult assertAccepted(String what, CommandResult command) {
         assertThat(command.exit())
                 .as("today's build does not take %s of users of release %s: %s", what, this, command)
                 .isZero();

@@ -60,7 +60,7 @@ class ResourcesTest {
                 CONFIG.resolve("samples").resolve("backup-etcdcluster-s3.yaml").toString();
         kubectl("apply", "-f", backup).orFail();
         // The API server loads this policy last.
-        Await.patiently(
+        Await.pollSlowly(
                 "the policies to be in force",
                 SOON,
                 () -> kubectl("label", "-f", backup, "rekindle.dev/schedule=x", "--dry-run=server")
@@ -80,7 +80,7 @@ class ResourcesTest {
     void acceptsReleasedResourcesWithSameMeaning(Release release) {
         var losses = new ArrayList<String>();
 
-        JsonNode accepted = release.taken(
+        JsonNode accepted = release.assertAccepted(
                         "resources",
                         kubectl("apply", "-f", release.file("resources").toString(), "-o", "json"))
                 .json()

@@ -30,7 +30,7 @@ class RetentionTest {
         CommandResult pruned =
                 RekindleCommand.run("prune", store.url(), "--keep-last", 1, "--min-age", "1s", "--candidates", file);
 
-        release.taken("a candidates file", pruned);
+        release.assertAccepted("a candidates file", pruned);
         assertThat(announced).isNotEmpty();
         try (Stream<Path> left = Files.list(store.directory())) {
             assertThat(left.map(one -> one.getFileName().toString()))

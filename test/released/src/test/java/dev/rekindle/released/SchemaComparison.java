@@ -17,7 +17,7 @@ final class SchemaComparison {
     private static final Set<String> UPPER_LIMITS = Set.of("maximum", "maxLength", "maxItems", "maxProperties");
 
     /** Keywords that are compared separately or do not affect objects. */
-    private static final Set<String> NOT_PLAIN = Set.of(
+    private static final Set<String> SPECIAL_KEYWORDS = Set.of(
             "properties",
             "items",
             "additionalProperties",
@@ -39,31 +39,31 @@ final class SchemaComparison {
      * @param path of the schema, for messages
      * @param allowedRules CEL rules added since, each with the reason why it rejects no released object
      */
-    static List<String> problems(String path, JsonNode released, JsonNode today, Map<String, String> allowedRules) {
+    static List<String> problems(String path, JsonNode released, JsonNode current, Map<String, String> allowedRules) {
         var comparison = new SchemaComparison(allowedRules);
-        comparison.compare(path, released, today);
+        comparison.compare(path, released, current);
         return comparison.problems;
     }
 
-    private void compare(String path, JsonNode released, JsonNode today) {
-        fields(path, released, today);
-        values(path, released, today);
-        rules(path, released, today);
+    private void compare(String path, JsonNode released, JsonNode current) {
+        fields(path, released, current);
+        values(path, released, current);
+        rules(path, released, current);
         var keywords = new TreeSet<String>();
         released.fieldNames().forEachRemaining(keywords::add);
-        today.fieldNames().forEachRemaining(keywords::add);
-        keywords.removeAll(NOT_PLAIN);
-        keywords.forEach(keyword -> plain(path, keyword, released.path(keyword), today.path(keyword)));
+        current.fieldNames().forEachRemaining(keywords::add);
+        keywords.removeAll(SPECIAL_KEYWORDS);
+        keywords.forEach(keyword -> plain(path, keyword, released.path(keyword), current.path(keyword)));
         for (String part : List.of("items", "additionalProperties")) {
             if (released.path(part).isObject()) {
-                compare(path + (part.equals("items") ? "[]" : "{}"), released.path(part), today.path(part));
+                compare(path + (part.equals("items") ? "[]" : "{}"), released.path(part), current.path(part));
             }
         }
     }
 
-    private void fields(String path, JsonNode released, JsonNode today) {
+    private void fields(String path, JsonNode released, JsonNode current) {
         for (Map.Entry<String, JsonNode> field : released.path("properties").properties()) {
-            JsonNode now = today.path("properties").path(field.getKey());
+            JsonNode now = current.path("properties").path(field.getKey());
             String name = path + "." + field.getKey();
             if (now.isMissingNode()) {
                 problems.add(name + " is gone; the API server drops it from objects that have it");
@@ -71,46 +71,46 @@ final class SchemaComparison {
                 compare(name, field.getValue(), now);
             }
         }
-        Set<String> required = words(today.path("required"));
+        Set<String> required = words(current.path("required"));
         required.removeAll(words(released.path("required")));
         required.forEach(name -> problems.add(path + "." + name + " is required now; released objects may lack it"));
     }
 
-    private void values(String path, JsonNode released, JsonNode today) {
-        if (released.path("enum").isEmpty() != today.path("enum").isEmpty()) {
-            problems.add(path + " has " + (today.path("enum").isEmpty() ? "no" : "an") + " enum now");
+    private void values(String path, JsonNode released, JsonNode current) {
+        if (released.path("enum").isEmpty() != current.path("enum").isEmpty()) {
+            problems.add(path + " has " + (current.path("enum").isEmpty() ? "no" : "an") + " enum now");
             return;
         }
         Set<String> gone = words(released.path("enum"));
-        gone.removeAll(words(today.path("enum")));
+        gone.removeAll(words(current.path("enum")));
         gone.forEach(value -> problems.add(path + " does not take " + value + " any more"));
-        Set<String> added = words(today.path("enum"));
+        Set<String> added = words(current.path("enum"));
         added.removeAll(words(released.path("enum")));
         added.forEach(value -> problems.add(path + " has the new value " + value
                 + "; a released controller cannot start beside an object that has it. Say what is new in a new field"));
     }
 
-    private void rules(String path, JsonNode released, JsonNode today) {
-        Set<String> added = rules(today);
+    private void rules(String path, JsonNode released, JsonNode current) {
+        Set<String> added = rules(current);
         added.removeAll(rules(released));
         added.removeAll(allowedRules.keySet());
         added.forEach(rule -> problems.add(path + " has a new or changed rule, which may refuse released objects: "
                 + rule + ". If it refuses none, add it to DefinitionsTest.ALLOWED_RULES with the reason"));
     }
 
-    private void plain(String path, String keyword, JsonNode released, JsonNode today) {
-        if (today.isMissingNode() && (LOWER_LIMITS.contains(keyword) || UPPER_LIMITS.contains(keyword))) {
+    private void plain(String path, String keyword, JsonNode released, JsonNode current) {
+        if (current.isMissingNode() && (LOWER_LIMITS.contains(keyword) || UPPER_LIMITS.contains(keyword))) {
             return;
         }
         boolean same = switch (keyword) {
             case String limit
-            when LOWER_LIMITS.contains(limit) -> !released.isMissingNode() && today.asDouble() <= released.asDouble();
+            when LOWER_LIMITS.contains(limit) -> !released.isMissingNode() && current.asDouble() <= released.asDouble();
             case String limit
-            when UPPER_LIMITS.contains(limit) -> !released.isMissingNode() && today.asDouble() >= released.asDouble();
-            default -> today.equals(released);
+            when UPPER_LIMITS.contains(limit) -> !released.isMissingNode() && current.asDouble() >= released.asDouble();
+            default -> current.equals(released);
         };
         if (!same) {
-            problems.add(path + " has " + said(keyword, today) + "; released was " + said(keyword, released));
+            problems.add(path + " has " + said(keyword, current) + "; released was " + said(keyword, released));
         }
     }
 

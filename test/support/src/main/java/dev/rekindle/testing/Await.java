@@ -26,9 +26,9 @@ public final class Await {
         until(what, deadline, PAUSE, condition, details);
     }
 
-    /** Like {@link #patiently(String, Duration, BooleanSupplier, Supplier)}, without details. */
-    public static void patiently(String what, Duration deadline, BooleanSupplier condition) {
-        patiently(what, deadline, condition, () -> "");
+    /** Like {@link #pollSlowly(String, Duration, BooleanSupplier, Supplier)}, without details. */
+    public static void pollSlowly(String what, Duration deadline, BooleanSupplier condition) {
+        pollSlowly(what, deadline, condition, () -> "");
     }
 
     /**
@@ -37,7 +37,7 @@ public final class Await {
      *
      * @throws AssertionError on timeout or interruption; the interrupt flag stays set
      */
-    public static void patiently(String what, Duration deadline, BooleanSupplier condition, Supplier<String> details) {
+    public static void pollSlowly(String what, Duration deadline, BooleanSupplier condition, Supplier<String> details) {
         until(what, deadline, LONG_PAUSE, condition, details);
     }
 

@@ -35,7 +35,7 @@ public final class Boltgen {
     /**
      * Generates {@code file}, which must not exist, with flags such as {@code -page-size=512} and {@code -snapshot}.
      */
-    public static Facts make(Path file, String... flags) {
+    public static Facts generate(Path file, String... flags) {
         JsonNode json = Command.of(TestCache.binary("boltgen", "boltgen"), "-out", file.toString())
                 .with(List.of(flags))
                 .run()

@@ -25,7 +25,7 @@ public final class EtcdProcess implements AutoCloseable {
     private static final Duration START_DEADLINE = Duration.ofMinutes(3);
     private static final Duration STOP_DEADLINE = Duration.ofMinutes(1);
     private static final int LAST_LINES = 30;
-    private static final int LONGEST_LINE = 400;
+    private static final int MAX_LINE_LENGTH = 400;
 
     private final EtcdSettings settings;
     private final EtcdApi api;
@@ -232,7 +232,7 @@ public final class EtcdProcess implements AutoCloseable {
 
     private String lastLines() {
         List<String> lines = log().lines()
-                .map(line -> line.length() > LONGEST_LINE ? line.substring(0, LONGEST_LINE) + "..." : line)
+                .map(line -> line.length() > MAX_LINE_LENGTH ? line.substring(0, MAX_LINE_LENGTH) + "..." : line)
                 .toList();
         return "; the last lines of its log:\n"
                 + String.join("\n", lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()));

@@ -7,7 +7,7 @@ import java.util.List;
 /** The etcdctl of one version. */
 public final class Etcdctl {
     /** The defaults are 2 s to connect and 5 s per command. A later flag wins. */
-    private static final String[] PATIENCE = {"--dial-timeout=1m", "--command-timeout=5m"};
+    private static final String[] TIMEOUT_FLAGS = {"--dial-timeout=1m", "--command-timeout=5m"};
 
     private final Command command;
 
@@ -16,7 +16,8 @@ public final class Etcdctl {
     }
 
     public static Etcdctl of(EtcdVersion version) {
-        return new Etcdctl(Command.of(version.binaries().etcdctl(), PATIENCE).environment("ETCDCTL_API", "3"));
+        return new Etcdctl(
+                Command.of(version.binaries().etcdctl(), TIMEOUT_FLAGS).environment("ETCDCTL_API", "3"));
     }
 
     /** Sets the client URLs, comma-separated. */
@@ -27,7 +28,7 @@ public final class Etcdctl {
     /** Sets the client certificate. */
     public Etcdctl tls(TestCertificates certificates) {
         return new Etcdctl(command.with(List.of(
-                "--cacert=" + certificates.authority(),
+                "--cacert=" + certificates.ca(),
                 "--cert=" + certificates.client().certificate(),
                 "--key=" + certificates.client().key())));
     }

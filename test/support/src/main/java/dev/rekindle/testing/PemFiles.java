@@ -1,6 +1,6 @@
 package dev.rekindle.testing;
 
-import dev.rekindle.testing.TestAuthority.PemPair;
+import dev.rekindle.testing.TestCa.PemPair;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -18,7 +18,7 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/** Reads the PEM files that {@link TestAuthority} writes. */
+/** Reads the PEM files that {@link TestCa} writes. */
 final class PemFiles {
     private static final char[] NO_PASSWORD = new char[0];
 

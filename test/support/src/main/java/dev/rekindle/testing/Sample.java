@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Selects a share of a long series of test cases. {@code hack/test} derives {@value #CHOSEN} from the commit, so one
+ * Selects a share of a long series of test cases. {@code hack/test} derives {@value #PROPERTY} from the commit, so one
  * commit always runs the same cases and a few commits cover all. The matching {@code hack/soak} test uses {@link #ALL}.
  *
  * @param first index of the first one taken
@@ -14,7 +14,7 @@ public record Sample(int first, int step) {
     /**
      * The system property that selects the share. To reproduce a failure, set it to the number in the test's message.
      */
-    public static final String CHOSEN = "tests.sample";
+    public static final String PROPERTY = "tests.sample";
 
     public static final Sample ALL = new Sample(0, 1);
 
@@ -25,7 +25,7 @@ public record Sample(int first, int step) {
 
     /** Selects different cases for each of several series, numbered from zero. */
     public static Sample oneIn(int step, int series) {
-        return new Sample(Math.floorMod(Integer.getInteger(CHOSEN, 0) + series, step), step);
+        return new Sample(Math.floorMod(Integer.getInteger(PROPERTY, 0) + series, step), step);
     }
 
     /** Returns the selected cases. */

@@ -13,13 +13,13 @@ import java.util.stream.Stream;
  *
  * @param name used in messages and in the directory name
  * @param ports clients connect to the first
- * @param elsewhere files outside the directory that a killed server leaves; deleted on close
+ * @param externalFiles files outside the directory that a killed server leaves; deleted on close
  */
-public record ServerHome(String name, TemporaryDirectory directory, List<LoopbackPort> ports, List<Path> elsewhere)
+public record ServerHome(String name, TemporaryDirectory directory, List<LoopbackPort> ports, List<Path> externalFiles)
         implements AutoCloseable {
     public ServerHome {
         ports = List.copyOf(ports);
-        elsewhere = List.copyOf(elsewhere);
+        externalFiles = List.copyOf(externalFiles);
     }
 
     /** Returns a new directory and one port. */
@@ -37,7 +37,7 @@ public record ServerHome(String name, TemporaryDirectory directory, List<Loopbac
     }
 
     /** Adds files outside the directory to delete on close. */
-    public ServerHome withFilesElsewhere(List<Path> files) {
+    public ServerHome withExternalFiles(List<Path> files) {
         return new ServerHome(name, directory, ports, files);
     }
 
@@ -64,7 +64,7 @@ public record ServerHome(String name, TemporaryDirectory directory, List<Loopbac
     public void close() {
         directory.close();
         try {
-            for (Path file : elsewhere) {
+            for (Path file : externalFiles) {
                 Files.deleteIfExists(file);
             }
         } catch (IOException e) {

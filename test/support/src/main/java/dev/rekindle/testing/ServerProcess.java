@@ -13,7 +13,7 @@ public final class ServerProcess implements AutoCloseable {
     private static final Duration START_DEADLINE = Duration.ofMinutes(3);
     private static final Duration KILL_DEADLINE = Duration.ofMinutes(1);
     private static final int LAST_LINES = 30;
-    private static final int LONGEST_LINE = 400;
+    private static final int MAX_LINE_LENGTH = 400;
 
     private final ServerHome home;
     private final RunningCommand running;
@@ -99,7 +99,7 @@ public final class ServerProcess implements AutoCloseable {
     /** Returns the end of the log, to append to a message. */
     public String tail() {
         List<String> lines = log().lines()
-                .map(line -> line.length() > LONGEST_LINE ? line.substring(0, LONGEST_LINE) + "..." : line)
+                .map(line -> line.length() > MAX_LINE_LENGTH ? line.substring(0, MAX_LINE_LENGTH) + "..." : line)
                 .toList();
         return "; the last lines of its log:\n"
                 + String.join("\n", lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()));

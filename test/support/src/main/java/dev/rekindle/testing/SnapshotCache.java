@@ -36,7 +36,7 @@ final class SnapshotCache {
             Path sidecar = directory.resolve(name + ".json");
             if (!Files.exists(sidecar)) {
                 synchronized (version) {
-                    make(version, shape, file, sidecar);
+                    generate(version, shape, file, sidecar);
                 }
             }
             Sidecar known = Json.MAPPER.readValue(sidecar.toFile(), Sidecar.class);
@@ -47,7 +47,7 @@ final class SnapshotCache {
     }
 
     /** Generates a snapshot once, under a per-version lock in this JVM and a file lock between JVMs. */
-    private static void make(EtcdVersion version, SnapshotShape shape, Path file, Path sidecar) throws IOException {
+    private static void generate(EtcdVersion version, SnapshotShape shape, Path file, Path sidecar) throws IOException {
         Path lockFile = file.resolveSibling(file.getFileName() + ".lock");
         try (var channel = FileChannel.open(lockFile, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
                 var lock = channel.lock()) {
@@ -58,7 +58,7 @@ final class SnapshotCache {
             Path work = Files.createTempDirectory(file.getParent(), ".making-");
             try {
                 Path made = work.resolve("snapshot.db");
-                ExpectedKeyspace expected = new SnapshotRecipes(version, work).make(shape, made);
+                ExpectedKeyspace expected = new SnapshotRecipes(version, work).generate(shape, made);
                 SnapshotStatus status = Etcdutl.of(version).snapshotStatus(made);
                 Path described = work.resolve("snapshot.json");
                 Json.MAPPER

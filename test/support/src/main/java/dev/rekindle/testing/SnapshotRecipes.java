@@ -25,7 +25,7 @@ final class SnapshotRecipes {
     private static final int PER_TXN = 100;
     private static final int AT_ONCE = 64;
     /** The revision bump that etcd's documentation recommends. */
-    private static final long RAISED = 1_000_000_000;
+    private static final long REVISION_BUMP = 1_000_000_000;
 
     private final EtcdVersion version;
     private final Path work;
@@ -36,7 +36,7 @@ final class SnapshotRecipes {
     }
 
     /** Generates {@code file} and returns what etcd held. */
-    ExpectedKeyspace make(SnapshotShape shape, Path file) throws IOException {
+    ExpectedKeyspace generate(SnapshotShape shape, Path file) throws IOException {
         return switch (shape) {
             case EMPTY -> single(file, etcd -> {});
             case ONE_KEY -> single(file, etcd -> etcd.api().put("the-key", "the-value"));
@@ -86,7 +86,7 @@ final class SnapshotRecipes {
         if (compactions == Compactions.SOME) {
             workload.compact(workload.revision() - 50).run(150, Compactions.NONE);
         }
-        workload.assertHeldBy(api);
+        workload.assertMatches(api);
     }
 
     private ExpectedKeyspace manyLeases(Path file) {
@@ -140,7 +140,7 @@ final class SnapshotRecipes {
         try (EtcdCluster cluster = EtcdCluster.start(version, plan, work.resolve("data"), etcd -> etcd)) {
             EtcdProcess etcd = cluster.member(0);
             // Few writes: each is written to disk by seven processes here.
-            Workload.on(etcd.api(), SEED).run(100, Compactions.SOME).assertHeldBy(etcd.api());
+            Workload.on(etcd.api(), SEED).run(100, Compactions.SOME).assertMatches(etcd.api());
             return save(etcd, file);
         }
     }
@@ -222,11 +222,11 @@ final class SnapshotRecipes {
             MemberPlan member = plan.members().getFirst();
             Path data = work.resolve("data");
             Etcdutl.of(tool)
-                    .snapshotRestore(first, data, plan, member, "--bump-revision=" + RAISED, "--mark-compacted")
+                    .snapshotRestore(first, data, plan, member, "--bump-revision=" + REVISION_BUMP, "--mark-compacted")
                     .orFail();
             try (EtcdProcess etcd = etcd().plan(member).start()) {
-                workload.continueIn(etcd).assertHeldBy(etcd.api());
-                workload.run(600, Compactions.SOME).assertHeldBy(etcd.api());
+                workload.continueIn(etcd).assertMatches(etcd.api());
+                workload.run(600, Compactions.SOME).assertMatches(etcd.api());
                 return save(etcd, file);
             }
         }

@@ -1,7 +1,7 @@
 package dev.rekindle.testing;
 
-import dev.rekindle.testing.TestAuthority.PemPair;
-import dev.rekindle.testing.TestAuthority.Validity;
+import dev.rekindle.testing.TestCa.PemPair;
+import dev.rekindle.testing.TestCa.Validity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -12,33 +12,33 @@ import javax.net.ssl.SSLContext;
 /**
  * Valid and invalid TLS certificates for a cluster and its clients, as PEM files.
  *
- * @param authority the CA of {@code server}, {@code client} and both expired certificates
+ * @param ca the CA of {@code server}, {@code client} and both expired certificates
  * @param server for client and peer connections
  * @param client has the common name {@code root}, which etcd uses as the user
- * @param strangeAuthority an unrelated CA
- * @param strangeClient signed by the unrelated CA
+ * @param untrustedCa an unrelated CA
+ * @param untrustedClient signed by the unrelated CA
  */
 public record TestCertificates(
-        Path authority,
+        Path ca,
         PemPair server,
         PemPair client,
         PemPair expiredServer,
         PemPair expiredClient,
-        Path strangeAuthority,
-        PemPair strangeClient) {
+        Path untrustedCa,
+        PemPair untrustedClient) {
 
     /** Creates a new set in {@code directory}. */
     public static TestCertificates create(Path directory) {
-        TestAuthority authority = TestAuthority.create("ca");
-        TestAuthority stranger = TestAuthority.create("strange-ca");
+        TestCa ca = TestCa.create("ca");
+        TestCa stranger = TestCa.create("strange-ca");
         Path expired = subdirectory(directory, "expired");
         Path strange = subdirectory(directory, "strange");
         return new TestCertificates(
-                authority.write(directory),
-                authority.issue(directory, "server", Validity.now()),
-                authority.issue(directory, "root", Validity.now()),
-                authority.issue(expired, "server", Validity.expired()),
-                authority.issue(expired, "root", Validity.expired()),
+                ca.write(directory),
+                ca.issue(directory, "server", Validity.now()),
+                ca.issue(directory, "root", Validity.now()),
+                ca.issue(expired, "server", Validity.expired()),
+                ca.issue(expired, "root", Validity.expired()),
                 stranger.write(directory),
                 stranger.issue(strange, "root", Validity.now()));
     }
@@ -46,7 +46,7 @@ public record TestCertificates(
     /** Returns a set whose members present the expired certificate. */
     public TestCertificates withExpiredServer() {
         return new TestCertificates(
-                authority, expiredServer, client, expiredServer, expiredClient, strangeAuthority, strangeClient);
+                ca, expiredServer, client, expiredServer, expiredClient, untrustedCa, untrustedClient);
     }
 
     /** Returns etcd's flags for mutual TLS with clients and peers. */
@@ -54,17 +54,17 @@ public record TestCertificates(
         return List.of(
                 "--cert-file=" + server.certificate(),
                 "--key-file=" + server.key(),
-                "--trusted-ca-file=" + authority,
+                "--trusted-ca-file=" + ca,
                 "--client-cert-auth",
                 "--peer-cert-file=" + server.certificate(),
                 "--peer-key-file=" + server.key(),
-                "--peer-trusted-ca-file=" + authority,
+                "--peer-trusted-ca-file=" + ca,
                 "--peer-client-cert-auth");
     }
 
     /** Returns a context that trusts the CA and presents the client certificate. */
     public SSLContext clientContext() {
-        return client.trusting(authority);
+        return client.trusting(ca);
     }
 
     private static Path subdirectory(Path parent, String name) {

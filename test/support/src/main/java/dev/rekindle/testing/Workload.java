@@ -96,7 +96,7 @@ public final class Workload {
     }
 
     /** Asserts that etcd matches the model. */
-    public void assertHeldBy(EtcdApi etcd) {
+    public void assertMatches(EtcdApi etcd) {
         Map<Bytes, Content> found = etcd.list("").stream()
                 .collect(Collectors.toMap(
                         EtcdKeyValue::key, row -> new Content(row.value(), row.lease()), (a, b) -> b, TreeMap::new));

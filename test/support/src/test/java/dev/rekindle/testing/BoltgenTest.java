@@ -35,7 +35,7 @@ class BoltgenTest {
     void everyToolAcceptsEveryPageSize(int pageSize) throws Exception {
         Path file = directory.resolve("sized.db");
         Boltgen.Facts facts =
-                Boltgen.make(file, "-page-size=" + pageSize, "-rows=1000", "-value-bytes=50", "-snapshot");
+                Boltgen.generate(file, "-page-size=" + pageSize, "-rows=1000", "-value-bytes=50", "-snapshot");
 
         assertThat(Files.size(file)).isEqualTo(facts.pages() * pageSize + 32).isEqualTo(facts.fileBytes());
         assertAccepted(file, facts);
@@ -51,7 +51,7 @@ class BoltgenTest {
         Path file = directory.resolve("trees.db");
         String[] flags = Stream.concat(EVERYTHING.stream(), more.stream()).toArray(String[]::new);
 
-        Boltgen.Facts facts = Boltgen.make(file, flags);
+        Boltgen.Facts facts = Boltgen.generate(file, flags);
 
         assertThat(facts.rows()).isLessThan(1500);
         assertThat(facts.compactRevision()).isEqualTo(facts.scheduledRevision()).isPositive();
@@ -61,7 +61,7 @@ class BoltgenTest {
     @Test
     void etcdServesItsKeys() {
         Path file = directory.resolve("served.db");
-        Boltgen.Facts facts = Boltgen.make(file, "-rows=800", "-compact-percent=60", "-snapshot", "-leases=5");
+        Boltgen.Facts facts = Boltgen.generate(file, "-rows=800", "-compact-percent=60", "-snapshot", "-leases=5");
         KvHash hash = Etcdutl.of(EtcdVersion.V3_7).hashKv(file, facts.revision());
         try (ClusterPlan plan = ClusterPlan.loopback(1)) {
             MemberPlan member = plan.members().getFirst();
@@ -84,8 +84,8 @@ class BoltgenTest {
         Path one = directory.resolve("one.db");
         Path other = directory.resolve("other.db");
 
-        Boltgen.make(one, "-rows=500", "-compact-percent=50");
-        Boltgen.make(other, "-rows=500", "-compact-percent=50");
+        Boltgen.generate(one, "-rows=500", "-compact-percent=50");
+        Boltgen.generate(other, "-rows=500", "-compact-percent=50");
 
         assertThat(Etcdutl.of(EtcdVersion.V3_6).snapshotStatus(one).hash())
                 .isEqualTo(Etcdutl.of(EtcdVersion.V3_6).snapshotStatus(other).hash());

@@ -68,15 +68,15 @@ class EtcdClusterTest {
     void rejectsUntrustedOrExpiredClient() {
         TestCertificates good = TestCertificates.create(directory);
         try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).tls(good).start()) {
-            for (TestAuthority.PemPair bad : List.of(good.expiredClient(), good.strangeClient())) {
+            for (TestCa.PemPair bad : List.of(good.expiredClient(), good.untrustedClient())) {
                 var wrong = new TestCertificates(
-                        good.authority(),
+                        good.ca(),
                         good.server(),
                         bad,
                         good.expiredServer(),
                         good.expiredClient(),
-                        good.strangeAuthority(),
-                        good.strangeClient());
+                        good.untrustedCa(),
+                        good.untrustedClient());
                 try (EtcdApi api = EtcdApi.of(etcd.clientUrl(), wrong)) {
                     assertThatThrownBy(() -> api.get("k")).isInstanceOf(EtcdApiException.class);
                 }

@@ -36,16 +36,16 @@ class HackClusterTest {
         script = hack.resolve("cluster");
         calls = directory.resolve("calls");
         state = directory.resolve("state");
-        StandIn.program(hack.resolve("tools"), """
+        StubScript.program(hack.resolve("tools"), """
                 case $1 in
                   --print) echo "%1$s/bin" ;;
                   --list) echo "kube-api 1.36.3 1 MB %1$s/bin" ;;
                   *) echo "tools $*" >>"%2$s" ;;
                 esac
                 """.formatted(directory, calls));
-        StandIn.program(directory.resolve("bin/docker"), "exit 0\n");
-        StandIn.program(directory.resolve("bin/kubectl"), "exit 0\n");
-        StandIn.program(directory.resolve("bin/kind"), """
+        StubScript.program(directory.resolve("bin/docker"), "exit 0\n");
+        StubScript.program(directory.resolve("bin/kubectl"), "exit 0\n");
+        StubScript.program(directory.resolve("bin/kind"), """
                 echo "kind $*" >>"%1$s"
                 case "$1 $2" in
                   "create cluster") touch "%2$s/running" ;;
@@ -105,9 +105,9 @@ class HackClusterTest {
 
     @Test
     void cleansUpFailedStartBeforeRetry() throws Exception {
-        StandIn.program(directory.resolve("bin/kubectl"), "exit 1\n");
+        StubScript.program(directory.resolve("bin/kubectl"), "exit 1\n");
         assertThat(cluster("up").exit()).isNotZero();
-        StandIn.program(directory.resolve("bin/kubectl"), "exit 0\n");
+        StubScript.program(directory.resolve("bin/kubectl"), "exit 0\n");
 
         cluster("up").orFail();
 
@@ -179,7 +179,7 @@ class HackClusterTest {
 
     @Test
     void reportsMissingDocker() throws Exception {
-        StandIn.program(directory.resolve("bin/docker"), "exit 1\n");
+        StubScript.program(directory.resolve("bin/docker"), "exit 1\n");
 
         CommandResult result = cluster("up", "--driver", "kind");
 

@@ -39,8 +39,8 @@ class HackImagesTest {
                 """);
         Path tool = Files.createDirectories(directory.resolve("writer"));
         Files.writeString(tool.resolve(".recipe"), "1\n");
-        StandIn.program(tool.resolve("writer"), "exit 0\n" + "#".repeat(1 << 20));
-        StandIn.program(hack.resolve("tools"), """
+        StubScript.program(tool.resolve("writer"), "exit 0\n" + "#".repeat(1 << 20));
+        StubScript.program(hack.resolve("tools"), """
                 case $1 in
                   --print) echo '%s' ;;
                   --list) echo 'writer 1 -' ;;
@@ -66,7 +66,7 @@ class HackImagesTest {
         assertThat(images("writer", "nobody").err()).contains("unknown image 'nobody'; known: localize cli");
         assertThat(images("--platform").err()).contains("--platform takes linux/");
         assertThat(images("--check", "--record", "writer").err()).contains("--record builds no image");
-        StandIn.program(directory.resolve("bin/id"), "echo 1000\n");
+        StubScript.program(directory.resolve("bin/id"), "echo 1000\n");
         assertThat(images("--check", "writer").err()).contains("--check needs root");
 
         assertThat(repository.resolve("target")).doesNotExist();

@@ -37,17 +37,17 @@ class HackTestTest {
         for (String module : List.of("one", "two")) {
             Files.createFile(Files.createDirectories(repository.resolve(module)).resolve("pom.xml"));
         }
-        StandIn.program(hack.resolve("tools"), "");
-        StandIn.program(hack.resolve("e2e"), pods(0));
-        StandIn.program(
+        StubScript.program(hack.resolve("tools"), "");
+        StubScript.program(hack.resolve("e2e"), pods(0));
+        StubScript.program(
                 directory.resolve("bin/mvn"), compiled("one", "QuickTest") + compiled("two", "SlowTest", "OtherTest"));
         for (String name : List.of("strace", "docker", "unshare")) {
-            StandIn.program(directory.resolve("bin").resolve(name), "");
+            StubScript.program(directory.resolve("bin").resolve(name), "");
         }
-        StandIn.program(directory.resolve("bin/uname"), "echo Linux\n");
+        StubScript.program(directory.resolve("bin/uname"), "echo Linux\n");
         Files.writeString(
                 Files.createDirectories(directory.resolve("jdk")).resolve("release"), "JAVA_VERSION=\"25\"\n");
-        StandIn.program(directory.resolve("jdk/bin/javac"), "");
+        StubScript.program(directory.resolve("jdk/bin/javac"), "");
         java("");
     }
 
@@ -94,7 +94,7 @@ class HackTestTest {
 
     @Test
     void testsOtherModulesAfterCompileError() throws IOException {
-        StandIn.program(
+        StubScript.program(
                 directory.resolve("bin/mvn"),
                 compiled("one", "QuickTest") + "echo '[ERROR] two does not compile'; exit 1\n");
 
@@ -135,7 +135,7 @@ class HackTestTest {
 
     @Test
     void failsIfPodTestFails() throws IOException {
-        StandIn.program(repository.resolve("hack/e2e"), pods(1) + "exit 1\n");
+        StubScript.program(repository.resolve("hack/e2e"), pods(1) + "exit 1\n");
 
         CommandResult result = test();
 
@@ -145,8 +145,8 @@ class HackTestTest {
 
     @Test
     void reportsSkippedTestsIfNoClusterCanRun() throws IOException {
-        StandIn.program(directory.resolve("bin/docker"), "exit 1\n");
-        StandIn.program(directory.resolve("bin/id"), "echo 1000\n");
+        StubScript.program(directory.resolve("bin/docker"), "exit 1\n");
+        StubScript.program(directory.resolve("bin/id"), "echo 1000\n");
 
         CommandResult result = test();
 
@@ -159,7 +159,7 @@ class HackTestTest {
     @ParameterizedTest
     @ValueSource(strings = {"exit 1\n", ""})
     void failsIfPodTestsCouldRunButDidNot(String e2e) throws IOException {
-        StandIn.program(repository.resolve("hack/e2e"), e2e);
+        StubScript.program(repository.resolve("hack/e2e"), e2e);
 
         CommandResult result = test();
 
@@ -200,7 +200,7 @@ class HackTestTest {
 
     /** Stubs a JVM that runs one test per class. The script in {@code first} may set {@code failed}. */
     private void java(String first) throws IOException {
-        StandIn.program(directory.resolve("jdk/bin/java"), """
+        StubScript.program(directory.resolve("jdk/bin/java"), """
                 failed=0
                 echo "$*" >>%s
                 %sfor word; do

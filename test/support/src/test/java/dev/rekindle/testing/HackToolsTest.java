@@ -150,8 +150,8 @@ class HackToolsTest {
         Path program = Files.writeString(directory.resolve("program"), "#!/bin/sh\n");
         withoutGo();
         Files.createSymbolicLink(directory.resolve("bin/grep"), onPath("grep"));
-        StandIn.program(directory.resolve("bin/uname"), "echo Linux x86_64\n");
-        StandIn.program(
+        StubScript.program(directory.resolve("bin/uname"), "echo Linux x86_64\n");
+        StubScript.program(
                 directory.resolve("bin/micromamba"),
                 "mkdir -p \"$5/bin\" && cp %s \"$5/bin/weed\" && chmod 755 \"$5/bin/weed\"\n".formatted(program));
         Files.writeString(listed, "seaweedfs seaweedfs=4=0 weed " + digestOf(program) + "\n");

@@ -30,7 +30,7 @@ class ServerProcessTest {
         Path socket = outside.resolve("socket");
         Command command = Command.of(SHELL, "-c", "touch " + socket + "; while :; do echo again >$HOME/file; done");
         ServerProcess server = ServerProcess.start(
-                home.withFilesElsewhere(List.of(socket, outside.resolve("never made"))),
+                home.withExternalFiles(List.of(socket, outside.resolve("never made"))),
                 command,
                 () -> Files.exists(socket));
         assertThat(home.directory().path()).isDirectory();

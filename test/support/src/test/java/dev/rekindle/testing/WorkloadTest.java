@@ -19,7 +19,7 @@ class WorkloadTest {
         try (EtcdProcess etcd = EtcdProcess.of(version).start()) {
             Workload workload = Workload.on(etcd.api(), 7).run(400, Compactions.SOME);
 
-            workload.assertHeldBy(etcd.api());
+            workload.assertMatches(etcd.api());
             assertThat(etcd.api().revision()).isEqualTo(workload.revision());
             assertThat(workload.liveValues()).hasSizeGreaterThan(50);
             assertThat(etcd.hashKv(0).compactRevision()).isPositive();

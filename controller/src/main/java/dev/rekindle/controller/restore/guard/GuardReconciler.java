@@ -8,7 +8,7 @@ import dev.rekindle.backup.etcd.EtcdException;
 import dev.rekindle.backup.etcd.EtcdMember;
 import dev.rekindle.backup.etcd.MemberList;
 import dev.rekindle.controller.etcd.InitialCluster;
-import dev.rekindle.controller.etcd.PodMember;
+import dev.rekindle.controller.etcd.PodMemberResolver;
 import dev.rekindle.controller.kube.NamespaceLimit;
 import dev.rekindle.controller.kube.PrivateFiles;
 import dev.rekindle.controller.status.ProblemException;
@@ -31,20 +31,20 @@ import org.slf4j.LoggerFactory;
  */
 public final class GuardReconciler implements Reconciler<BootstrapGuard> {
     private static final Logger LOG = LoggerFactory.getLogger(GuardReconciler.class);
-    private static final Duration EVERY = Duration.ofMinutes(1);
+    private static final Duration REFRESH_INTERVAL = Duration.ofMinutes(1);
 
-    private static final Duration NEXT_TURN = Duration.ofSeconds(5);
+    private static final Duration BUSY_RETRY = Duration.ofSeconds(5);
 
     private final NamespaceLimit limit = new NamespaceLimit(4);
     private final KubernetesClient client;
-    private final PodMember members;
+    private final PodMemberResolver members;
     private final Path work;
 
     /**
      * Creates a reconciler that keeps keys and certificates in the private directory {@code work} while they are in
      * use.
      */
-    public GuardReconciler(KubernetesClient client, PodMember members, Path work) {
+    public GuardReconciler(KubernetesClient client, PodMemberResolver members, Path work) {
         this.client = client;
         this.members = members;
         this.work = work;
@@ -63,9 +63,9 @@ public final class GuardReconciler implements Reconciler<BootstrapGuard> {
         }
         Duration next = limit.tryRun(guard, () -> {
                     refresh(guard);
-                    return EVERY;
+                    return REFRESH_INTERVAL;
                 })
-                .orElse(NEXT_TURN);
+                .orElse(BUSY_RETRY);
         return UpdateControl.<BootstrapGuard>noUpdate().rescheduleAfter(next);
     }
 
@@ -73,13 +73,13 @@ public final class GuardReconciler implements Reconciler<BootstrapGuard> {
      * Updates the guard from the first member that responds. Skips it during a restore, which writes the guard itself.
      */
     void refresh(BootstrapGuard guard) {
-        if (isRestored(guard)) {
+        if (isBeingRestored(guard)) {
             return;
         }
         List<Pod> pods = pods(guard);
         for (Pod pod : pods) {
             try {
-                initialCluster(ask(guard, pod), pods)
+                initialCluster(listMembers(guard, pod), pods)
                         .filter(list -> !list.equals(guard.getSpec().initialCluster()))
                         .ifPresent(list -> write(guard, list));
                 return;
@@ -91,11 +91,11 @@ public final class GuardReconciler implements Reconciler<BootstrapGuard> {
 
     /** Formats the members for {@code --initial-cluster}. Empty while the membership is changing. */
     static Optional<String> initialCluster(MemberList list, List<Pod> pods) {
-        boolean rests = list.members().stream()
+        boolean stable = list.members().stream()
                 .allMatch(member -> member.role() == EtcdMember.Role.VOTER
                         && pods.stream()
                                 .anyMatch(pod -> pod.getMetadata().getName().equals(member.name())));
-        return rests && list.members().size() == pods.size()
+        return stable && list.members().size() == pods.size()
                 ? Optional.of(InitialCluster.of(list).text())
                 : Optional.empty();
     }
@@ -111,24 +111,25 @@ public final class GuardReconciler implements Reconciler<BootstrapGuard> {
                 initialCluster);
     }
 
-    private MemberList ask(BootstrapGuard guard, Pod pod) throws EtcdException, ProblemException {
-        try (PrivateFiles files = PrivateFiles.below(work)) {
-            PodMember.Way way = members.to(pod, guard.getSpec().container(), null, null, files);
-            try (EtcdConnection etcd = EtcdConnection.open(way.endpoint(), way.options())) {
+    private MemberList listMembers(BootstrapGuard guard, Pod pod) throws EtcdException, ProblemException {
+        try (PrivateFiles files = PrivateFiles.createIn(work)) {
+            PodMemberResolver.MemberAccess access =
+                    members.resolve(pod, guard.getSpec().container(), null, null, files);
+            try (EtcdConnection etcd = EtcdConnection.open(access.endpoint(), access.options())) {
                 return etcd.maintenance().members();
             }
         }
     }
 
-    private boolean isRestored(BootstrapGuard guard) {
+    private boolean isBeingRestored(BootstrapGuard guard) {
         return client
                 .resources(RestoreInjection.class)
                 .inNamespace(guard.getMetadata().getNamespace())
                 .list()
                 .getItems()
                 .stream()
-                .anyMatch(
-                        order -> order.getSpec().owner().equals(guard.getSpec().owner()));
+                .anyMatch(injection ->
+                        injection.getSpec().owner().equals(guard.getSpec().owner()));
     }
 
     private List<Pod> pods(BootstrapGuard guard) {

@@ -1,13 +1,13 @@
 package dev.rekindle.controller.restore.preflight;
 
-import static dev.rekindle.controller.restore.preflight.Findings.at;
+import static dev.rekindle.controller.restore.preflight.PreflightFindings.at;
 
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.internal.RestoreInjection;
-import dev.rekindle.controller.restore.preflight.Findings.Found;
-import dev.rekindle.controller.restore.target.PodShape;
-import dev.rekindle.controller.status.Problems.NamespaceRights;
-import dev.rekindle.controller.status.Problems.NoAnswer;
+import dev.rekindle.controller.restore.preflight.PreflightFindings.Blocker;
+import dev.rekindle.controller.restore.target.ExpectedPod;
+import dev.rekindle.controller.status.Problems.ApiUnreachable;
+import dev.rekindle.controller.status.Problems.NamespacePermissions;
 import io.fabric8.kubernetes.api.model.APIResourceList;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.api.model.Namespace;
@@ -30,13 +30,13 @@ import java.util.stream.Stream;
  */
 final class AdmissionProbe {
     private static final String LABEL = "rekindle.dev/restore";
-    private static final String GATE = "rekindle.dev/restore-gate";
-    private static final String INJECTION = "restore-injection.rekindle.dev";
+    private static final String GATE_LABEL = "rekindle.dev/restore-gate";
+    private static final String INJECTION_POLICY = "restore-injection.rekindle.dev";
 
     /** The policy that annotates probe pods. */
-    private static final String TRIAL = "restore-injection-trial.rekindle.dev";
+    private static final String PROBE_POLICY = "restore-injection-trial.rekindle.dev";
 
-    private static final String TRIED = "rekindle.dev/restore-trial";
+    private static final String PROBE_LABEL = "rekindle.dev/restore-trial";
     private static final String GROUP_VERSION = "admissionregistration.k8s.io/v1";
     private static final String RESOURCE = "mutatingadmissionpolicies";
     private static final String POLICIES = "/apis/admissionregistration.k8s.io/v1/mutatingadmissionpolicies/";
@@ -52,28 +52,28 @@ final class AdmissionProbe {
      * The result of the probe.
      *
      * @param obstacles these block both injection methods
-     * @param notAdmitted a clause that says why the API server cannot mutate pods; empty if it can
+     * @param whyNoMutation a clause that says why the API server cannot mutate pods; empty if it can
      */
-    record Answer(List<Found> obstacles, Optional<String> notAdmitted) {}
+    record AdmissionResult(List<Blocker> obstacles, Optional<String> whyNoMutation) {}
 
-    Answer look(String namespace) {
-        var found = new ArrayList<Found>();
+    AdmissionResult check(String namespace) {
+        var found = new ArrayList<Blocker>();
         label(namespace).ifPresent(found::add);
-        orders(namespace).ifPresent(found::add);
-        Optional<String> notAdmitted = Optional.empty();
-        if (serves()) {
-            Optional<Found> missing = policy();
+        checkCrd(namespace).ifPresent(found::add);
+        Optional<String> whyNoMutation = Optional.empty();
+        if (servesMutatingPolicies()) {
+            Optional<Blocker> missing = checkPolicies();
             missing.ifPresent(found::add);
-            notAdmitted = missing.isPresent() ? Optional.empty() : notEnforced(namespace);
+            whyNoMutation = missing.isPresent() ? Optional.empty() : checkEnforcement(namespace);
         } else {
-            notAdmitted =
+            whyNoMutation =
                     Optional.of("the API server does not serve MutatingAdmissionPolicy (Kubernetes 1.36 or newer)");
         }
-        gate(namespace).ifPresent(found::add);
-        return new Answer(found, notAdmitted);
+        checkGate(namespace).ifPresent(found::add);
+        return new AdmissionResult(found, whyNoMutation);
     }
 
-    private Optional<Found> label(String name) {
+    private Optional<Blocker> label(String name) {
         Map<String, String> labels = Optional.ofNullable(
                         client.namespaces().withName(name).get())
                 .map(Namespace::getMetadata)
@@ -92,7 +92,7 @@ final class AdmissionProbe {
     }
 
     /** Checks the CRD. A policy whose parameter kind is not served would reject every pod of the namespace. */
-    private Optional<Found> orders(String namespace) {
+    private Optional<Blocker> checkCrd(String namespace) {
         try {
             client.resources(RestoreInjection.class)
                     .inNamespace(namespace)
@@ -110,7 +110,7 @@ final class AdmissionProbe {
     }
 
     /** Uses API discovery, because the server's version does not show whether the resource is enabled. */
-    private boolean serves() {
+    private boolean servesMutatingPolicies() {
         return Optional.ofNullable(client.getApiResources(GROUP_VERSION))
                 .map(APIResourceList::getResources)
                 .orElse(List.of())
@@ -118,8 +118,8 @@ final class AdmissionProbe {
                 .anyMatch(resource -> RESOURCE.equals(resource.getName()));
     }
 
-    private Optional<Found> policy() {
-        return Stream.of(INJECTION, TRIAL)
+    private Optional<Blocker> checkPolicies() {
+        return Stream.of(INJECTION_POLICY, PROBE_POLICY)
                 .flatMap(name -> Stream.of(
                                 client.raw(POLICIES + name) == null ? "MutatingAdmissionPolicy/" + name : "",
                                 client.raw(BINDINGS + name) == null ? "MutatingAdmissionPolicyBinding/" + name : "")
@@ -133,38 +133,39 @@ final class AdmissionProbe {
     }
 
     /** Detects a disabled admission plugin: the API server then accepts policies but does not apply them. */
-    private Optional<String> notEnforced(String namespace) {
+    private Optional<String> checkEnforcement(String namespace) {
         Map<String, String> annotations;
         try {
-            Pod tried = client.resource(trial(namespace, TRIED)).dryRun().create();
+            Pod tried =
+                    client.resource(probePod(namespace, PROBE_LABEL)).dryRun().create();
             annotations =
                     Optional.ofNullable(tried.getMetadata().getAnnotations()).orElse(Map.of());
         } catch (KubernetesClientException e) {
-            if (NoAnswer.is(e) || e.getCode() >= HttpURLConnection.HTTP_INTERNAL_ERROR) {
+            if (ApiUnreachable.is(e) || e.getCode() >= HttpURLConnection.HTTP_INTERNAL_ERROR) {
                 throw e;
             }
             // The injection dry run reports later why pods are rejected.
             return Optional.empty();
         }
-        return annotations.containsKey(TRIED)
+        return annotations.containsKey(PROBE_LABEL)
                 ? Optional.empty()
                 : Optional.of("the API server ignores mutating policies because their admission plugin is disabled");
     }
 
     /** Expects the gate to reject a probe pod. Acceptance, or a rejection by something else, is an obstacle. */
-    private Optional<Found> gate(String namespace) {
+    private Optional<Blocker> checkGate(String namespace) {
         try {
-            client.resource(trial(namespace, GATE)).dryRun().create();
+            client.resource(probePod(namespace, GATE_LABEL)).dryRun().create();
         } catch (KubernetesClientException e) {
             String message = String.valueOf(e.getMessage());
-            if (message.contains(GATE)) {
+            if (message.contains(GATE_LABEL)) {
                 return Optional.empty();
             }
-            if (NoAnswer.is(e) || e.getCode() >= HttpURLConnection.HTTP_INTERNAL_ERROR) {
+            if (ApiUnreachable.is(e) || e.getCode() >= HttpURLConnection.HTTP_INTERNAL_ERROR) {
                 throw e;
             }
-            Optional<Found> noRights = NamespaceRights.missing(e)
-                    .map(problem -> at("Namespace/" + namespace, problem.reason(), problem.sentence()));
+            Optional<Blocker> noRights = NamespacePermissions.missing(e)
+                    .map(problem -> at("Namespace/" + namespace, problem.reason(), problem.userMessage()));
             if (noRights.isPresent()) {
                 return noRights;
             }
@@ -184,7 +185,7 @@ final class AdmissionProbe {
                 "none"));
     }
 
-    private static Pod trial(String namespace, String label) {
+    private static Pod probePod(String namespace, String label) {
         return new PodBuilder()
                 .withNewMetadata()
                 .withName("rekindle-preflight-probe")
@@ -193,7 +194,7 @@ final class AdmissionProbe {
                 .endMetadata()
                 .withNewSpec()
                 .withAutomountServiceAccountToken(false)
-                .withContainers(PodShape.placeholderContainer("probe", "rekindle.invalid/never-pulled:0"))
+                .withContainers(ExpectedPod.placeholderContainer("probe", "rekindle.invalid/never-pulled:0"))
                 .endSpec()
                 .build();
     }

@@ -4,10 +4,10 @@ import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.EtcdRestoreSpec;
 import dev.rekindle.api.restore.ExistingData;
 import dev.rekindle.api.restore.TargetMode;
-import dev.rekindle.controller.restore.preflight.LivingEtcd.Keys;
+import dev.rekindle.controller.restore.preflight.RunningEtcdProbe.KeyspaceState;
 import dev.rekindle.controller.restore.target.DataVolume;
-import dev.rekindle.controller.restore.target.TargetFacts;
-import dev.rekindle.controller.restore.target.TargetFacts.OwnerLayout;
+import dev.rekindle.controller.restore.target.ObservedTarget;
+import dev.rekindle.controller.restore.target.ObservedTarget.OwnerLayout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +21,8 @@ final class DataChecks {
      *
      * @param keys what each existing pod reports, by pod name; ignored if existing data is archived
      */
-    static void look(EtcdRestoreSpec spec, TargetFacts target, Map<String, Keys> keys, Findings findings) {
+    static void run(
+            EtcdRestoreSpec spec, ObservedTarget target, Map<String, KeyspaceState> keys, PreflightFindings findings) {
         if (isCreated(spec) && target.exists()) {
             findings.add(
                     target.reference().text(),
@@ -29,9 +30,9 @@ final class DataChecks {
                     target.reference().text()
                             + " already exists, but mode: Created creates a new one; use mode: Existing, or another name");
         }
-        leftovers(target, findings);
+        checkLeftovers(target, findings);
         if (spec.existingData() == ExistingData.REFUSE) {
-            existing(target, keys, findings);
+            checkExistingData(target, keys, findings);
         } else if (target.layout() == OwnerLayout.OTHER && target.pods().isEmpty()) {
             findings.warn("no pod of target.roles exists yet, so it is unknown which data will be archived");
         }
@@ -43,9 +44,9 @@ final class DataChecks {
     }
 
     /** Waits for the remains of an earlier cluster. The new one would get its volumes just before they are deleted. */
-    private static void leftovers(TargetFacts target, Findings findings) {
+    private static void checkLeftovers(ObservedTarget target, PreflightFindings findings) {
         target.volumes().stream()
-                .filter(DataVolume::leaving)
+                .filter(DataVolume::terminating)
                 .forEach(volume -> findings.add(
                         claim(volume),
                         Reason.WAITING_FOR_TARGET,
@@ -61,13 +62,14 @@ final class DataChecks {
         }
     }
 
-    private static void existing(TargetFacts target, Map<String, Keys> keys, Findings findings) {
+    private static void checkExistingData(
+            ObservedTarget target, Map<String, KeyspaceState> keys, PreflightFindings findings) {
         List<DataVolume> kept = target.volumes().stream()
-                .filter(volume -> volume.exists() && !volume.leaving())
+                .filter(volume -> volume.exists() && !volume.terminating())
                 .toList();
-        switch (target.situation()) {
+        switch (target.presence()) {
             case NEW -> {}
-            case VOLUMES_SURVIVE ->
+            case LEFTOVER_VOLUMES ->
                 kept.forEach(volume -> findings.add(
                         claim(volume),
                         Reason.VOLUME_SURVIVES,
@@ -75,34 +77,35 @@ final class DataChecks {
                                 + " is left over from an earlier cluster of this name; set existingData: Archive to move its data aside",
                         "no volume",
                         "a volume"));
-            case IN_PLACE -> inPlace(target, kept, keys, findings);
+            case IN_PLACE -> checkRunningMembers(target, kept, keys, findings);
         }
     }
 
     /** Accepts a running etcd only if all members report that no key was ever written. */
-    private static void inPlace(TargetFacts target, List<DataVolume> kept, Map<String, Keys> keys, Findings findings) {
+    private static void checkRunningMembers(
+            ObservedTarget target, List<DataVolume> kept, Map<String, KeyspaceState> keys, PreflightFindings findings) {
         if (!target.exists()) {
             return;
         }
-        var full = new ArrayList<String>();
-        keys.forEach((pod, said) -> {
-            switch (said) {
-                case Keys.None() -> {}
-                case Keys.Written(long revision) ->
-                    full.add(pod + " is at revision " + revision + ", so keys were written to it");
-                case Keys.Unseen(String why) -> full.add(pod + " could not be checked for data: " + why);
+        var reasons = new ArrayList<String>();
+        keys.forEach((pod, state) -> {
+            switch (state) {
+                case KeyspaceState.None() -> {}
+                case KeyspaceState.Written(long revision) ->
+                    reasons.add(pod + " is at revision " + revision + ", so keys were written to it");
+                case KeyspaceState.Unchecked(String why) -> reasons.add(pod + " could not be checked for data: " + why);
             }
         });
-        List<String> unseen = kept.stream()
+        List<String> unchecked = kept.stream()
                 .filter(volume -> !keys.containsKey(volume.pod()))
                 .map(DataChecks::claim)
                 .toList();
-        if (!unseen.isEmpty()) {
-            full.add(String.join(", ", unseen)
+        if (!unchecked.isEmpty()) {
+            reasons.add(String.join(", ", unchecked)
                     + " cannot be checked without a running pod; start it, or set"
                     + " existingData: Archive to move the data aside");
         }
-        if (full.isEmpty()) {
+        if (reasons.isEmpty()) {
             findings.warn("the target etcd is running and no key was ever written to it; its pods will be replaced,"
                     + " but if a key is written first, the restore stops without changing the data");
             return;
@@ -112,7 +115,7 @@ final class DataChecks {
                 Reason.TARGET_NOT_EMPTY,
                 target.reference().text()
                         + " may hold data; set existingData: Archive to move it aside: "
-                        + String.join("; ", full),
+                        + String.join("; ", reasons),
                 "neither pods nor volumes, or a running etcd to which no key was ever written",
                 keys.size() + " pods and " + kept.size() + " volumes");
     }

@@ -9,11 +9,11 @@ import dev.rekindle.backup.etcd.EtcdException;
 import dev.rekindle.backup.etcd.KvEntry;
 import dev.rekindle.backup.etcd.RangeQuery;
 import dev.rekindle.backup.etcd.RangeResult;
-import dev.rekindle.controller.kube.Pages;
+import dev.rekindle.controller.kube.PagedList;
 import dev.rekindle.controller.restore.source.ChosenSnapshot;
 import dev.rekindle.controller.restore.source.ChosenSnapshot.EtcdState;
-import dev.rekindle.controller.restore.target.TargetFacts;
-import dev.rekindle.controller.status.Sentences;
+import dev.rekindle.controller.restore.target.ObservedTarget;
+import dev.rekindle.controller.status.StatusText;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.util.Optional;
@@ -23,27 +23,27 @@ import java.util.Optional;
  * the snapshot. The count is skipped if etcd has too many keys or is too slow, so it never blocks a restore.
  */
 final class KeyComparison {
-    private static final long MOST_KEYS = 100_000;
-    private static final long PAGE = 1_000;
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final long MAX_KEYS = 100_000;
+    private static final long PAGE_SIZE = 1_000;
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final KubernetesClient client;
-    private final LivingEtcd living;
+    private final RunningEtcdProbe probe;
 
-    KeyComparison(KubernetesClient client, LivingEtcd living) {
+    KeyComparison(KubernetesClient client, RunningEtcdProbe probe) {
         this.client = client;
-        this.living = living;
+        this.probe = probe;
     }
 
     /** Returns the difference; empty if no running etcd reported its revision. */
-    Optional<KeyDifference> compare(EtcdRestore restore, TargetFacts target, ChosenSnapshot chosen) {
+    Optional<KeyDifference> compare(EtcdRestore restore, ObservedTarget target, ChosenSnapshot chosen) {
         return chosen.replaced()
                 .map(
-                        replaced -> hasGoneOnFrom(chosen, replaced, restore)
-                                ? living.first(
+                        replaced -> descendsFrom(chosen, replaced, restore)
+                                ? probe.queryAnyMember(
                                         restore,
                                         target,
-                                        PATIENCE,
+                                        TIMEOUT,
                                         member -> count(member, chosen),
                                         KeyComparison::notCounted)
                                 : notCounted(
@@ -54,19 +54,19 @@ final class KeyComparison {
      * Returns true if the snapshot was taken from this cluster, or the cluster was restored from it. Only then are
      * their revisions comparable.
      */
-    private boolean hasGoneOnFrom(ChosenSnapshot chosen, EtcdState replaced, EtcdRestore restore) {
+    private boolean descendsFrom(ChosenSnapshot chosen, EtcdState replaced, EtcdRestore restore) {
         return chosen.lostRevisions().isPresent()
                 && replaced.revision() >= EtcdState.revisionOf(chosen.snapshot())
                 && (chosen.origin()
                                 .filter(origin -> origin.clusterId().equals(replaced.clusterId()))
                                 .isPresent()
-                        || Pages.of(client.resources(EtcdRestore.class)
+                        || PagedList.of(client.resources(EtcdRestore.class)
                                         .inNamespace(restore.getMetadata().getNamespace()))
                                 .flatMap(one -> Optional.ofNullable(one.getStatus()).stream())
-                                .anyMatch(status -> hasMade(status, replaced, chosen)));
+                                .anyMatch(status -> hasRestored(status, replaced, chosen)));
     }
 
-    private static boolean hasMade(EtcdRestoreStatus status, EtcdState replaced, ChosenSnapshot chosen) {
+    private static boolean hasRestored(EtcdRestoreStatus status, EtcdState replaced, ChosenSnapshot chosen) {
         return status.aftermath() != null
                 && replaced.clusterId().equals(status.aftermath().clusterId())
                 && status.snapshot() != null
@@ -79,16 +79,16 @@ final class KeyComparison {
         }
         RangeQuery all = RangeQuery.prefix(ByteString.EMPTY);
         RangeResult now = member.kv().range(all.countOnly());
-        if (now.count() > MOST_KEYS) {
-            return notCounted("etcd has " + now.count() + " keys, more than " + MOST_KEYS);
+        if (now.count() > MAX_KEYS) {
+            return notCounted("etcd has " + now.count() + " keys, more than " + MAX_KEYS);
         }
-        var keys = new Keys(EtcdState.revisionOf(chosen.snapshot()));
-        long begun = System.nanoTime();
+        var keys = new KeyCounter(EtcdState.revisionOf(chosen.snapshot()));
+        long start = System.nanoTime();
         Optional<RangeQuery> next =
-                Optional.of(all.keysOnly().at(now.revision()).limit(PAGE));
+                Optional.of(all.keysOnly().at(now.revision()).limit(PAGE_SIZE));
         while (next.isPresent()) {
-            if (System.nanoTime() - begun > PATIENCE.toNanos()) {
-                return notCounted("counting took longer than " + PATIENCE.toSeconds() + " s");
+            if (System.nanoTime() - start > TIMEOUT.toNanos()) {
+                return notCounted("counting took longer than " + TIMEOUT.toSeconds() + " s");
             }
             next = keys.add(next.get(), member.kv().range(next.get()));
         }
@@ -97,31 +97,31 @@ final class KeyComparison {
 
     private static KeyDifference notCounted(String why) {
         return new KeyDifference(
-                null, null, null, Sentences.fitted("the keys that the restore changes were not counted: " + why));
+                null, null, null, StatusText.truncate("the keys that the restore changes were not counted: " + why));
     }
 
     /** Counts the running etcd's keys by whether they were created or changed after the backup. */
-    private static final class Keys {
+    private static final class KeyCounter {
         private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
 
-        private final long backup;
+        private final long backupRevision;
         private long created;
         private long changed;
-        private long old;
+        private long unchanged;
 
-        Keys(long backup) {
-            this.backup = backup;
+        KeyCounter(long backupRevision) {
+            this.backupRevision = backupRevision;
         }
 
         /** Counts a page and returns the query for the next; empty after the last page. */
         Optional<RangeQuery> add(RangeQuery query, RangeResult page) {
             for (KvEntry key : page.entries()) {
-                if (key.createRevision() > backup) {
+                if (key.createRevision() > backupRevision) {
                     created++;
-                } else if (key.modRevision() > backup) {
+                } else if (key.modRevision() > backupRevision) {
                     changed++;
                 } else {
-                    old++;
+                    unchanged++;
                 }
             }
             return page.more()
@@ -132,7 +132,7 @@ final class KeyComparison {
         /** A key that was deleted and created again counts as both. */
         KeyDifference difference(ChosenSnapshot chosen) {
             Long held = chosen.snapshot().liveKeys();
-            Long deleted = held == null ? null : Math.max(0, held - changed - old);
+            Long deleted = held == null ? null : Math.max(0, held - changed - unchanged);
             return new KeyDifference(
                     created,
                     deleted,

@@ -4,14 +4,14 @@ import dev.rekindle.api.EtcdAuth;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.controller.etcd.EtcdContainer.CertificateLogin;
-import dev.rekindle.controller.restore.preflight.LoginSecrets.GivenLogin;
-import dev.rekindle.controller.restore.preflight.LoginSecrets.GivenLogin.Certificate;
-import dev.rekindle.controller.restore.preflight.LoginSecrets.GivenLogin.Password;
+import dev.rekindle.controller.restore.preflight.LoginSecrets.RestoreLogin;
+import dev.rekindle.controller.restore.preflight.LoginSecrets.RestoreLogin.Certificate;
+import dev.rekindle.controller.restore.preflight.LoginSecrets.RestoreLogin.Password;
 import dev.rekindle.controller.restore.source.ChosenSnapshot;
 import dev.rekindle.controller.restore.source.EtcdPassword;
 import dev.rekindle.controller.restore.source.SnapshotSources;
 import dev.rekindle.controller.restore.source.SnapshotSources.SnapshotUser;
-import dev.rekindle.controller.restore.target.TargetFacts;
+import dev.rekindle.controller.restore.target.ObservedTarget;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.snapshot.AuthUser;
 import java.nio.charset.StandardCharsets;
@@ -23,10 +23,10 @@ import java.util.Optional;
  * password's user only if the snapshot has it, so they do not disclose the Secret.
  */
 final class LoginChecks {
-    private final Findings findings;
+    private final PreflightFindings findings;
     private final SnapshotUser user;
 
-    LoginChecks(SnapshotUser user, Findings findings) {
+    LoginChecks(SnapshotUser user, PreflightFindings findings) {
         this.user = user;
         this.findings = findings;
     }
@@ -41,16 +41,16 @@ final class LoginChecks {
             SnapshotSources sources,
             EtcdRestore restore,
             Optional<ChosenSnapshot> chosen,
-            Optional<TargetFacts> target,
+            Optional<ObservedTarget> target,
             Instant now,
-            Findings findings)
+            PreflightFindings findings)
             throws ProblemException {
-        Optional<GivenLogin> read = secrets.read(restore, findings);
+        Optional<RestoreLogin> read = secrets.read(restore, findings);
         Optional<Boolean> authentication = chosen.map(found -> found.snapshot().authEnabled());
         if (read.isEmpty() || chosen.isEmpty() || authentication.isEmpty()) {
             return;
         }
-        GivenLogin given = read.get();
+        RestoreLogin given = read.get();
         boolean reset = Optional.ofNullable(restore.getSpec().target().auth())
                 .map(EtcdAuth::reset)
                 .orElse(false);
@@ -74,7 +74,7 @@ final class LoginChecks {
             new LoginChecks(sources.user(restore, chosen.get(), certificate.commonName()), findings)
                     .certificate(
                             certificate,
-                            target.map(facts -> CertificateLogin.of(facts.shape(), facts.container()))
+                            target.map(facts -> CertificateLogin.of(facts.expectedPod(), facts.container()))
                                     .orElse(CertificateLogin.UNKNOWN),
                             now);
         } else {
@@ -91,8 +91,8 @@ final class LoginChecks {
      * @param takenAt when the backup was taken; empty if it was not recorded
      */
     void password(Password given, Optional<Instant> takenAt) {
-        String place = given.place();
-        Optional<AuthUser> root = root(place, "the user in " + place);
+        String secret = given.secret();
+        Optional<AuthUser> root = root(secret, "the user in " + secret);
         if (root.isEmpty()) {
             return;
         }
@@ -100,8 +100,8 @@ final class LoginChecks {
         String then = "when the backup was taken"
                 + takenAt.map(time -> " (" + time + ")").orElse("");
         if (root.get().passwordHash().isEmpty()) {
-            refuse(
-                    place,
+            reject(
+                    secret,
                     "user " + name + " had no password " + then
                             + " and logged in by certificate; name that certificate in"
                             + " target.tls and remove target.auth, or set target.auth.reset: true to give " + name
@@ -111,52 +111,52 @@ final class LoginChecks {
         switch (EtcdPassword.compare(given.password(), root.get())) {
             case EQUAL -> {}
             case DIFFERENT ->
-                refuse(
-                        place,
-                        "the password in " + place + " is not the one that user " + name + " had " + then
+                reject(
+                        secret,
+                        "the password in " + secret + " is not the one that user " + name + " had " + then
                                 + "; put that password into the Secret, or, if it is lost, set"
                                 + " target.auth.reset: true to give " + name
                                 + " the password in the Secret");
             case UNKNOWN ->
-                unchecked(
-                        place,
+                warnUnchecked(
+                        secret,
                         "the password hash in the snapshot has an unknown format or is too expensive to compare");
         }
     }
 
     /** Checks a password that will be set in the restored data. */
     void reset(Password given) {
-        if (given.password().getBytes(StandardCharsets.UTF_8).length > EtcdPassword.LONGEST) {
-            refuse(
-                    given.place(),
-                    "the password in " + given.place() + " is longer than " + EtcdPassword.LONGEST
+        if (given.password().getBytes(StandardCharsets.UTF_8).length > EtcdPassword.MAX_BYTES) {
+            reject(
+                    given.secret(),
+                    "the password in " + given.secret() + " is longer than " + EtcdPassword.MAX_BYTES
                             + " bytes, which etcd rejects; use a shorter one");
         }
-        root(given.place(), "the user in " + given.place())
-                .ifPresent(root -> findings.warn("user " + root.name() + " gets the password in " + given.place()
+        root(given.secret(), "the user in " + given.secret())
+                .ifPresent(root -> findings.warn("user " + root.name() + " gets the password in " + given.secret()
                         + "; do not change that Secret until the restore has finished"));
     }
 
     void certificate(Certificate given, CertificateLogin target, Instant now) {
         String name = given.commonName();
-        root(given.place(), "user " + name + ", the common name of the certificate in " + given.place() + ",");
+        root(given.secret(), "user " + name + ", the common name of the certificate in " + given.secret() + ",");
         if (given.notAfter().isBefore(now)) {
-            refuse(
-                    given.place(),
-                    "the certificate in " + given.place() + " expired on " + given.notAfter() + "; issue a new one");
+            reject(
+                    given.secret(),
+                    "the certificate in " + given.secret() + " expired on " + given.notAfter() + "; issue a new one");
         }
         switch (target) {
             case ON -> {}
             case OFF ->
-                refuse(
-                        given.place(),
+                reject(
+                        given.secret(),
                         "the target etcd runs without --client-cert-auth, so it does not accept the certificate in "
-                                + given.place()
+                                + given.secret()
                                 + " as a login; set that flag, or name a Secret with username and password in"
                                 + " target.auth");
             case UNKNOWN ->
                 findings.warn(
-                        "the certificate in " + given.place()
+                        "the certificate in " + given.secret()
                                 + " is used as the login, which requires --client-cert-auth; the pod spec does not show whether that flag is set");
         }
     }
@@ -166,34 +166,34 @@ final class LoginChecks {
      *
      * @param who describes the user without disclosing the Secret
      */
-    private Optional<AuthUser> root(String place, String who) {
+    private Optional<AuthUser> root(String secret, String who) {
         return switch (user) {
             case SnapshotUser.Known(AuthUser known) when known.root() -> Optional.of(known);
             case SnapshotUser.Known(AuthUser known) -> {
-                refuse(
-                        place,
+                reject(
+                        secret,
                         who
                                 + " does not have the role root in the snapshot, which is required to verify the restored"
                                 + " etcd; use a user with that role, such as root");
                 yield Optional.empty();
             }
             case SnapshotUser.Missing() -> {
-                refuse(place, who + " is not in the snapshot; use a user that has the role root there, such as root");
+                reject(secret, who + " is not in the snapshot; use a user that has the role root there, such as root");
                 yield Optional.empty();
             }
             case SnapshotUser.Unread(String why) -> {
-                unchecked(place, why);
+                warnUnchecked(secret, why);
                 yield Optional.empty();
             }
         };
     }
 
-    private void refuse(String place, String message) {
-        findings.add(place, Reason.LOGIN_NEEDED, message);
+    private void reject(String secret, String message) {
+        findings.add(secret, Reason.LOGIN_NEEDED, message);
     }
 
-    private void unchecked(String place, String why) {
-        findings.warn("the login in " + place + " was not checked: " + why
+    private void warnUnchecked(String secret, String why) {
+        findings.warn("the login in " + secret + " was not checked: " + why
                 + "; it must be the login of a user with the role root at the time of the backup");
     }
 }

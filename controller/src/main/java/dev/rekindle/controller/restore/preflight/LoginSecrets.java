@@ -3,8 +3,8 @@ package dev.rekindle.controller.restore.preflight;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.controller.kube.Secrets;
 import dev.rekindle.controller.kube.Secrets.SecretValues;
-import dev.rekindle.controller.restore.preflight.LoginSecrets.GivenLogin.Certificate;
-import dev.rekindle.controller.restore.preflight.LoginSecrets.GivenLogin.Password;
+import dev.rekindle.controller.restore.preflight.LoginSecrets.RestoreLogin.Certificate;
+import dev.rekindle.controller.restore.preflight.LoginSecrets.RestoreLogin.Password;
 import dev.rekindle.controller.status.ProblemException;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.ByteArrayInputStream;
@@ -28,12 +28,12 @@ final class LoginSecrets {
         this.secrets = new Secrets(client);
     }
 
-    private interface Reading<T> {
+    private interface SecretParser<T> {
         T read(String place, SecretValues values) throws ProblemException;
     }
 
     /** Reads both Secrets. If anything is missing, records an obstacle and returns empty. */
-    Optional<GivenLogin> read(EtcdRestore restore, Findings findings) {
+    Optional<RestoreLogin> read(EtcdRestore restore, PreflightFindings findings) {
         String namespace = restore.getMetadata().getNamespace();
         Optional<String> auth = Optional.ofNullable(restore.getSpec().target().auth())
                 .map(named -> named.secret().name());
@@ -44,11 +44,12 @@ final class LoginSecrets {
         Optional<Optional<Certificate>> certificate =
                 tls.flatMap(name -> read(namespace, name, TLS, findings, LoginSecrets::certificate));
         return auth.isPresent() == password.isPresent() && tls.isPresent() == certificate.isPresent()
-                ? Optional.of(new GivenLogin(password, certificate.flatMap(found -> found)))
+                ? Optional.of(new RestoreLogin(password, certificate.flatMap(found -> found)))
                 : Optional.empty();
     }
 
-    private <T> Optional<T> read(String namespace, String name, String values, Findings findings, Reading<T> reading) {
+    private <T> Optional<T> read(
+            String namespace, String name, String values, PreflightFindings findings, SecretParser<T> reading) {
         String place = "Secret/" + name;
         String command = "kubectl -n " + namespace + " create secret generic " + name + " " + values;
         try {
@@ -56,7 +57,7 @@ final class LoginSecrets {
             command += " --dry-run=client -o yaml | kubectl apply -f -";
             return Optional.of(reading.read(place, secret));
         } catch (ProblemException e) {
-            findings.add(place, e.reason(), e.sentence() + ": " + command);
+            findings.add(place, e.reason(), e.userMessage() + ": " + command);
             return Optional.empty();
         }
     }
@@ -98,21 +99,21 @@ final class LoginSecrets {
      * The credentials for the restored etcd, from the Secrets that a restore names. If both are given, etcd uses the
      * password.
      */
-    record GivenLogin(Optional<Password> password, Optional<Certificate> certificate) {
+    record RestoreLogin(Optional<Password> password, Optional<Certificate> certificate) {
 
         /**
          * A user name and password. {@code toString} shows neither.
          *
          * @param place the Secret, such as {@code Secret/etcd-root}
          */
-        record Password(String place, String user, String password) {
+        record Password(String secret, String user, String password) {
             @Override
             public String toString() {
-                return "Password[" + place + "]";
+                return "Password[" + secret + "]";
             }
         }
 
         /** A client certificate. etcd uses its common name as the user name. */
-        record Certificate(String place, String commonName, Instant notAfter) {}
+        record Certificate(String secret, String commonName, Instant notAfter) {}
     }
 }

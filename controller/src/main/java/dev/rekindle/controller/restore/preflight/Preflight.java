@@ -7,16 +7,16 @@ import dev.rekindle.api.restore.KeyDifference;
 import dev.rekindle.api.restore.PodRole;
 import dev.rekindle.api.restore.PreflightReport;
 import dev.rekindle.api.restore.Role;
-import dev.rekindle.controller.kube.Pages;
+import dev.rekindle.controller.kube.PagedList;
 import dev.rekindle.controller.kube.RestrictedPod;
-import dev.rekindle.controller.restore.preflight.LivingEtcd.Keys;
-import dev.rekindle.controller.restore.run.LocalizeContainer.LocalizeImages;
-import dev.rekindle.controller.restore.run.TemplateInjection.TemplateTrial;
+import dev.rekindle.controller.restore.preflight.RunningEtcdProbe.KeyspaceState;
 import dev.rekindle.controller.restore.source.ChosenSnapshot;
 import dev.rekindle.controller.restore.source.ChosenSnapshot.EtcdState;
 import dev.rekindle.controller.restore.source.SnapshotSources;
-import dev.rekindle.controller.restore.target.PodShape.QuorumProbe;
-import dev.rekindle.controller.restore.target.TargetFacts;
+import dev.rekindle.controller.restore.steps.LocalizeContainer.LocalizeImages;
+import dev.rekindle.controller.restore.steps.TemplateInjection.TemplateDryRun;
+import dev.rekindle.controller.restore.target.ExpectedPod.QuorumProbe;
+import dev.rekindle.controller.restore.target.ObservedTarget;
 import dev.rekindle.controller.restore.target.Targets;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.status.Problems;
@@ -37,14 +37,14 @@ import java.util.stream.Collectors;
  */
 public final class Preflight {
     /** How long a dry run waits for a Secret, which may be applied just after it. */
-    private static final Duration SECRETS_COME = Duration.ofSeconds(30);
+    private static final Duration SECRET_GRACE_PERIOD = Duration.ofSeconds(30);
 
     private final KubernetesClient client;
     private final SnapshotSources sources;
     private final Targets targets;
     private final AdmissionProbe injection;
     private final TemplateChecks template;
-    private final LivingEtcd living;
+    private final RunningEtcdProbe probe;
     private final LoginSecrets secrets;
     private final KeyComparison keys;
     private final InstantSource clock;
@@ -59,44 +59,44 @@ public final class Preflight {
             Optional<LocalizeImages> images,
             SnapshotSources sources,
             Targets targets,
-            LivingEtcd living,
+            RunningEtcdProbe probe,
             InstantSource clock) {
         this.client = client;
         this.sources = sources;
         this.targets = targets;
         this.injection = new AdmissionProbe(client);
-        this.template = new TemplateChecks(new TemplateTrial(client, images));
-        this.living = living;
+        this.template = new TemplateChecks(new TemplateDryRun(client, images));
+        this.probe = probe;
         this.secrets = new LoginSecrets(client);
-        this.keys = new KeyComparison(client, living);
+        this.keys = new KeyComparison(client, probe);
         this.clock = clock;
     }
 
     /** Runs the checks once. A check that cannot be completed is reported as an obstacle, not thrown. */
-    public Verdict look(EtcdRestore restore) {
-        var findings = new Findings();
-        Optional<TargetFacts> target = asked("target", findings, () -> targets.observe(restore));
-        Optional<Verdict> busy =
-                asked("target", findings, () -> busy(restore, target)).flatMap(one -> one);
+    public PreflightResult run(EtcdRestore restore) {
+        var findings = new PreflightFindings();
+        Optional<ObservedTarget> target = attempt("target", findings, () -> targets.observe(restore));
+        Optional<PreflightResult> busy =
+                attempt("target", findings, () -> busy(restore, target)).flatMap(one -> one);
         if (busy.isPresent()) {
             return busy.get();
         }
         Optional<EtcdState> replaced =
-                target.flatMap(facts -> living.progress(restore, facts).state());
-        Optional<ChosenSnapshot> chosen = asked("source", findings, () -> sources.choose(restore, replaced));
-        Optional<String> notAdmitted = admission(restore, findings);
+                target.flatMap(facts -> probe.currentRevision(restore, facts).state());
+        Optional<ChosenSnapshot> chosen = attempt("source", findings, () -> sources.choose(restore, replaced));
+        Optional<String> whyNoMutation = checkAdmission(restore, findings);
         target.ifPresent(facts -> {
-            asked(
+            attempt(
                             "target",
                             findings,
                             () -> RestrictedPod.usersAreAssigned(
                                     client, facts.reference().namespace()))
-                    .ifPresent(assigned -> TargetChecks.look(facts, assigned, findings));
-            DataChecks.look(restore.getSpec(), facts, keys(restore, facts), findings);
-            if (notAdmitted.isPresent()) {
-                asked("target", findings, () -> byTemplate(restore, facts, notAdmitted.get(), findings));
+                    .ifPresent(assigned -> TargetChecks.run(facts, assigned, findings));
+            DataChecks.run(restore.getSpec(), facts, keys(restore, facts), findings);
+            if (whyNoMutation.isPresent()) {
+                attempt("target", findings, () -> checkTemplate(restore, facts, whyNoMutation.get(), findings));
             } else {
-                deadlock(facts).ifPresent(findings::warn);
+                probeWarning(facts).ifPresent(findings::warn);
             }
         });
         chosen.ifPresent(snapshot -> snapshot.warnings().forEach(findings::warn));
@@ -105,80 +105,85 @@ public final class Preflight {
                             restore.getSpec(),
                             chosen.get(),
                             target.get(),
-                            living.version(restore, target.get()),
+                            probe.version(restore, target.get()),
                             findings)
                     .run();
         }
-        asked("login", findings, () -> login(restore, chosen, target, findings));
+        attempt("login", findings, () -> checkLogin(restore, chosen, target, findings));
         if (replaced.isEmpty() && findings.isEmpty() && target.isPresent()) {
-            LivingEtcd.Progress now = living.progress(restore, target.get());
+            RunningEtcdProbe.CurrentRevision now = probe.currentRevision(restore, target.get());
             if (now.state().isPresent()) {
                 // The login Secret appeared in the meantime. The revision bump depends on etcd's current revision.
-                return new Verdict.Waiting(
+                return new PreflightResult.Waiting(
                         Reason.PENDING,
                         "etcd has just started to respond; repeating the preflight",
                         OptionalInt.empty());
             }
-            if (now.silent()) {
+            if (now.unresponsive()) {
                 findings.warn("the running etcd does not report its revision, so the revision bump is based on"
                         + " the EtcdBackups and EtcdRestores of this namespace; if they were deleted, restart"
                         + " every client that watches");
             }
         }
-        return verdict(
+        return result(
                 restore,
                 findings,
                 chosen,
                 target,
-                notAdmitted.isPresent() ? InjectionWay.TEMPLATE : InjectionWay.ADMISSION);
+                whyNoMutation.isPresent() ? InjectionWay.TEMPLATE : InjectionWay.ADMISSION);
     }
 
     /** Checks admission. Returns why the API server cannot mutate pods; empty if it can, or if the check failed. */
-    private Optional<String> admission(EtcdRestore restore, Findings findings) {
-        Optional<AdmissionProbe.Answer> answer = asked(
+    private Optional<String> checkAdmission(EtcdRestore restore, PreflightFindings findings) {
+        Optional<AdmissionProbe.AdmissionResult> answer = attempt(
                 "admission",
                 findings,
-                () -> injection.look(restore.getMetadata().getNamespace()));
-        answer.map(AdmissionProbe.Answer::obstacles).ifPresent(findings::addAll);
-        return answer.flatMap(AdmissionProbe.Answer::notAdmitted);
+                () -> injection.check(restore.getMetadata().getNamespace()));
+        answer.map(AdmissionProbe.AdmissionResult::obstacles).ifPresent(findings::addAll);
+        return answer.flatMap(AdmissionProbe.AdmissionResult::whyNoMutation);
     }
 
-    private boolean byTemplate(EtcdRestore restore, TargetFacts target, String notAdmitted, Findings findings) {
-        template.look(restore, target, notAdmitted, findings);
+    private boolean checkTemplate(
+            EtcdRestore restore, ObservedTarget target, String whyNoMutation, PreflightFindings findings) {
+        template.run(restore, target, whyNoMutation, findings);
         return true;
     }
 
-    private boolean login(
-            EtcdRestore restore, Optional<ChosenSnapshot> chosen, Optional<TargetFacts> target, Findings findings)
+    private boolean checkLogin(
+            EtcdRestore restore,
+            Optional<ChosenSnapshot> chosen,
+            Optional<ObservedTarget> target,
+            PreflightFindings findings)
             throws ProblemException {
         LoginChecks.run(secrets, sources, restore, chosen, target, clock.instant(), findings);
         return true;
     }
 
     /** Queries the members only if existing data would block the restore. */
-    private Map<String, Keys> keys(EtcdRestore restore, TargetFacts target) {
+    private Map<String, KeyspaceState> keys(EtcdRestore restore, ObservedTarget target) {
         return switch (restore.getSpec().existingData()) {
-            case REFUSE -> living.keys(restore, target);
+            case REFUSE -> probe.keys(restore, target);
             case ARCHIVE -> Map.of();
         };
     }
 
-    private Verdict verdict(
+    private PreflightResult result(
             EtcdRestore restore,
-            Findings findings,
+            PreflightFindings findings,
             Optional<ChosenSnapshot> chosen,
-            Optional<TargetFacts> target,
+            Optional<ObservedTarget> target,
             InjectionWay way) {
-        List<PodRole> roles = target.map(TargetFacts::roles).orElseGet(List::of);
+        List<PodRole> roles = target.map(ObservedTarget::roles).orElseGet(List::of);
         if (findings.isEmpty() && chosen.isPresent() && target.isPresent()) {
             Optional<KeyDifference> difference = keys.compare(restore, target.get(), chosen.get());
-            return new Verdict.Clear(
+            return new PreflightResult.Clear(
                     findings.report(clock.instant(), roles, way, difference), chosen.get(), target.get());
         }
-        if (findings.needPerson() || (findings.lackSecret() && isLateDryRun(restore))) {
-            return new Verdict.Refused(findings.report(clock.instant(), roles, way, Optional.empty()));
+        if (findings.needsUserAction() || (findings.hasMissingSecret() && isLateDryRun(restore))) {
+            return new PreflightResult.Refused(findings.report(clock.instant(), roles, way, Optional.empty()));
         }
-        return new Verdict.Waiting(findings.first().orElse(Reason.PENDING), findings.sentences(), OptionalInt.empty());
+        return new PreflightResult.Waiting(
+                findings.firstReason().orElse(Reason.PENDING), findings.joinedMessages(), OptionalInt.empty());
     }
 
     /**
@@ -187,18 +192,18 @@ public final class Preflight {
     private boolean isLateDryRun(EtcdRestore restore) {
         return Boolean.TRUE.equals(restore.getSpec().dryRun())
                 && Instant.parse(restore.getMetadata().getCreationTimestamp())
-                        .plus(SECRETS_COME)
+                        .plus(SECRET_GRACE_PERIOD)
                         .isBefore(clock.instant());
     }
 
     /** A check whose failure becomes an obstacle. */
-    private interface Question<T> {
-        T ask() throws ProblemException;
+    private interface FallibleCheck<T> {
+        T run() throws ProblemException;
     }
 
-    private static <T> Optional<T> asked(String where, Findings findings, Question<T> question) {
+    private static <T> Optional<T> attempt(String where, PreflightFindings findings, FallibleCheck<T> check) {
         try {
-            return Optional.of(question.ask());
+            return Optional.of(check.run());
         } catch (ProblemException e) {
             findings.add(where, e);
         } catch (KubernetesClientException e) {
@@ -207,16 +212,16 @@ public final class Preflight {
         return Optional.empty();
     }
 
-    private Optional<Verdict> busy(EtcdRestore restore, Optional<TargetFacts> target) {
-        List<EtcdRestore> before = new Queue(Pages.of(client.resources(EtcdRestore.class)
+    private Optional<PreflightResult> busy(EtcdRestore restore, Optional<ObservedTarget> target) {
+        List<EtcdRestore> before = new RestoreQueue(PagedList.of(client.resources(EtcdRestore.class)
                                 .inNamespace(restore.getMetadata().getNamespace()))
-                        .filter(Queue::mayHoldUp)
+                        .filter(RestoreQueue::mayBlock)
                         .toList())
-                .before(restore, target.flatMap(TargetFacts::lock));
+                .aheadOf(restore, target.flatMap(ObservedTarget::lock));
         if (before.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(new Verdict.Waiting(
+        return Optional.of(new PreflightResult.Waiting(
                 Reason.TARGET_BUSY,
                 Targets.reference(restore).text() + " is busy: EtcdRestore/"
                         + before.getFirst().getMetadata().getName() + " is ahead in the queue"
@@ -226,11 +231,11 @@ public final class Preflight {
     }
 
     /** Warns if the pods start in order and a probe needs a quorum, because they are then created twice. */
-    private static Optional<String> deadlock(TargetFacts target) {
+    private static Optional<String> probeWarning(ObservedTarget target) {
         long members = target.roles().stream()
                 .filter(role -> role.role() == Role.MEMBER)
                 .count();
-        List<QuorumProbe> probes = target.deadlockedBy(members);
+        List<QuorumProbe> probes = target.deadlockingProbes(members);
         return probes.isEmpty()
                 ? Optional.empty()
                 : Optional.of("the pods of " + target.reference().text()
@@ -241,19 +246,20 @@ public final class Preflight {
     }
 
     /** The result of a preflight. */
-    public sealed interface Verdict {
+    public sealed interface PreflightResult {
 
         /** The restore can start. */
-        record Clear(PreflightReport report, ChosenSnapshot snapshot, TargetFacts target) implements Verdict {}
+        record Clear(PreflightReport report, ChosenSnapshot snapshot, ObservedTarget target)
+                implements PreflightResult {}
 
         /**
          * All obstacles are temporary; run the preflight again later.
          *
          * @param queuePosition the number of restores ahead of this one; empty if it waits for something else
          */
-        record Waiting(Reason reason, String message, OptionalInt queuePosition) implements Verdict {}
+        record Waiting(Reason reason, String message, OptionalInt queuePosition) implements PreflightResult {}
 
         /** At least one obstacle needs action from the user. */
-        record Refused(PreflightReport report) implements Verdict {}
+        record Refused(PreflightReport report) implements PreflightResult {}
     }
 }

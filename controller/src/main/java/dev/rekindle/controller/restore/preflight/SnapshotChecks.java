@@ -12,7 +12,7 @@ import dev.rekindle.controller.restore.source.ChosenSnapshot;
 import dev.rekindle.controller.restore.source.ChosenSnapshot.EtcdState;
 import dev.rekindle.controller.restore.source.ChosenSnapshot.SnapshotOrigin;
 import dev.rekindle.controller.restore.target.DataVolume;
-import dev.rekindle.controller.restore.target.TargetFacts;
+import dev.rekindle.controller.restore.target.ObservedTarget;
 import dev.rekindle.snapshot.EtcdMinor;
 import dev.rekindle.snapshot.VersionRules;
 import java.util.Optional;
@@ -26,12 +26,16 @@ import java.util.stream.Collectors;
  * @param etcd the version that will start; empty if unknown
  */
 record SnapshotChecks(
-        EtcdRestoreSpec spec, ChosenSnapshot chosen, TargetFacts target, Optional<EtcdMinor> etcd, Findings findings) {
+        EtcdRestoreSpec spec,
+        ChosenSnapshot chosen,
+        ObservedTarget target,
+        Optional<EtcdMinor> etcd,
+        PreflightFindings findings) {
     /**
      * Required space as a multiple of the snapshot size: the database, growth and one defragmentation. The margin is
      * for the write-ahead log.
      */
-    private static final double SPACE = 2.2;
+    private static final double SPACE_FACTOR = 2.2;
 
     private static final long MARGIN = 32L << 20;
     /** An upper bound for the few pages that the restore and etcd's startup add to the database. */
@@ -40,15 +44,15 @@ record SnapshotChecks(
     private static final long GIBIBYTE = 1L << 30;
 
     void run() {
-        foreign();
-        version();
-        space();
+        checkOrigin();
+        checkVersion();
+        checkSpace();
         quotaWarning(chosen.snapshot().size(), target.etcd().quota()).ifPresent(findings::warn);
         revisionWarning(spec.revisionBump(), chosen).ifPresent(findings::warn);
     }
 
     /** Compares namespace and name, because the cluster ID changes with every restore. */
-    private void foreign() {
+    private void checkOrigin() {
         Optional<SnapshotOrigin> origin = chosen.origin();
         String here = target.reference().namespace() + "/" + target.reference().name();
         String of = origin.filter(
@@ -78,7 +82,7 @@ record SnapshotChecks(
                 found);
     }
 
-    private void version() {
+    private void checkVersion() {
         SnapshotReport snapshot = chosen.snapshot();
         var versions = VersionRules.of(
                 Optional.ofNullable(snapshot.storageVersion()), Optional.ofNullable(snapshot.clusterVersion()));
@@ -107,8 +111,8 @@ record SnapshotChecks(
         }
     }
 
-    private void space() {
-        long needed = (long) Math.ceil(chosen.snapshot().size() * SPACE) + MARGIN;
+    private void checkSpace() {
+        long needed = (long) Math.ceil(chosen.snapshot().size() * SPACE_FACTOR) + MARGIN;
         Set<String> restored = target.roles().stream()
                 .filter(role -> role.role() != Role.JOINER)
                 .map(PodRole::pod)
@@ -155,12 +159,12 @@ record SnapshotChecks(
      * of an earlier restore is reused.
      */
     static Optional<String> revisionWarning(RevisionBump wanted, ChosenSnapshot chosen) {
-        long begins = EtcdState.revisionOf(chosen.snapshot()) + chosen.bump();
+        long startRevision = EtcdState.revisionOf(chosen.snapshot()) + chosen.bump();
         return wanted.mode() != Mode.FIXED
                         || chosen.snapshot().revision() == 0
-                        || begins > chosen.lastSeenRevision().orElse(0)
+                        || startRevision > chosen.lastSeenRevision().orElse(0)
                 ? Optional.empty()
-                : Optional.of("with a bump of " + chosen.bump() + ", the revision starts at " + begins
+                : Optional.of("with a bump of " + chosen.bump() + ", the revision starts at " + startRevision
                         + ", but clients may have seen "
                         + chosen.lastSeenRevision().getAsLong()
                         + "; set revisionBump.mode: Auto, or restart every client that watches");

@@ -3,9 +3,9 @@ package dev.rekindle.controller.restore.preflight;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.Role;
 import dev.rekindle.controller.restore.target.DataVolume.DataMount;
-import dev.rekindle.controller.restore.target.PodShape;
-import dev.rekindle.controller.restore.target.TargetFacts;
-import dev.rekindle.controller.restore.target.TargetFacts.OwnerLayout;
+import dev.rekindle.controller.restore.target.ExpectedPod;
+import dev.rekindle.controller.restore.target.ObservedTarget;
+import dev.rekindle.controller.restore.target.ObservedTarget.OwnerLayout;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
@@ -16,40 +16,40 @@ import java.util.stream.Collectors;
 
 /** Checks that the target's pod spec allows a restore. Does no I/O. */
 final class TargetChecks {
-    private final TargetFacts target;
+    private final ObservedTarget target;
     private final boolean usersAreAssigned;
-    private final Findings findings;
+    private final PreflightFindings findings;
 
-    private TargetChecks(TargetFacts target, boolean usersAreAssigned, Findings findings) {
+    private TargetChecks(ObservedTarget target, boolean usersAreAssigned, PreflightFindings findings) {
         this.findings = findings;
         this.usersAreAssigned = usersAreAssigned;
         this.target = target;
     }
 
     /** Checks the target's pod template, or an existing pod. */
-    static void look(TargetFacts target, boolean usersAreAssigned, Findings findings) {
+    static void run(ObservedTarget target, boolean usersAreAssigned, PreflightFindings findings) {
         var checks = new TargetChecks(target, usersAreAssigned, findings);
-        if (checks.hasPodsToLookAt()) {
-            checks.container();
+        if (checks.hasPodSpec()) {
+            checks.checkContainer();
         } else {
             findings.warn("no pod of " + target.reference().text()
                     + " exists yet, so its container, user and volumes cannot be checked");
         }
     }
 
-    private boolean hasPodsToLookAt() {
+    private boolean hasPodSpec() {
         return target.layout() == OwnerLayout.PLAIN_STATEFUL_SET
-                || (target.image().isPresent() && !isMadeUp());
+                || (target.image().isPresent() && !isPlaceholder());
     }
 
-    private boolean isMadeUp() {
-        return DataMount.container(target.shape(), target.container())
-                .filter(PodShape::isPlaceholder)
+    private boolean isPlaceholder() {
+        return DataMount.container(target.expectedPod(), target.container())
+                .filter(ExpectedPod::isPlaceholder)
                 .isPresent();
     }
 
-    private void container() {
-        Pod pod = target.shape();
+    private void checkContainer() {
+        Pod pod = target.expectedPod();
         String where = target.reference().text();
         Optional<Container> etcd = DataMount.container(pod, target.container());
         if (etcd.isEmpty()) {
@@ -68,13 +68,13 @@ final class TargetChecks {
                 .unreadable()
                 .ifPresent(why -> findings.add(
                         where, Reason.TARGET_UNKNOWN, "container " + target.container() + " is not supported: " + why));
-        user(where, pod, etcd.get());
-        dataDirectory(where, pod);
-        initialCluster(where);
+        checkUser(where, pod, etcd.get());
+        checkDataDirectory(where, pod);
+        checkInitialCluster(where);
     }
 
     /** Checks file ownership. Without runAsUser, the init container's user may differ from etcd's (decision 0008). */
-    private void user(String where, Pod pod, Container etcd) {
+    private void checkUser(String where, Pod pod, Container etcd) {
         Optional<SecurityContext> own = Optional.ofNullable(etcd.getSecurityContext());
         Optional<PodSecurityContext> common = Optional.ofNullable(pod.getSpec().getSecurityContext());
         boolean named = own.map(SecurityContext::getRunAsUser).isPresent()
@@ -98,7 +98,7 @@ final class TargetChecks {
                 "runAsNonRoot alone");
     }
 
-    private void dataDirectory(String where, Pod pod) {
+    private void checkDataDirectory(String where, Pod pod) {
         Optional<String> directory = target.etcd().dataDir();
         if (directory.isEmpty()) {
             findings.warn(
@@ -126,7 +126,7 @@ final class TargetChecks {
     }
 
     /** Checks that the members list each other. Otherwise they would form separate clusters. */
-    private void initialCluster(String where) {
+    private void checkInitialCluster(String where) {
         long members = target.roles().stream()
                 .filter(role -> role.role() == Role.MEMBER)
                 .count();

@@ -3,10 +3,10 @@ package dev.rekindle.controller.restore.preflight;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.Role;
-import dev.rekindle.controller.restore.run.TemplateInjection.TemplateTrial;
-import dev.rekindle.controller.restore.target.PodShape.QuorumProbe;
-import dev.rekindle.controller.restore.target.TargetFacts;
-import dev.rekindle.controller.restore.target.TargetFacts.OwnerLayout;
+import dev.rekindle.controller.restore.steps.TemplateInjection.TemplateDryRun;
+import dev.rekindle.controller.restore.target.ExpectedPod.QuorumProbe;
+import dev.rekindle.controller.restore.target.ObservedTarget;
+import dev.rekindle.controller.restore.target.ObservedTarget.OwnerLayout;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.apps.RollingUpdateStatefulSetStrategy;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -22,24 +22,24 @@ import java.util.stream.Collectors;
 final class TemplateChecks {
     private static final String LOCALIZE = "restore-localize";
 
-    private final TemplateTrial trial;
+    private final TemplateDryRun trial;
 
-    TemplateChecks(TemplateTrial trial) {
+    TemplateChecks(TemplateDryRun trial) {
         this.trial = trial;
     }
 
     /**
      * Runs the checks.
      *
-     * @param notAdmitted a clause that says why the API server cannot mutate pods
+     * @param whyNoMutation a clause that says why the API server cannot mutate pods
      */
-    void look(EtcdRestore restore, TargetFacts target, String notAdmitted, Findings findings) {
+    void run(EtcdRestore restore, ObservedTarget target, String whyNoMutation, PreflightFindings findings) {
         String where = target.reference().text();
         if (target.layout() != OwnerLayout.PLAIN_STATEFUL_SET || target.set().isEmpty()) {
             findings.add(
                     where,
                     Reason.POLICY_MISSING,
-                    notAdmitted
+                    whyNoMutation
                             + ", so only a StatefulSet without an owner can be restored; restore into one"
                             + " that runs the same etcd version, or use Kubernetes 1.36 or newer with mutating policies enabled");
             return;
@@ -49,33 +49,33 @@ final class TemplateChecks {
             findings.add(
                     where,
                     Reason.TEMPLATE_UNFIT,
-                    notAdmitted
+                    whyNoMutation
                             + ", and no init container image is configured for the pod template; set REKINDLE_LOCALIZE_IMAGE and"
                             + " REKINDLE_LOCALIZE_ROOT_IMAGE on the controller as in config/manager");
         }
         partition(where, set, findings);
         probes(where, target, findings);
-        roles(where, target, findings);
-        boolean taken = initContainers(set).stream().anyMatch(one -> LOCALIZE.equals(one.getName()));
-        if (taken) {
+        checkRoles(where, target, findings);
+        boolean nameInUse = initContainers(set).stream().anyMatch(one -> LOCALIZE.equals(one.getName()));
+        if (nameInUse) {
             findings.add(
                     where,
                     Reason.TEMPLATE_UNFIT,
                     "the pod template already has an init container " + LOCALIZE
                             + "; if an earlier restore left it behind, remove it and the volume rekindle-ticket");
         } else if (findings.isEmpty()) {
-            trial.refusal(restore, target)
+            trial.findRejection(restore, target)
                     .ifPresent(why -> findings.add(
                             where,
                             Reason.TEMPLATE_UNFIT,
                             "the API server rejects " + LOCALIZE + " in the pod template: " + why));
         }
-        findings.warn(notAdmitted + ": " + LOCALIZE + " is added to the template of " + where
+        findings.warn(whyNoMutation + ": " + LOCALIZE + " is added to the template of " + where
                 + " while the restore runs, and the pods are recreated once more when it is removed; pause GitOps or Helm for this"
                 + " StatefulSet during the restore");
     }
 
-    private static void partition(String where, StatefulSet set, Findings findings) {
+    private static void partition(String where, StatefulSet set, PreflightFindings findings) {
         int partition = Optional.ofNullable(set.getSpec().getUpdateStrategy())
                 .map(StatefulSetUpdateStrategy::getRollingUpdate)
                 .map(RollingUpdateStatefulSetStrategy::getPartition)
@@ -92,8 +92,8 @@ final class TemplateChecks {
     }
 
     /** Rejects probes that need a quorum. Server-side apply cannot remove a field that another manager owns. */
-    private static void probes(String where, TargetFacts target, Findings findings) {
-        List<QuorumProbe> probes = target.deadlockedBy(target.roles().size());
+    private static void probes(String where, ObservedTarget target, PreflightFindings findings) {
+        List<QuorumProbe> probes = target.deadlockingProbes(target.roles().size());
         if (!probes.isEmpty()) {
             findings.add(
                     where,
@@ -106,7 +106,7 @@ final class TemplateChecks {
         }
     }
 
-    private static void roles(String where, TargetFacts target, Findings findings) {
+    private static void checkRoles(String where, ObservedTarget target, PreflightFindings findings) {
         if (target.roles().stream().anyMatch(role -> role.role() != Role.MEMBER)) {
             findings.add(
                     where,

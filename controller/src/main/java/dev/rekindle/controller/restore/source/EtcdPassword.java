@@ -12,7 +12,7 @@ import org.springframework.security.crypto.bcrypt.BCrypt;
 /** Hashes and compares passwords with bcrypt, as etcd does. No message contains a password or hash. */
 public final class EtcdPassword {
     /** etcd rejects longer passwords, because bcrypt would ignore the rest. */
-    public static final int LONGEST = 72;
+    public static final int MAX_BYTES = 72;
 
     private static final Pattern HASH = Pattern.compile("\\$2[aby]\\$(\\d\\d)\\$[./A-Za-z0-9]{53}");
 
@@ -20,7 +20,7 @@ public final class EtcdPassword {
      * This cost takes a few seconds, and each step doubles the time. etcd's default is 10; a forged hash could take
      * days.
      */
-    private static final int HIGHEST_COST = 15;
+    private static final int MAX_COST = 15;
 
     /** Version and cost as etcd writes them. */
     private static final String SETTINGS = "$2a$10$";
@@ -41,7 +41,7 @@ public final class EtcdPassword {
     public static Comparison compare(String password, AuthUser user) {
         String hash = user.passwordHash().orElse("");
         Matcher known = HASH.matcher(hash);
-        if (!known.matches() || Integer.parseInt(known.group(1)) > HIGHEST_COST) {
+        if (!known.matches() || Integer.parseInt(known.group(1)) > MAX_COST) {
             return Comparison.UNKNOWN;
         }
         return BCrypt.checkpw(password.getBytes(StandardCharsets.UTF_8), hash)
@@ -73,8 +73,8 @@ public final class EtcdPassword {
 
     /** Maps {@code A-Za-z0-9+/} to {@code ./A-Za-z0-9}. */
     private static int bcryptCharacter(int base64) {
-        String usual = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+        String standard = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
         String bcrypt = "./ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789";
-        return bcrypt.charAt(usual.indexOf(base64));
+        return bcrypt.charAt(standard.indexOf(base64));
     }
 }

@@ -5,7 +5,7 @@ import dev.rekindle.api.destination.DiscoveryReport;
 import dev.rekindle.api.destination.EtcdBackupDestination;
 import dev.rekindle.api.destination.EtcdBackupDestinationStatus;
 import dev.rekindle.controller.destination.Destinations;
-import dev.rekindle.controller.kube.Pages;
+import dev.rekindle.controller.kube.PagedList;
 import dev.rekindle.controller.status.ProblemException;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -27,10 +27,10 @@ final class PendingDiscovery {
     }
 
     /** Throws a retryable problem while discovery is pending. */
-    void require(String namespace) throws ProblemException {
-        Optional<EtcdBackupDestination> pending = Pages.of(client.resources(EtcdBackupDestination.class))
+    void requireFinished(String namespace) throws ProblemException {
+        Optional<EtcdBackupDestination> pending = PagedList.of(client.resources(EtcdBackupDestination.class))
                 .filter(one -> one.getSpec().discovery() != null)
-                .filter(one -> !isLookedThrough(one, namespace))
+                .filter(one -> !isScanned(one, namespace))
                 .filter(one -> destinations.permits(one, namespace))
                 .findFirst();
         if (pending.isPresent()) {
@@ -43,17 +43,17 @@ final class PendingDiscovery {
                             + " that does not respond"
                             + report(pending.get())
                                     .map(DiscoveryReport::message)
-                                    .map(said -> "; discovery reports: " + said)
+                                    .map(message -> "; discovery reports: " + message)
                                     .orElse(""));
         }
     }
 
     /** Requires a complete run for the current spec, because an earlier one may have used another bucket or prefix. */
-    private boolean isLookedThrough(EtcdBackupDestination destination, String namespace) {
+    private boolean isScanned(EtcdBackupDestination destination, String namespace) {
         return report(destination)
                 .filter(report -> report.lastRunTime() != null)
                 .filter(report -> destination.getMetadata().getGeneration().equals(report.observedGeneration()))
-                .filter(report -> !hasLeftOut(report, namespace))
+                .filter(report -> !hasSkipped(report, namespace))
                 .isPresent();
     }
 
@@ -61,7 +61,7 @@ final class PendingDiscovery {
      * Returns true if the last run skipped the namespace because it did not exist or was not enabled. The next run
      * follows soon. If the notes are full, a namespace that is newer than the run counts as skipped.
      */
-    private boolean hasLeftOut(DiscoveryReport report, String namespace) {
+    private boolean hasSkipped(DiscoveryReport report, String namespace) {
         if (report.notes().stream().anyMatch(note -> note.where().equals(namespace + "/"))) {
             return true;
         }

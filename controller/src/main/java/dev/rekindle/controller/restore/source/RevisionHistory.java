@@ -12,7 +12,7 @@ import dev.rekindle.api.restore.AftermathReport;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.EtcdRestoreStatus;
 import dev.rekindle.api.restore.RevisionBump;
-import dev.rekindle.controller.kube.Pages;
+import dev.rekindle.controller.kube.PagedList;
 import dev.rekindle.controller.restore.source.ChosenSnapshot.EtcdState;
 import dev.rekindle.controller.restore.source.ChosenSnapshot.SnapshotOrigin;
 import dev.rekindle.controller.restore.target.Targets;
@@ -30,11 +30,12 @@ import java.util.stream.Stream;
  * cluster ID and bumps the revision, so backups match by name or ID, and earlier restores count too.
  *
  * @param target the name of the etcd
- * @param living its current state; empty if it did not respond
+ * @param running its current state; empty if it did not respond
  * @param backups all backups in the namespace
  * @param restores all restores in the namespace
  */
-record RevisionHistory(String target, Optional<EtcdState> living, List<SeenEtcd> backups, List<EtcdRestore> restores) {
+record RevisionHistory(
+        String target, Optional<EtcdState> running, List<BackupRevision> backups, List<EtcdRestore> restores) {
     /** Covers writes after the last known revision: 1,000 writes a second for eleven days. */
     static final long MARGIN = 1_000_000_000;
 
@@ -42,18 +43,18 @@ record RevisionHistory(String target, Optional<EtcdState> living, List<SeenEtcd>
      * The cap for a revision known only from a manifest. It is far above any real revision, and keeps a forged manifest
      * from exhausting etcd's revision range.
      */
-    static final long BELIEVED = 1_000_000_000_000_000L;
+    static final long MAX_UNVERIFIED_REVISION = 1_000_000_000_000_000L;
 
     /** Reads the history of a restore's target. */
-    static RevisionHistory read(KubernetesClient client, EtcdRestore restore, Optional<EtcdState> living) {
+    static RevisionHistory read(KubernetesClient client, EtcdRestore restore, Optional<EtcdState> running) {
         String namespace = restore.getMetadata().getNamespace();
         return new RevisionHistory(
                 Targets.reference(restore).name(),
-                living,
-                Pages.of(client.resources(EtcdBackup.class).inNamespace(namespace))
-                        .flatMap(backup -> SeenEtcd.of(backup).stream())
+                running,
+                PagedList.of(client.resources(EtcdBackup.class).inNamespace(namespace))
+                        .flatMap(backup -> BackupRevision.of(backup).stream())
                         .toList(),
-                Pages.of(client.resources(EtcdRestore.class).inNamespace(namespace))
+                PagedList.of(client.resources(EtcdRestore.class).inNamespace(namespace))
                         .toList());
     }
 
@@ -61,10 +62,12 @@ record RevisionHistory(String target, Optional<EtcdState> living, List<SeenEtcd>
     OptionalLong highest(Optional<SnapshotOrigin> origin, Optional<EtcdState> snapshot) {
         LongStream backedUp = backups.stream()
                 .filter(backup -> backup.revision() > 0 && isOf(backup, origin))
-                .mapToLong(backup -> backup.isProved() ? backup.revision() : Math.min(backup.revision(), BELIEVED));
-        LongStream restored = restoresOfTarget().flatMapToLong(status -> began(status).stream());
-        LongStream said = Stream.concat(snapshot.stream(), living.stream()).mapToLong(EtcdState::revision);
-        return LongStream.concat(said, LongStream.concat(backedUp, restored)).max();
+                .mapToLong(backup ->
+                        backup.isVerified() ? backup.revision() : Math.min(backup.revision(), MAX_UNVERIFIED_REVISION));
+        LongStream restored = restoresOfTarget().flatMapToLong(status -> startRevision(status).stream());
+        LongStream reported = Stream.concat(snapshot.stream(), running.stream()).mapToLong(EtcdState::revision);
+        return LongStream.concat(reported, LongStream.concat(backedUp, restored))
+                .max();
     }
 
     /** Matches by name only, because an EtcdCluster and its StatefulSet are the same etcd. */
@@ -74,7 +77,7 @@ record RevisionHistory(String target, Optional<EtcdState> living, List<SeenEtcd>
                 .flatMap(restore -> Optional.ofNullable(restore.getStatus()).stream());
     }
 
-    private boolean isOf(SeenEtcd backup, Optional<SnapshotOrigin> origin) {
+    private boolean isOf(BackupRevision backup, Optional<SnapshotOrigin> origin) {
         return backup.name().equals(Optional.of(target))
                 || origin.filter(of -> backup.clusterId().equals(Optional.of(of.clusterId())))
                         .isPresent()
@@ -87,7 +90,7 @@ record RevisionHistory(String target, Optional<EtcdState> living, List<SeenEtcd>
      * Returns the revision at which a restored etcd started; empty if no pod got the snapshot. An unverified etcd may
      * still have served clients, so its revision is computed from the snapshot and the bump.
      */
-    static OptionalLong began(EtcdRestoreStatus status) {
+    static OptionalLong startRevision(EtcdRestoreStatus status) {
         AftermathReport aftermath = status.aftermath();
         if (aftermath != null && aftermath.revision() != null) {
             return OptionalLong.of(aftermath.revision());
@@ -135,40 +138,40 @@ record RevisionHistory(String target, Optional<EtcdState> living, List<SeenEtcd>
      *
      * @param name of the etcd; empty if not recorded
      * @param revision the highest seen during the backup; 0 for none
-     * @param isProved false if the data comes only from a discovered manifest, which anyone with write access can forge
+     * @param isVerified false if the data comes only from a discovered manifest, which anyone with write access can forge
      * @param sha256 of the snapshot; empty if there is none
      */
-    record SeenEtcd(
+    record BackupRevision(
             Optional<String> name,
             Optional<String> clusterId,
             long revision,
-            boolean isProved,
+            boolean isVerified,
             Instant time,
             Optional<String> sha256) {
 
-        static Optional<SeenEtcd> of(EtcdBackup backup) {
-            return Optional.ofNullable(backup.getStatus()).map(SeenEtcd::of);
+        static Optional<BackupRevision> of(EtcdBackup backup) {
+            return Optional.ofNullable(backup.getStatus()).map(BackupRevision::of);
         }
 
-        private static SeenEtcd of(EtcdBackupStatus status) {
+        private static BackupRevision of(EtcdBackupStatus status) {
             boolean isDiscovered = status.discovered() != null;
             Optional<SourceReport> source = Optional.ofNullable(status.source());
             // A discovered backup that failed does not match its manifest.
             Optional<SnapshotReport> snapshot = Optional.ofNullable(status.snapshot())
                     .filter(_ -> !isDiscovered || status.phase() == BackupPhase.COMPLETED);
-            long agreed = isDiscovered
+            long linearizable = isDiscovered
                     ? 0
                     : source.map(SourceReport::linearizableRevision).orElse(0L);
-            return new SeenEtcd(
+            return new BackupRevision(
                     Optional.ofNullable(status.cluster()),
                     source.map(SourceReport::clusterId),
-                    Math.max(agreed, snapshot.map(EtcdState::revisionOf).orElse(0L)),
-                    !isDiscovered || isRead(status),
+                    Math.max(linearizable, snapshot.map(EtcdState::revisionOf).orElse(0L)),
+                    !isDiscovered || isStructureVerified(status),
                     Optional.ofNullable(status.completionTime()).orElse(Instant.EPOCH),
                     snapshot.map(SnapshotReport::sha256));
         }
 
-        private static boolean isRead(EtcdBackupStatus status) {
+        private static boolean isStructureVerified(EtcdBackupStatus status) {
             return status.phase() == BackupPhase.COMPLETED
                     && status.verification().stream()
                             .anyMatch(one -> one.layer() == Layer.STRUCTURE && one.result() == Result.PASSED);

@@ -11,9 +11,9 @@ import dev.rekindle.controller.destination.OpenDestination;
 import dev.rekindle.controller.kube.Install;
 import dev.rekindle.controller.restore.source.ChosenSnapshot.EtcdState;
 import dev.rekindle.controller.restore.source.ChosenSnapshot.SnapshotOrigin;
-import dev.rekindle.controller.restore.source.Inspection.ChosenManifest;
-import dev.rekindle.controller.restore.source.Ticketing.Pinned;
-import dev.rekindle.controller.restore.source.UnrecordedSnapshots.UnrecordedSnapshot;
+import dev.rekindle.controller.restore.source.ForeignSnapshotReader.ForeignSnapshot;
+import dev.rekindle.controller.restore.source.SnapshotInspector.ChosenManifest;
+import dev.rekindle.controller.restore.source.TicketIssuer.PinnedSnapshot;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.status.Problems;
 import dev.rekindle.snapshot.AuthUser;
@@ -31,33 +31,34 @@ import java.util.TreeMap;
 
 /** Chooses the snapshot of a restore and issues tickets for pods to read it. Read-only and thread-safe. */
 public final class SnapshotSources {
-    private static final Duration TRIAL = Duration.ofMinutes(1);
+    private static final Duration PROBE_TICKET_LIFETIME = Duration.ofMinutes(1);
 
     private final KubernetesClient client;
     private final Destinations destinations;
     private final SourceLookup lookup;
-    private final Ticketing tickets;
+    private final TicketIssuer tickets;
     private final SnapshotUsers users = new SnapshotUsers();
-    private final UnrecordedSnapshots unrecorded = new UnrecordedSnapshots();
+    private final ForeignSnapshotReader metadataReader = new ForeignSnapshotReader();
 
     /** The caller owns the client. */
     public SnapshotSources(KubernetesClient client, Destinations destinations, Install install) {
         this.client = client;
         this.destinations = destinations;
         this.lookup = new SourceLookup(client, destinations);
-        this.tickets = new Ticketing(client, install.namespace());
+        this.tickets = new TicketIssuer(client, install.namespace());
     }
 
     /**
      * Chooses the object version to restore. The caller must pin the result, because the latest backup changes.
      *
-     * @param living the state of the etcd to be replaced; empty if it does not respond
+     * @param running the state of the etcd to be replaced; empty if it does not respond
      * @throws ProblemException if the source cannot be restored
      */
-    public ChosenSnapshot choose(EtcdRestore restore, Optional<EtcdState> living) throws ProblemException {
+    public ChosenSnapshot choose(EtcdRestore restore, Optional<EtcdState> running) throws ProblemException {
         try {
-            Wanted wanted = lookup.find(restore);
-            return chosen(restore, wanted, inspect(wanted, restore.getMetadata().getNamespace()), living);
+            RequestedObject requested = lookup.find(restore);
+            return chosen(
+                    restore, requested, inspect(requested, restore.getMetadata().getNamespace()), running);
         } catch (IOException e) {
             throw Problems.of(e, Reason.OBJECT_NOT_FOUND);
         }
@@ -66,21 +67,26 @@ public final class SnapshotSources {
     /**
      * An inspected object.
      *
-     * @param read the metadata from its own pages, if it has no manifest
+     * @param metadata the metadata from its own pages, if it has no manifest
      */
-    private record Found(Inspection.Sound sound, Optional<UnrecordedSnapshot> read, DestinationExposure exposure) {}
+    private record InspectedSource(
+            SnapshotInspector.InspectedObject inspected,
+            Optional<ForeignSnapshot> metadata,
+            DestinationExposure exposure) {}
 
-    private Found inspect(Wanted wanted, String namespace) throws ProblemException {
-        try (OpenDestination open = destinations.open(wanted.destination(), namespace);
-                var _ = destinations.enter(open)) {
-            Inspection.Sound sound = new Inspection(open, wanted).inspect();
-            Ticketing.tried(open, sound.object().key(), sound.version(), TRIAL);
-            return new Found(
-                    sound,
-                    sound.manifest().isPresent() ? Optional.empty() : unrecorded.read(open, sound, wanted.consent()),
+    private InspectedSource inspect(RequestedObject requested, String namespace) throws ProblemException {
+        try (OpenDestination open = destinations.open(requested.destination(), namespace);
+                var _ = destinations.acquirePermit(open)) {
+            SnapshotInspector.InspectedObject inspected = new SnapshotInspector(open, requested).inspect();
+            TicketIssuer.remoteTicket(open, inspected.object().key(), inspected.version(), PROBE_TICKET_LIFETIME);
+            return new InspectedSource(
+                    inspected,
+                    inspected.manifest().isPresent()
+                            ? Optional.empty()
+                            : metadataReader.read(open, inspected, requested.consent()),
                     open.exposure());
         } catch (ProblemException | IOException e) {
-            throw withCopies(wanted, Problems.of(e, Reason.OBJECT_NOT_FOUND));
+            throw withCopies(requested, Problems.of(e, Reason.OBJECT_NOT_FOUND));
         }
     }
 
@@ -90,13 +96,13 @@ public final class SnapshotSources {
      * @throws ProblemException if the object is unreadable or corrupt
      */
     public SnapshotUser user(EtcdRestore restore, ChosenSnapshot chosen, String name) throws ProblemException {
-        Optional<SnapshotUser> known = users.known(chosen.object(), name);
+        Optional<SnapshotUser> known = users.cached(chosen.object(), name);
         if (known.isPresent()) {
             return known.get();
         }
         try (OpenDestination open = destinations.open(
                         chosen.object().destination(), restore.getMetadata().getNamespace());
-                var _ = destinations.enter(open)) {
+                var _ = destinations.acquirePermit(open)) {
             Optional<Manifest> manifest = new ChosenManifest(open, chosen.object(), chosen.snapshot()).read();
             return users.find(restore, open, chosen.object(), manifest, name);
         } catch (IOException e) {
@@ -104,14 +110,15 @@ public final class SnapshotSources {
             throw new ProblemException(
                     problem.reason(),
                     "object " + chosen.object().key() + " of destination "
-                            + chosen.object().destination() + ": " + problem.sentence(),
+                            + chosen.object().destination() + ": " + problem.userMessage(),
                     e);
         }
     }
 
-    private static ProblemException withCopies(Wanted wanted, ProblemException problem) {
-        return wanted.copies()
-                .map(copies -> new ProblemException(problem.reason(), problem.sentence() + "; " + copies, problem))
+    private static ProblemException withCopies(RequestedObject requested, ProblemException problem) {
+        return requested
+                .copies()
+                .map(copies -> new ProblemException(problem.reason(), problem.userMessage() + "; " + copies, problem))
                 .orElse(problem);
     }
 
@@ -120,49 +127,50 @@ public final class SnapshotSources {
      *
      * @param restore with {@code status.object}, {@code status.snapshot}, {@code status.token} and {@code
      *     status.aftermath.revisionBump}
-     * @param life how long the object may be read; a store may grant less
+     * @param lifetime how long the object may be read; a store may grant less
      * @throws ProblemException if the object has changed or is unreadable
      */
-    public IssuedTicket ticket(EtcdRestore restore, Duration life) throws ProblemException {
-        Pinned pinned = Pinned.of(restore);
+    public IssuedTicket ticket(EtcdRestore restore, Duration lifetime) throws ProblemException {
+        PinnedSnapshot pinned = PinnedSnapshot.of(restore);
         try (OpenDestination open = destinations.open(
                         pinned.object().destination(), restore.getMetadata().getNamespace());
-                var _ = destinations.enter(open)) {
-            return tickets.issue(restore, pinned, open, life);
+                var _ = destinations.acquirePermit(open)) {
+            return tickets.issue(restore, pinned, open, lifetime);
         } catch (IOException e) {
             throw Problems.of(e, Reason.OBJECT_NOT_FOUND);
         }
     }
 
-    private ChosenSnapshot chosen(EtcdRestore restore, Wanted wanted, Found found, Optional<EtcdState> living)
+    private ChosenSnapshot chosen(
+            EtcdRestore restore, RequestedObject requested, InspectedSource found, Optional<EtcdState> running)
             throws ProblemException {
-        Inspection.Sound sound = found.sound();
-        Optional<Manifest> manifest = sound.manifest();
-        SnapshotReport snapshot = manifest.map(SnapshotFacts::of)
-                .orElseGet(() -> SnapshotFacts.of(sound.object(), wanted.sha256(), found.read()));
-        Optional<SnapshotOrigin> origin = manifest.map(SnapshotFacts::origin);
+        SnapshotInspector.InspectedObject inspected = found.inspected();
+        Optional<Manifest> manifest = inspected.manifest();
+        SnapshotReport snapshot = manifest.map(SnapshotReports::of)
+                .orElseGet(() -> SnapshotReports.of(inspected.object(), requested.sha256(), found.metadata()));
+        Optional<SnapshotOrigin> origin = manifest.map(SnapshotReports::origin);
         Optional<EtcdState> taken = origin.map(from -> new EtcdState(from.clusterId(), EtcdState.revisionOf(snapshot)));
-        RevisionHistory history = RevisionHistory.read(client, restore, living);
+        RevisionHistory history = RevisionHistory.read(client, restore, running);
         OptionalLong seen = history.highest(origin, taken);
         return new ChosenSnapshot(
-                sound.report(wanted),
+                inspected.report(requested),
                 snapshot,
                 origin,
                 manifest.map(known -> known.time().started()),
                 RevisionHistory.bump(restore.getSpec().revisionBump(), snapshot.revision(), seen),
                 seen,
-                living,
+                running,
                 taken.map(new LostRevisions(history)::since).orElseGet(OptionalLong::empty),
-                warnings(restore, wanted, found, snapshot));
+                warnings(restore, requested, found, snapshot));
     }
 
     /**
      * Checks for a backup of an earlier namespace. A restore by key is exempt: its author may read the whole
      * destination.
      */
-    private Optional<String> checkInheritance(EtcdRestore restore, Found found) throws ProblemException {
+    private Optional<String> checkInheritance(EtcdRestore restore, InspectedSource found) throws ProblemException {
         RestoreSource source = restore.getSpec().source();
-        Optional<Manifest> manifest = found.sound().manifest();
+        Optional<Manifest> manifest = found.inspected().manifest();
         if (source.object() != null || manifest.isEmpty()) {
             return Optional.empty();
         }
@@ -174,25 +182,26 @@ public final class SnapshotSources {
         return owner == null ? Optional.empty() : found.exposure().checkInheritance(manifest.get(), owner);
     }
 
-    private List<String> warnings(EtcdRestore restore, Wanted wanted, Found found, SnapshotReport snapshot)
+    private List<String> warnings(
+            EtcdRestore restore, RequestedObject requested, InspectedSource found, SnapshotReport snapshot)
             throws ProblemException {
         var warnings = new ArrayList<String>();
         checkInheritance(restore, found).ifPresent(warnings::add);
         found.exposure().customerKeyWarning().ifPresent(warnings::add);
-        if (found.sound().manifest().isEmpty()) {
+        if (found.inspected().manifest().isEmpty()) {
             warnings.add("the object has no manifest, so these are unknown: its origin, its time"
-                    + (found.read().isPresent()
+                    + (found.metadata().isPresent()
                             ? " and"
                             : ", its revision, its versions, whether it requires a login, and")
                     + " its key hash"
-                    + (wanted.sha256().isPresent() ? "; its SHA-256 is compared with the one in the spec" : ""));
+                    + (requested.sha256().isPresent() ? "; its SHA-256 is compared with the one in the spec" : ""));
             warnings.add(
                     "restore-localize verifies the snapshot itself (etcd's trailing digest, every page, the key order), and its results are then compared with the restored members");
         }
-        if (found.sound().entry().isOfSurvivor()) {
+        if (found.inspected().entry().isWithoutQuorum()) {
             warnings.add("the backup was saved without a quorum, so other members may have had newer data");
         }
-        if (found.sound().entry().rewritten()) {
+        if (found.inspected().entry().rewritten()) {
             warnings.add(
                     "the object was overwritten after its manifest was written; it is rejected if it does not match the manifest");
         }
@@ -228,19 +237,19 @@ public final class SnapshotSources {
      * A ticket for the pods of a restore.
      *
      * @param files contents by file name; they contain secrets
-     * @param life how long the store accepts it from now, which may be less than requested
+     * @param lifetime how long the store accepts it from now, which may be less than requested
      */
-    public record IssuedTicket(SortedMap<String, String> files, Duration life) {
+    public record IssuedTicket(SortedMap<String, String> files, Duration lifetime) {
         /** Returns a copy with additional files. */
         public IssuedTicket with(Map<String, String> more) {
             var all = new TreeMap<>(files);
             all.putAll(more);
-            return new IssuedTicket(all, life);
+            return new IssuedTicket(all, lifetime);
         }
 
         @Override
         public String toString() {
-            return "IssuedTicket" + files.keySet() + " for " + life;
+            return "IssuedTicket" + files.keySet() + " for " + lifetime;
         }
     }
 }

@@ -9,9 +9,9 @@ import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.bbolt.BboltFile;
 import dev.rekindle.bbolt.SnapshotCorruptException;
 import dev.rekindle.controller.destination.OpenDestination;
-import dev.rekindle.controller.restore.source.SnapshotBytes.ObjectRanges;
-import dev.rekindle.controller.restore.source.SnapshotBytes.ReadLimit;
 import dev.rekindle.controller.restore.source.SnapshotSources.SnapshotUser;
+import dev.rekindle.controller.restore.source.StoredSnapshotPages.ObjectRanges;
+import dev.rekindle.controller.restore.source.StoredSnapshotPages.ReadLimit;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectVersion;
@@ -29,23 +29,23 @@ import java.util.concurrent.ConcurrentHashMap;
  * object versions are immutable. They contain password hashes, so the cache is in memory only. Thread-safe.
  */
 final class SnapshotUsers {
-    private static final int MOST_ANSWERS = 100;
-    private static final Duration KEPT = Duration.ofMinutes(10);
+    private static final int MAX_CACHE_ENTRIES = 100;
+    private static final Duration CACHE_TTL = Duration.ofMinutes(10);
 
     /** Each stream uses about 30 MiB of memory and half a CPU. */
-    private static final int STREAMS_AT_ONCE = 2;
+    private static final int MAX_CONCURRENT_STREAMS = 2;
 
-    private final Cache<Question, SnapshotUser> answers = CacheBuilder.newBuilder()
-            .maximumSize(MOST_ANSWERS)
-            .expireAfterWrite(KEPT)
+    private final Cache<UserKey, SnapshotUser> cache = CacheBuilder.newBuilder()
+            .maximumSize(MAX_CACHE_ENTRIES)
+            .expireAfterWrite(CACHE_TTL)
             .build();
 
     private final Set<String> streaming = ConcurrentHashMap.newKeySet();
 
-    private record Question(StoredObjectReport object, String user) {}
+    private record UserKey(StoredObjectReport object, String user) {}
 
-    Optional<SnapshotUser> known(StoredObjectReport object, String user) {
-        return Optional.ofNullable(answers.getIfPresent(new Question(object, user)));
+    Optional<SnapshotUser> cached(StoredObjectReport object, String user) {
+        return Optional.ofNullable(cache.getIfPresent(new UserKey(object, user)));
     }
 
     /**
@@ -68,7 +68,7 @@ final class SnapshotUsers {
         Optional<FileKind> packed = manifest.isPresent()
                 ? Optional.empty()
                 : FileKind.of(bytes.read(0, FileKind.BYTES)).filter(FileKind::isUnpacked);
-        boolean stream = packed.isPresent() || SnapshotBytes.isStream(manifest);
+        boolean stream = packed.isPresent() || StoredSnapshotPages.isStream(manifest);
         String namespace = restore.getMetadata().getNamespace();
         if (stream && !startStream(namespace)) {
             throw new ProblemException(
@@ -77,7 +77,7 @@ final class SnapshotUsers {
         }
         try {
             SnapshotUser answer = read(open, bytes, packed, manifest, user);
-            answers.put(new Question(object, user), answer);
+            cache.put(new UserKey(object, user), answer);
             return answer;
         } finally {
             if (stream) {
@@ -88,7 +88,7 @@ final class SnapshotUsers {
 
     /** Allows one stream for each namespace, so that none takes them all. */
     private synchronized boolean startStream(String namespace) {
-        return streaming.size() < STREAMS_AT_ONCE && streaming.add(namespace);
+        return streaming.size() < MAX_CONCURRENT_STREAMS && streaming.add(namespace);
     }
 
     private static SnapshotUser read(
@@ -100,8 +100,8 @@ final class SnapshotUsers {
             throws ProblemException, IOException {
         try (BboltFile snapshot = BboltFile.open(
                 packed.isPresent()
-                        ? SnapshotBytes.openPacked(bytes, packed.get())
-                        : SnapshotBytes.open(open, bytes, manifest))) {
+                        ? StoredSnapshotPages.openPacked(bytes, packed.get())
+                        : StoredSnapshotPages.open(open, bytes, manifest))) {
             Optional<AuthUser> found = AuthUser.find(snapshot, user);
             return found.isPresent() ? new SnapshotUser.Known(found.get()) : new SnapshotUser.Missing();
         } catch (ReadLimit.ExceededException e) {

@@ -7,7 +7,7 @@ import dev.rekindle.api.backup.SourceReport;
 import dev.rekindle.api.restore.RestoreTarget;
 import dev.rekindle.backup.catalogue.BackupState;
 import dev.rekindle.backup.catalogue.CatalogueEntry;
-import dev.rekindle.controller.backup.Discovered;
+import dev.rekindle.controller.backup.DiscoveryLabels;
 import dev.rekindle.controller.status.ProblemException;
 import java.util.List;
 import java.util.Optional;
@@ -50,8 +50,8 @@ enum SourceKind {
     }
 
     private static SourceKind kindOf(EtcdBackup backup) {
-        if (Discovered.is(backup)) {
-            return switch (backup.getMetadata().getAnnotations().getOrDefault(Discovered.BY_URLS, "")) {
+        if (DiscoveryLabels.isDiscovered(backup)) {
+            return switch (backup.getMetadata().getAnnotations().getOrDefault(DiscoveryLabels.BY_URLS, "")) {
                 case "true" -> URLS;
                 case "false" -> OBJECT;
                 default -> UNKNOWN;

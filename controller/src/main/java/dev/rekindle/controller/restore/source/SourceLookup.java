@@ -18,17 +18,17 @@ import dev.rekindle.backup.catalogue.BackupState;
 import dev.rekindle.backup.catalogue.Catalogue;
 import dev.rekindle.backup.catalogue.CatalogueEntry;
 import dev.rekindle.backup.catalogue.CatalogueReader;
+import dev.rekindle.backup.lineage.AlternatingClusters;
+import dev.rekindle.backup.lineage.BackupSummary;
 import dev.rekindle.backup.lineage.RestoredClusters;
-import dev.rekindle.backup.lineage.Setback;
-import dev.rekindle.backup.lineage.Taken;
-import dev.rekindle.backup.lineage.TwoClusters;
+import dev.rekindle.backup.lineage.RevisionRegression;
 import dev.rekindle.controller.admission.AdmissionPolicies;
-import dev.rekindle.controller.backup.Discovered;
+import dev.rekindle.controller.backup.DiscoveryLabels;
 import dev.rekindle.controller.destination.Destinations;
 import dev.rekindle.controller.destination.OpenDestination;
-import dev.rekindle.controller.kube.Pages;
+import dev.rekindle.controller.kube.PagedList;
 import dev.rekindle.controller.lineage.KnownRestores;
-import dev.rekindle.controller.restore.source.Wanted.Consent;
+import dev.rekindle.controller.restore.source.RequestedObject.Waivers;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.objectstore.ObjectPrefix;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -43,9 +43,9 @@ import org.jspecify.annotations.Nullable;
 /** Resolves a restore source to a stored object, through a namespace's EtcdBackups or a destination's catalogue. */
 final class SourceLookup {
     /** The label with the schedule that created an EtcdBackup. */
-    private static final String SCHEDULE = "rekindle.dev/schedule";
+    private static final String SCHEDULE_LABEL = "rekindle.dev/schedule";
 
-    private static final String OF_ANOTHER =
+    private static final String OTHER_NAMESPACE_HINT =
             "; for a backup of another namespace, use latest.namespace or source.object";
 
     private static final Comparator<EtcdBackup> NEWEST_FIRST = Comparator.comparing(SourceLookup::completion)
@@ -62,7 +62,7 @@ final class SourceLookup {
         this.pending = new PendingDiscovery(client, destinations);
     }
 
-    Wanted find(EtcdRestore restore) throws ProblemException, IOException {
+    RequestedObject find(EtcdRestore restore) throws ProblemException, IOException {
         RestoreSource source = restore.getSpec().source();
         String namespace = restore.getMetadata().getNamespace();
         if (source.backup() != null) {
@@ -74,7 +74,7 @@ final class SourceLookup {
         AdmissionPolicies.requireForRestoreByKey(client);
         RestoreSource.ObjectReference object = Optional.ofNullable(source.object())
                 .orElseThrow(() -> new IllegalArgumentException("source must set backup, latest or object"));
-        return new Wanted(
+        return new RequestedObject(
                 object.destination().name(),
                 object.key(),
                 Optional.ofNullable(object.version()),
@@ -82,12 +82,12 @@ final class SourceLookup {
                 object.manifest(),
                 Optional.empty(),
                 Optional.empty(),
-                new Consent(
+                new Waivers(
                         object.hashCheck() == HashCheck.SKIP, object.missingIncrements() == MissingIncrements.ALLOW));
     }
 
     /** Admission has checked that the author of the restore may read the backups of {@code latest.namespace}. */
-    private Wanted latest(RestoreSource.Latest latest, String ownNamespace, RestoreTarget target)
+    private RequestedObject latest(RestoreSource.Latest latest, String ownNamespace, RestoreTarget target)
             throws ProblemException, IOException {
         String namespace = requireNonNullElse(latest.namespace(), ownNamespace);
         return latest.destination() == null
@@ -95,23 +95,25 @@ final class SourceLookup {
                 : latestObject(namespace, latest, latest.destination().name(), target);
     }
 
-    private Wanted backup(String namespace, RestoreSource.BackupReference reference) throws ProblemException {
+    private RequestedObject backup(String namespace, RestoreSource.BackupReference reference) throws ProblemException {
         String name = reference.name();
         EtcdBackup backup = client.resources(EtcdBackup.class)
                 .inNamespace(namespace)
                 .withName(name)
                 .get();
         if (backup == null) {
-            pending.require(namespace);
+            pending.requireFinished(namespace);
             throw new ProblemException(
                     Reason.BACKUP_NOT_FOUND,
                     "there is no EtcdBackup/" + name + " in namespace " + namespace
-                            + "; kubectl get etcdbackups.rekindle.dev lists them" + OF_ANOTHER);
+                            + "; kubectl get etcdbackups.rekindle.dev lists them" + OTHER_NAMESPACE_HINT);
         }
-        Optional<Wanted> stored = stored(backup);
+        Optional<RequestedObject> stored = stored(backup);
         if (stored.isPresent()) {
             String from = reference.from();
-            return from == null || from.equals(stored.get().destination()) ? stored.get() : Wanted.ofCopy(backup, from);
+            return from == null || from.equals(stored.get().destination())
+                    ? stored.get()
+                    : RequestedObject.ofCopy(backup, from);
         }
         EtcdBackupStatus status = backup.getStatus();
         if (status != null && Boolean.TRUE.equals(status.terminal())) {
@@ -123,11 +125,11 @@ final class SourceLookup {
     }
 
     /** Returns the object of a completed and verified backup. */
-    private static Optional<Wanted> stored(EtcdBackup backup) {
+    private static Optional<RequestedObject> stored(EtcdBackup backup) {
         return Optional.ofNullable(backup.getStatus())
                 .filter(status -> isReady(status.conditions()))
                 .flatMap(status -> Optional.ofNullable(status.object()))
-                .map(object -> Wanted.of(object, Wanted.copyHint(backup)));
+                .map(object -> RequestedObject.of(object, RequestedObject.copyHint(backup)));
     }
 
     private static boolean isReady(List<Condition> conditions) {
@@ -136,30 +138,35 @@ final class SourceLookup {
                         condition.type().equals(Condition.READY) && condition.status() == ConditionStatus.TRUE);
     }
 
-    private Wanted latestBackup(String namespace, RestoreSource.Latest latest, RestoreTarget target)
+    private RequestedObject latestBackup(String namespace, RestoreSource.Latest latest, RestoreTarget target)
             throws ProblemException {
         String of =
                 latest.schedule() == null ? "cluster " + latest.cluster() : "EtcdBackupSchedule/" + latest.schedule();
         if (latest.schedule() == null) {
-            pending.require(namespace); // undiscovered backups may make the latest ambiguous
+            pending.requireFinished(namespace); // undiscovered backups may make the latest ambiguous
         }
         RestoredClusters restored = KnownRestores.in(client, namespace);
-        List<EtcdBackup> fitting =
-                fitting(namespace, latest, restored).sorted(NEWEST_FIRST).toList();
-        Optional<EtcdBackup> newest = fitting.stream().findFirst();
+        List<EtcdBackup> eligible =
+                eligible(namespace, latest, restored).sorted(NEWEST_FIRST).toList();
+        Optional<EtcdBackup> newest = eligible.stream().findFirst();
         if (latest.schedule() == null) {
-            SourceKind.requireNewestToFit(fitting.stream().map(SourceKind::of).toList(), target);
+            SourceKind.requireNewestToFit(eligible.stream().map(SourceKind::of).toList(), target);
         }
-        List<Taken> taken =
-                fitting.stream().flatMap(backup -> taken(backup).stream()).toList();
-        requireUnambiguous(taken, newest.stream().allMatch(Discovered::is), restored, "of " + of, "name the backup");
+        List<BackupSummary> taken =
+                eligible.stream().flatMap(backup -> taken(backup).stream()).toList();
+        requireUnambiguous(
+                taken,
+                newest.stream().allMatch(DiscoveryLabels::isDiscovered),
+                restored,
+                "of " + of,
+                "name the backup");
         return newest.flatMap(SourceLookup::stored)
                 .orElseThrow(() -> new ProblemException(
                         Reason.BACKUP_NOT_FOUND,
                         "no EtcdBackup of " + of + " in namespace " + namespace + " is complete"
                                 + before(latest.before())
                                 + "; name a backup or an object, or set latest.destination if the EtcdBackups are lost"
-                                + OF_ANOTHER));
+                                + OTHER_NAMESPACE_HINT));
     }
 
     /**
@@ -171,30 +178,30 @@ final class SourceLookup {
      * @param scope describes the backups for the message
      */
     private static void requireUnambiguous(
-            List<Taken> newestFirst, boolean fromStore, RestoredClusters restored, String scope, String advice)
+            List<BackupSummary> newestFirst, boolean fromStore, RestoredClusters restored, String scope, String advice)
             throws ProblemException {
         String latest = "the latest backup " + scope;
-        Optional<TwoClusters> two = fromStore ? TwoClusters.ofNewest(newestFirst) : Optional.empty();
+        Optional<AlternatingClusters> two = fromStore ? AlternatingClusters.ofNewest(newestFirst) : Optional.empty();
         if (two.isPresent()) {
             throw new ProblemException(
                     Reason.FOREIGN_CLUSTER,
                     latest + " is ambiguous: " + two.get().explanation() + "; " + advice);
         }
-        Optional<Setback> setback = restored.setback(newestFirst);
-        if (setback.isPresent()) {
+        Optional<RevisionRegression> regression = restored.regression(newestFirst);
+        if (regression.isPresent()) {
             throw new ProblemException(
                     Reason.BAD_REQUEST,
                     latest + " may not be the one that you mean: "
-                            + setback.get().explanation() + "; " + advice);
+                            + regression.get().explanation() + "; " + advice);
         }
     }
 
     /** Returns empty if the status lacks the cluster or the completion time. */
-    private static Optional<Taken> taken(EtcdBackup backup) {
+    private static Optional<BackupSummary> taken(EtcdBackup backup) {
         EtcdBackupStatus status = backup.getStatus();
         return status.source() == null || status.completionTime() == null
                 ? Optional.empty()
-                : Optional.of(new Taken(
+                : Optional.of(new BackupSummary(
                         "EtcdBackup/" + backup.getMetadata().getName(),
                         status.source().clusterId(),
                         status.snapshot() == null ? 0 : status.snapshot().revision(),
@@ -203,7 +210,7 @@ final class SourceLookup {
     }
 
     /** Returns the usable backups. Backups of a restore that was later rolled back are not part of etcd's history. */
-    private Stream<EtcdBackup> fitting(String namespace, RestoreSource.Latest latest, RestoredClusters restored) {
+    private Stream<EtcdBackup> eligible(String namespace, RestoreSource.Latest latest, RestoredClusters restored) {
         return candidates(namespace, latest)
                 .filter(backup -> stored(backup).isPresent() && !isOfSurvivor(backup))
                 .filter(backup -> taken(backup).stream().noneMatch(restored::isRolledBack))
@@ -218,10 +225,11 @@ final class SourceLookup {
 
     private Stream<EtcdBackup> candidates(String namespace, RestoreSource.Latest latest) {
         if (latest.schedule() != null) {
-            return Pages.of(
-                    client.resources(EtcdBackup.class).inNamespace(namespace).withLabel(SCHEDULE, latest.schedule()));
+            return PagedList.of(client.resources(EtcdBackup.class)
+                    .inNamespace(namespace)
+                    .withLabel(SCHEDULE_LABEL, latest.schedule()));
         }
-        return Pages.of(client.resources(EtcdBackup.class).inNamespace(namespace))
+        return PagedList.of(client.resources(EtcdBackup.class).inNamespace(namespace))
                 .filter(backup -> backup.getStatus() != null
                         && String.valueOf(latest.cluster())
                                 .equals(backup.getStatus().cluster()));
@@ -233,26 +241,27 @@ final class SourceLookup {
                 .orElse(Instant.EPOCH);
     }
 
-    private Wanted latestObject(String namespace, RestoreSource.Latest latest, String destination, RestoreTarget target)
+    private RequestedObject latestObject(
+            String namespace, RestoreSource.Latest latest, String destination, RestoreTarget target)
             throws ProblemException, IOException {
         var prefix = new ObjectPrefix(namespace + "/" + latest.cluster() + "/");
         try (OpenDestination open = destinations.open(destination, namespace);
-                var _ = destinations.enter(open)) {
+                var _ = destinations.acquirePermit(open)) {
             Catalogue catalogue = new CatalogueReader(open.store(), open.verifier()).read(prefix);
             RestoredClusters restored = KnownRestores.in(client, namespace);
-            List<CatalogueEntry> fitting = catalogue.entries().stream()
+            List<CatalogueEntry> eligible = catalogue.entries().stream()
                     .filter(CatalogueEntry::verified)
                     .filter(entry ->
-                            CatalogueEntry.taken(List.of(entry)).stream().noneMatch(restored::isRolledBack))
+                            CatalogueEntry.summarize(List.of(entry)).stream().noneMatch(restored::isRolledBack))
                     .filter(entry -> isBefore(finished(entry), latest.before()))
                     .toList();
             SourceKind.requireNewestToFit(
-                    fitting.stream().flatMap(SourceKind::of).toList(), target);
+                    eligible.stream().flatMap(SourceKind::of).toList(), target);
             String scope = "below " + prefix + " of destination " + destination;
-            requireUnambiguous(CatalogueEntry.taken(fitting), true, restored, scope, "name the object");
-            return fitting.stream()
+            requireUnambiguous(CatalogueEntry.summarize(eligible), true, restored, scope, "name the object");
+            return eligible.stream()
                     .findFirst()
-                    .map(entry -> new Wanted(
+                    .map(entry -> new RequestedObject(
                             destination,
                             entry.key().value(),
                             Optional.empty(),
@@ -260,13 +269,13 @@ final class SourceLookup {
                             ManifestNeed.REQUIRED,
                             Optional.empty(),
                             Optional.empty(),
-                            Consent.NONE))
+                            Waivers.NONE))
                     .orElseThrow(() -> new ProblemException(
                             Reason.BACKUP_NOT_FOUND,
                             "destination " + destination + " has no complete and trusted backup below " + prefix
                                     + before(latest.before()) + " ("
                                     + catalogue.entries().size()
-                                    + " other entries found)" + OF_ANOTHER));
+                                    + " other entries found)" + OTHER_NAMESPACE_HINT));
         }
     }
 

@@ -22,12 +22,17 @@ import org.jspecify.annotations.Nullable;
  *
  * @param claim the name of its PersistentVolumeClaim; empty for other volumes, such as an emptyDir
  * @param exists whether the claim exists
- * @param leaving whether the claim is being deleted, or its owner is already deleted
+ * @param terminating whether the claim is being deleted, or its owner is already deleted
  * @param capacity in bytes, actual or else requested; empty if unknown
  * @param exclusive whether only one pod at a time can use the claim
  */
 public record DataVolume(
-        String pod, Optional<String> claim, boolean exists, boolean leaving, OptionalLong capacity, boolean exclusive) {
+        String pod,
+        Optional<String> claim,
+        boolean exists,
+        boolean terminating,
+        OptionalLong capacity,
+        boolean exclusive) {
     private static final String STORAGE = "storage";
 
     /**
@@ -35,14 +40,14 @@ public record DataVolume(
      *
      * @param claimOf gives the name of a pod's current or future claim
      * @param wanted the bytes that a new claim will request
-     * @param leaving tests whether a claim's owner is already deleted
+     * @param terminating tests whether a claim's owner is already deleted
      */
     static List<DataVolume> of(
             List<String> pods,
             Function<String, Optional<String>> claimOf,
             Map<String, PersistentVolumeClaim> claims,
             OptionalLong wanted,
-            Predicate<PersistentVolumeClaim> leaving) {
+            Predicate<PersistentVolumeClaim> terminating) {
         return pods.stream()
                 .map(pod -> {
                     Optional<String> name = claimOf.apply(pod);
@@ -51,8 +56,8 @@ public record DataVolume(
                             pod,
                             name,
                             claim.isPresent(),
-                            claim.filter(found ->
-                                            found.getMetadata().getDeletionTimestamp() != null || leaving.test(found))
+                            claim.filter(found -> found.getMetadata().getDeletionTimestamp() != null
+                                            || terminating.test(found))
                                     .isPresent(),
                             claim.map(DataVolume::capacityOf).orElse(wanted),
                             claim.filter(DataVolume::isExclusive).isPresent());
@@ -65,10 +70,10 @@ public record DataVolume(
     }
 
     /** Returns the pods that exist or have a claim. */
-    static Set<String> podsWithData(List<DataVolume> volumes, List<Pod> living) {
+    static Set<String> podsWithData(List<DataVolume> volumes, List<Pod> existing) {
         var pods = new HashSet<String>();
         volumes.stream().filter(DataVolume::exists).forEach(volume -> pods.add(volume.pod()));
-        living.forEach(pod -> pods.add(pod.getMetadata().getName()));
+        existing.forEach(pod -> pods.add(pod.getMetadata().getName()));
         return Set.copyOf(pods);
     }
 

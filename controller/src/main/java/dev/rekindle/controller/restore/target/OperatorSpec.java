@@ -3,7 +3,7 @@ package dev.rekindle.controller.restore.target;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.EtcdClusterTemplate;
 import dev.rekindle.controller.restore.target.DataVolume.DataMount;
-import dev.rekindle.controller.restore.target.TargetReads.Surroundings;
+import dev.rekindle.controller.restore.target.TargetReader.NamespaceResources;
 import dev.rekindle.controller.status.ProblemException;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -29,7 +29,7 @@ record OperatorSpec(int size, Optional<String> version, Optional<String> registr
     /** Both layouts name a claim {@code etcd-data-POD}. */
     static final String CLAIM_PREFIX = "etcd-data-";
 
-    private static final String UPSTREAM = "gcr.io/etcd-development/etcd";
+    private static final String DEFAULT_REGISTRY = "gcr.io/etcd-development/etcd";
 
     /** Reads the existing cluster, else the template that it will be created from. */
     static OperatorSpec of(Optional<GenericKubernetesResource> cluster, @Nullable EtcdClusterTemplate template) {
@@ -52,56 +52,56 @@ record OperatorSpec(int size, Optional<String> version, Optional<String> registr
     /**
      * Returns the pod names by ordinal. If the size is unknown, returns the first pod and those with a leftover volume.
      */
-    List<String> podNames(String cluster, Surroundings around) throws ProblemException {
-        if (size > Surroundings.MOST_MEMBERS) {
+    List<String> podNames(String cluster, NamespaceResources resources) throws ProblemException {
+        if (size > NamespaceResources.MAX_MEMBERS) {
             throw new ProblemException(
                     Reason.BAD_REQUEST,
                     "EtcdCluster/" + cluster + " has " + size + " members, but a restore supports at most "
-                            + Surroundings.MOST_MEMBERS
+                            + NamespaceResources.MAX_MEMBERS
                             + "; restore into a smaller cluster and scale it up afterwards");
         }
         if (size > 0) {
-            return Surroundings.ordinals(cluster, 0, size);
+            return NamespaceResources.ordinals(cluster, 0, size);
         }
         var ordinals = new TreeSet<>(Set.of(0));
-        around.claims().keySet().stream()
-                .map(claim -> Surroundings.ordinal(CLAIM_PREFIX + cluster, claim))
+        resources.claims().keySet().stream()
+                .map(claim -> NamespaceResources.ordinal(CLAIM_PREFIX + cluster, claim))
                 .filter(ordinal -> ordinal >= 0)
                 .forEach(ordinals::add);
         return ordinals.stream()
-                .limit(Surroundings.MOST_MEMBERS)
+                .limit(NamespaceResources.MAX_MEMBERS)
                 .map(ordinal -> cluster + "-" + ordinal)
                 .toList();
     }
 
     /** Returns the initial cluster from the operator's ConfigMap; empty while the StatefulSet has no replicas. */
-    static Set<String> initial(Optional<StatefulSet> set, EtcdSettings etcd, String cluster) {
+    static Set<String> initialMembers(Optional<StatefulSet> set, EtcdSettings etcd, String cluster) {
         int replicas = set.map(found -> found.getSpec().getReplicas()).orElse(0);
         if (replicas == 0) {
             return Set.of();
         }
         List<String> members = etcd.initialMembers();
-        return Set.copyOf(members.isEmpty() ? Surroundings.ordinals(cluster, 0, replicas) : members);
+        return Set.copyOf(members.isEmpty() ? NamespaceResources.ordinals(cluster, 0, replicas) : members);
     }
 
     /** Returns the container's settings; unknown if no pod exists yet. */
-    static EtcdSettings settings(Pod shape, String container, Surroundings around) {
-        Optional<Container> etcd = DataMount.container(shape, container);
-        if (etcd.isPresent() && !PodShape.isPlaceholder(etcd.get())) {
-            return around.settings(shape, container);
+    static EtcdSettings settings(Pod expectedPod, String container, NamespaceResources resources) {
+        Optional<Container> etcd = DataMount.container(expectedPod, container);
+        if (etcd.isPresent() && !ExpectedPod.isPlaceholder(etcd.get())) {
+            return resources.settings(expectedPod, container);
         }
         return EtcdSettings.UNKNOWN;
     }
 
     /** Returns the image for a pod that does not exist yet. */
     String imageName() {
-        return registry.orElse(UPSTREAM) + ":" + version.orElse("awaited");
+        return registry.orElse(DEFAULT_REGISTRY) + ":" + version.orElse("awaited");
     }
 
     /** Returns the etcd image of the pods, else the one from the spec; empty if neither is known. */
-    Optional<String> image(Pod shape, String container) {
-        return DataMount.container(shape, container)
-                .filter(etcd -> !PodShape.isPlaceholder(etcd))
+    Optional<String> image(Pod expectedPod, String container) {
+        return DataMount.container(expectedPod, container)
+                .filter(etcd -> !ExpectedPod.isPlaceholder(etcd))
                 .map(Container::getImage)
                 .or(() -> version.map(_ -> imageName()));
     }

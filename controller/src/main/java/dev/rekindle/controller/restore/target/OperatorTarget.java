@@ -6,10 +6,10 @@ import dev.rekindle.api.restore.PodRole;
 import dev.rekindle.api.restore.RestoreTarget.EtcdClusterTarget;
 import dev.rekindle.api.restore.TargetMode;
 import dev.rekindle.controller.restore.target.DataVolume.DataMount;
-import dev.rekindle.controller.restore.target.TargetFacts.Evidence;
-import dev.rekindle.controller.restore.target.TargetFacts.OwnerLayout;
-import dev.rekindle.controller.restore.target.TargetFacts.Situation;
-import dev.rekindle.controller.restore.target.TargetReads.Surroundings;
+import dev.rekindle.controller.restore.target.ObservedTarget.LayoutSource;
+import dev.rekindle.controller.restore.target.ObservedTarget.OwnerLayout;
+import dev.rekindle.controller.restore.target.ObservedTarget.TargetPresence;
+import dev.rekindle.controller.restore.target.TargetReader.NamespaceResources;
 import dev.rekindle.controller.restore.target.Targets.TargetReference;
 import dev.rekindle.controller.status.ProblemException;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -26,14 +26,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Observes an {@code EtcdCluster} of etcd-operator, in either layout. The cluster need not exist yet. */
-record OperatorTarget(TargetReads reads, TargetReference reference, EtcdClusterTarget target) {
+record OperatorTarget(TargetReader reader, TargetReference reference, EtcdClusterTarget target) {
     private static final String CONTAINER = "etcd";
     private static final String STATEFUL_SET = "StatefulSet";
 
-    TargetFacts observe(List<PodRole> chosen) throws ProblemException {
-        Optional<GenericKubernetesResource> cluster = reads.etcdCluster(reference.namespace(), reference.name());
+    ObservedTarget observe(List<PodRole> chosen) throws ProblemException {
+        Optional<GenericKubernetesResource> cluster = reader.etcdCluster(reference.namespace(), reference.name());
         if (cluster.isEmpty()) {
-            refuseUnlessItMayCome();
+            requireCreatable();
         } else if (cluster.get().getMetadata().getDeletionTimestamp() != null) {
             throw new ProblemException(
                     target.mode() == TargetMode.EXISTING ? Reason.TARGET_NOT_FOUND : Reason.WAITING_FOR_TARGET,
@@ -42,21 +42,22 @@ record OperatorTarget(TargetReads reads, TargetReference reference, EtcdClusterT
         // Ignore the StatefulSet of an earlier cluster of this name. It is about to be deleted, and its UID must not
         // get into a RestoreInjection.
         Optional<StatefulSet> set = cluster.map(found -> found.getMetadata().getUid())
-                .flatMap(uid -> reads.statefulSet(reference.namespace(), reference.name())
+                .flatMap(uid -> reader.statefulSet(reference.namespace(), reference.name())
                         .filter(found -> found.hasOwnerReferenceFor(uid)));
-        Surroundings around = Surroundings.of(reads, reference.namespace());
-        MemberLayout.refuseOwned(reference, Stream.concat(around.pods().stream(), around.claims().values().stream()));
-        Optional<OwnerLayout> seen = seen(cluster, set, around);
-        if (seen.isEmpty()) {
-            MemberLayout.refuseIfServed(reference, reads);
+        NamespaceResources resources = NamespaceResources.of(reader, reference.namespace());
+        EtcdMemberLayout.rejectIfOwned(
+                reference, Stream.concat(resources.pods().stream(), resources.claims().values().stream()));
+        Optional<OwnerLayout> observedLayout = observedLayout(cluster, set, resources);
+        if (observedLayout.isEmpty()) {
+            EtcdMemberLayout.rejectIfServed(reference, reader);
         }
-        OwnerLayout layout = seen.orElseGet(this::guessLayout);
-        Evidence evidence = seen.isPresent() ? Evidence.SEEN : Evidence.GUESSED;
-        return facts(cluster, set, around, layout, evidence, chosen);
+        OwnerLayout layout = observedLayout.orElseGet(this::guessLayout);
+        LayoutSource layoutSource = observedLayout.isPresent() ? LayoutSource.OBSERVED : LayoutSource.GUESSED;
+        return facts(cluster, set, resources, layout, layoutSource, chosen);
     }
 
-    private void refuseUnlessItMayCome() throws ProblemException {
-        boolean known = reads.knowsEtcdClusters(reference.namespace());
+    private void requireCreatable() throws ProblemException {
+        boolean known = reader.servesEtcdClusters(reference.namespace());
         if (target.mode() == TargetMode.EXISTING) {
             throw new ProblemException(
                     Reason.TARGET_NOT_FOUND,
@@ -75,8 +76,8 @@ record OperatorTarget(TargetReads reads, TargetReference reference, EtcdClusterT
     }
 
     /** Determines the layout from objects that this cluster owns, ignoring those of an earlier cluster of the name. */
-    private Optional<OwnerLayout> seen(
-            Optional<GenericKubernetesResource> cluster, Optional<StatefulSet> set, Surroundings around) {
+    private Optional<OwnerLayout> observedLayout(
+            Optional<GenericKubernetesResource> cluster, Optional<StatefulSet> set, NamespaceResources resources) {
         if (cluster.isEmpty()) {
             return Optional.empty();
         }
@@ -84,83 +85,83 @@ record OperatorTarget(TargetReads reads, TargetReference reference, EtcdClusterT
         if (set.isPresent()) {
             return Optional.of(OwnerLayout.OPERATOR_STATEFUL_SET);
         }
-        boolean bare = around.pods().stream().anyMatch(pod -> pod.hasOwnerReferenceFor(uid))
-                || around.claims().values().stream().anyMatch(claim -> claim.hasOwnerReferenceFor(uid));
+        boolean bare = resources.pods().stream().anyMatch(pod -> pod.hasOwnerReferenceFor(uid))
+                || resources.claims().values().stream().anyMatch(claim -> claim.hasOwnerReferenceFor(uid));
         return bare ? Optional.of(OwnerLayout.OPERATOR_BARE_PODS) : Optional.empty();
     }
 
     /** Assumes the layout of the other clusters in the namespace, else that of etcd-operator's releases. */
     private OwnerLayout guessLayout() {
-        return reads.someEtcdClusters(reference.namespace()).stream()
+        return reader.someEtcdClusters(reference.namespace()).stream()
                 .flatMap(cluster -> layoutOf(cluster.getMetadata().getName()).stream())
                 .findFirst()
                 .orElse(OwnerLayout.OPERATOR_STATEFUL_SET);
     }
 
     private Optional<OwnerLayout> layoutOf(String cluster) {
-        Predicate<HasMetadata> owned = object -> TargetReads.isOf(object, TargetReads.ETCD_CLUSTER, cluster);
-        if (reads.statefulSet(reference.namespace(), cluster).filter(owned).isPresent()) {
+        Predicate<HasMetadata> owned = object -> TargetReader.isOwnedBy(object, TargetReader.ETCD_CLUSTER, cluster);
+        if (reader.statefulSet(reference.namespace(), cluster).filter(owned).isPresent()) {
             return Optional.of(OwnerLayout.OPERATOR_STATEFUL_SET);
         }
-        return reads.pod(reference.namespace(), cluster + "-0").filter(owned).map(_ -> OwnerLayout.OPERATOR_BARE_PODS);
+        return reader.pod(reference.namespace(), cluster + "-0").filter(owned).map(_ -> OwnerLayout.OPERATOR_BARE_PODS);
     }
 
-    private TargetFacts facts(
+    private ObservedTarget facts(
             Optional<GenericKubernetesResource> cluster,
             Optional<StatefulSet> set,
-            Surroundings around,
+            NamespaceResources resources,
             OwnerLayout layout,
-            Evidence evidence,
+            LayoutSource layoutSource,
             List<PodRole> chosen)
             throws ProblemException {
         OperatorSpec spec = OperatorSpec.of(cluster, target.template());
         List<String> names = chosen.isEmpty()
-                ? spec.podNames(reference.name(), around)
+                ? spec.podNames(reference.name(), resources)
                 : chosen.stream().map(PodRole::pod).toList();
         PodOwner owner = podOwner(cluster, set, layout);
-        List<Pod> pods = around.members(names, this::isMember);
-        Pod shape = shape(set, pods, names.getFirst(), owner, spec);
-        EtcdSettings etcd = OperatorSpec.settings(shape, CONTAINER, around);
+        List<Pod> pods = resources.members(names, this::isMember);
+        Pod expectedPod = expectedPod(set, pods, names.getFirst(), owner, spec);
+        EtcdSettings etcd = OperatorSpec.settings(expectedPod, CONTAINER, resources);
         OptionalLong requested = set.flatMap(found ->
                         found.getSpec().getVolumeClaimTemplates().stream().findFirst())
                 .map(DataVolume::requested)
                 .orElse(spec.storage());
         List<DataVolume> volumes = DataVolume.of(
                 names,
-                pod -> claimName(pod, shape, etcd),
-                around.claims(),
+                pod -> claimName(pod, expectedPod, etcd),
+                resources.claims(),
                 requested,
                 claim -> isOfAnEarlierCluster(claim, cluster));
-        Set<String> initial = OperatorSpec.initial(set, etcd, reference.name());
+        Set<String> initial = OperatorSpec.initialMembers(set, etcd, reference.name());
         List<PodRole> roles =
                 chosen.isEmpty() ? roles(layout, names, initial, DataVolume.podsWithData(volumes, pods)) : chosen;
-        return new TargetFacts(
+        return new ObservedTarget(
                 reference,
                 cluster.map(found -> found.getMetadata().getUid()),
                 layout,
-                evidence,
-                situation(initial, volumes, pods),
+                layoutSource,
+                presence(initial, volumes, pods),
                 owner,
                 layout == OwnerLayout.OPERATOR_BARE_PODS ? Optional.empty() : set,
                 CONTAINER,
                 spec.size(),
                 names,
                 roles,
-                shape,
+                expectedPod,
                 pods,
                 volumes,
                 etcd,
-                spec.image(shape, CONTAINER),
-                cluster.flatMap(TargetReads::lock));
+                spec.image(expectedPod, CONTAINER),
+                cluster.flatMap(TargetReader::lock));
     }
 
     /** Derives a pod's claim name from the expected pod, if possible. Empty if the data is not on a claim. */
-    private static Optional<String> claimName(String pod, Pod shape, EtcdSettings etcd) {
-        Optional<DataMount> mount = etcd.dataMount(shape, CONTAINER);
+    private static Optional<String> claimName(String pod, Pod expectedPod, EtcdSettings etcd) {
+        Optional<DataMount> mount = etcd.dataMount(expectedPod, CONTAINER);
         if (mount.isEmpty()) {
             return Optional.of(OperatorSpec.CLAIM_PREFIX + pod);
         }
-        String sample = shape.getMetadata().getName();
+        String sample = expectedPod.getMetadata().getName();
         return mount.get()
                 .claim()
                 .map(claim -> claim.endsWith("-" + sample)
@@ -169,17 +170,17 @@ record OperatorTarget(TargetReads reads, TargetReference reference, EtcdClusterT
     }
 
     private boolean isOfAnEarlierCluster(HasMetadata object, Optional<GenericKubernetesResource> cluster) {
-        return TargetReads.isOf(object, TargetReads.ETCD_CLUSTER, reference.name())
+        return TargetReader.isOwnedBy(object, TargetReader.ETCD_CLUSTER, reference.name())
                 && cluster.filter(alive ->
                                 object.hasOwnerReferenceFor(alive.getMetadata().getUid()))
                         .isEmpty();
     }
 
     private boolean isMember(Pod pod) {
-        return TargetReads.controller(pod)
+        return TargetReader.controller(pod)
                 .filter(owner -> owner.getName().equals(reference.name())
                         && (owner.getKind().equals(STATEFUL_SET)
-                                || owner.getKind().equals(TargetReads.ETCD_CLUSTER)))
+                                || owner.getKind().equals(TargetReader.ETCD_CLUSTER)))
                 .isPresent();
     }
 
@@ -187,22 +188,23 @@ record OperatorTarget(TargetReads reads, TargetReference reference, EtcdClusterT
             Optional<GenericKubernetesResource> cluster, Optional<StatefulSet> set, OwnerLayout layout) {
         Optional<? extends HasMetadata> owner = layout == OwnerLayout.OPERATOR_BARE_PODS ? cluster : set;
         return new PodOwner(
-                layout == OwnerLayout.OPERATOR_BARE_PODS ? TargetReads.ETCD_CLUSTER : STATEFUL_SET,
+                layout == OwnerLayout.OPERATOR_BARE_PODS ? TargetReader.ETCD_CLUSTER : STATEFUL_SET,
                 reference.name(),
                 owner.map(found -> found.getMetadata().getUid()).orElse(null));
     }
 
-    private Pod shape(Optional<StatefulSet> set, List<Pod> pods, String first, PodOwner owner, OperatorSpec spec) {
+    private Pod expectedPod(
+            Optional<StatefulSet> set, List<Pod> pods, String first, PodOwner owner, OperatorSpec spec) {
         if (set.isPresent() && owner.kind().equals(STATEFUL_SET)) {
-            return PodShape.of(set.get(), 0);
+            return ExpectedPod.of(set.get(), 0);
         }
         return pods.stream()
-                .filter(pod -> TargetReads.controller(pod)
+                .filter(pod -> TargetReader.controller(pod)
                         .filter(found -> found.getKind().equals(owner.kind()))
                         .isPresent())
                 .findFirst()
-                .map(PodShape::of)
-                .orElseGet(() -> PodShape.awaited(
+                .map(ExpectedPod::of)
+                .orElseGet(() -> ExpectedPod.placeholder(
                         reference.namespace(),
                         first,
                         owner.kind().equals(STATEFUL_SET) ? "apps/v1" : reference.apiVersion(),
@@ -214,36 +216,37 @@ record OperatorTarget(TargetReads reads, TargetReference reference, EtcdClusterT
     private static List<PodRole> roles(
             OwnerLayout layout, List<String> names, Set<String> initial, Set<String> withData) {
         return layout == OwnerLayout.OPERATOR_BARE_PODS
-                ? Roles.ofBarePods(names, withData)
-                : Roles.ofOperatorSet(names, initial, withData);
+                ? RoleAssignment.ofBarePods(names, withData)
+                : RoleAssignment.ofOperatorSet(names, initial, withData);
     }
 
-    private static Situation situation(Set<String> initial, List<DataVolume> volumes, List<Pod> pods) {
+    private static TargetPresence presence(Set<String> initial, List<DataVolume> volumes, List<Pod> pods) {
         boolean data = !pods.isEmpty() || volumes.stream().anyMatch(DataVolume::exists);
         if (!data) {
-            return Situation.NEW;
+            return TargetPresence.NEW;
         }
-        return pods.isEmpty() && initial.isEmpty() ? Situation.VOLUMES_SURVIVE : Situation.IN_PLACE;
+        return pods.isEmpty() && initial.isEmpty() ? TargetPresence.LEFTOVER_VOLUMES : TargetPresence.IN_PLACE;
     }
 
     /** Rejects the etcd-operator layout in which an EtcdMember owns each pod and claim. Restores do not support it. */
-    static final class MemberLayout {
+    static final class EtcdMemberLayout {
         private static final String KIND = "EtcdMember";
 
-        private MemberLayout() {}
+        private EtcdMemberLayout() {}
 
         /** Fails if one of the pods or claims belongs to an EtcdMember of the target. */
-        static void refuseOwned(TargetReference target, Stream<? extends HasMetadata> objects) throws ProblemException {
-            if (objects.flatMap(object -> TargetReads.controller(object).stream())
+        static void rejectIfOwned(TargetReference target, Stream<? extends HasMetadata> objects)
+                throws ProblemException {
+            if (objects.flatMap(object -> TargetReader.controller(object).stream())
                     .anyMatch(owner -> isMemberOf(target, owner))) {
-                throw refusal(target);
+                throw unsupported(target);
             }
         }
 
         /** Fails for a cluster without pods if the EtcdMember CRD is installed. The cluster would start empty. */
-        static void refuseIfServed(TargetReference target, TargetReads reads) throws ProblemException {
-            if (reads.operatorKnows(KIND)) {
-                throw refusal(target);
+        static void rejectIfServed(TargetReference target, TargetReader reads) throws ProblemException {
+            if (reads.servesOperatorKind(KIND)) {
+                throw unsupported(target);
             }
         }
 
@@ -253,7 +256,7 @@ record OperatorTarget(TargetReads reads, TargetReference reference, EtcdClusterT
                     && owner.getName().matches(Pattern.quote(target.name()) + "(-[0-9]+)?");
         }
 
-        private static ProblemException refusal(TargetReference target) {
+        private static ProblemException unsupported(TargetReference target) {
             return new ProblemException(
                     Reason.TARGET_UNKNOWN,
                     "this etcd-operator manages " + target.text()

@@ -10,11 +10,11 @@ import java.util.regex.Pattern;
 
 /** Observes the current state of restore targets. Read-only and thread-safe. */
 public final class Targets {
-    private final TargetReads reads;
+    private final TargetReader reads;
 
     /** The caller owns the client. */
     public Targets(KubernetesClient client) {
-        this.reads = new TargetReads(client);
+        this.reads = new TargetReader(client);
     }
 
     /**
@@ -23,17 +23,17 @@ public final class Targets {
      * @throws ProblemException {@code TargetNotFound} if it must exist and does not, {@code WaitingForTarget} if it
      *     cannot be created yet, {@code TargetUnknown} or {@code BadRequest} if it does not match the spec
      */
-    public TargetFacts observe(EtcdRestore restore) throws ProblemException {
+    public ObservedTarget observe(EtcdRestore restore) throws ProblemException {
         RestoreTarget target = restore.getSpec().target();
         TargetReference reference = reference(restore);
         if (target.etcdCluster() != null) {
             return new OperatorTarget(reads, reference, target.etcdCluster()).observe(target.roles());
         }
         if (target.statefulSet() != null) {
-            return new PlainTarget(reads, reference, target.statefulSet().container()).observe(target.roles());
+            return new UnownedStatefulSet(reads, reference, target.statefulSet().container()).observe(target.roles());
         }
         if (target.owner() != null) {
-            return new NamedTarget(reads, reference, target.owner().container()).observe(target.roles());
+            return new CustomOwnerTarget(reads, reference, target.owner().container()).observe(target.roles());
         }
         throw new IllegalArgumentException("target must set etcdCluster, statefulSet or owner");
     }
@@ -44,8 +44,8 @@ public final class Targets {
         String namespace = restore.getMetadata().getNamespace();
         if (target.etcdCluster() != null) {
             return new TargetReference(
-                    TargetReads.OPERATOR_VERSION,
-                    TargetReads.ETCD_CLUSTER,
+                    TargetReader.OPERATOR_VERSION,
+                    TargetReader.ETCD_CLUSTER,
                     namespace,
                     target.etcdCluster().name());
         }

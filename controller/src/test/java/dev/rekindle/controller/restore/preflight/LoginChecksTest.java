@@ -6,8 +6,8 @@ import dev.rekindle.api.restore.InjectionWay;
 import dev.rekindle.api.restore.PreflightReport;
 import dev.rekindle.api.restore.PreflightReport.Obstacle;
 import dev.rekindle.controller.etcd.EtcdContainer.CertificateLogin;
-import dev.rekindle.controller.restore.preflight.LoginSecrets.GivenLogin.Certificate;
-import dev.rekindle.controller.restore.preflight.LoginSecrets.GivenLogin.Password;
+import dev.rekindle.controller.restore.preflight.LoginSecrets.RestoreLogin.Certificate;
+import dev.rekindle.controller.restore.preflight.LoginSecrets.RestoreLogin.Password;
 import dev.rekindle.controller.restore.source.SnapshotSources.SnapshotUser;
 import dev.rekindle.snapshot.AuthUser;
 import java.time.Instant;
@@ -110,7 +110,7 @@ class LoginChecksTest {
     }
 
     private static PreflightReport report(SnapshotUser user, Consumer<LoginChecks> check) {
-        var findings = new Findings();
+        var findings = new PreflightFindings();
         check.accept(new LoginChecks(user, findings));
         return findings.report(TAKEN, List.of(), InjectionWay.ADMISSION, Optional.empty());
     }

@@ -12,8 +12,8 @@ import dev.rekindle.api.restore.InjectionWay;
 import dev.rekindle.api.restore.PreflightReport;
 import dev.rekindle.api.restore.PreflightReport.Obstacle;
 import dev.rekindle.api.restore.RestorePhase;
-import dev.rekindle.controller.Definitions;
-import dev.rekindle.controller.restore.preflight.Preflight.Verdict;
+import dev.rekindle.controller.InstalledCrds;
+import dev.rekindle.controller.restore.preflight.Preflight.PreflightResult;
 import dev.rekindle.controller.restore.source.ChosenSnapshot;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.testing.EtcdVersion;
@@ -55,33 +55,33 @@ class PreflightTest {
             target: {statefulSet: {name: etcd}}
             """;
 
-    private RestoreScene scene;
+    private PreflightFixture fixture;
     private S3Bucket bucket;
 
     @BeforeEach
     void install(KubernetesApi api, TestNamespace namespace, @ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         this.bucket = bucket;
-        scene = RestoreScene.of(api, namespace, bucket);
+        fixture = PreflightFixture.of(api, namespace, bucket);
     }
 
     @AfterEach
     void close() {
-        scene.close();
+        fixture.close();
     }
 
     @Test
     void passesWithoutWriting() {
         completeBackup();
-        scene.create(Manifests.statefulSet());
-        EtcdRestore restore = scene.restore("back", SPEC);
-        EtcdRestore rehearsal = scene.restore("rehearsal", SPEC + "dryRun: true\n");
-        scene.requests();
+        fixture.create(TargetManifests.statefulSet());
+        EtcdRestore restore = fixture.restore("back", SPEC);
+        EtcdRestore dryRun = fixture.restore("rehearsal", SPEC + "dryRun: true\n");
+        fixture.requests();
 
-        Verdict verdict = scene.look(restore);
-        List<String> requests = scene.requests();
+        PreflightResult result = fixture.runPreflight(restore);
+        List<String> requests = fixture.requests();
 
-        assertThat(verdict).isInstanceOf(Verdict.Clear.class);
-        Verdict.Clear clear = (Verdict.Clear) verdict;
+        assertThat(result).isInstanceOf(PreflightResult.Clear.class);
+        PreflightResult.Clear clear = (PreflightResult.Clear) result;
         assertThat(clear.report().roles()).hasSize(3);
         assertThat(clear.report().injection()).isEqualTo(InjectionWay.ADMISSION);
         assertThat(clear.snapshot().snapshot().sha256()).hasSize(64);
@@ -90,80 +90,85 @@ class PreflightTest {
         assertThat(requests)
                 .isNotEmpty()
                 .allMatch(request -> request.startsWith("GET ") || request.contains("dryRun=All"));
-        assertThat(scene.admin().pods().inNamespace(scene.namespace()).list().getItems())
+        assertThat(fixture.admin()
+                        .pods()
+                        .inNamespace(fixture.namespace())
+                        .list()
+                        .getItems())
                 .isEmpty();
         // The real restore is ahead in the queue.
-        assertThat(waiting(scene.look(rehearsal)).reason()).isEqualTo(Reason.TARGET_BUSY);
+        assertThat(waiting(fixture.runPreflight(dryRun)).reason()).isEqualTo(Reason.TARGET_BUSY);
     }
 
     @Test
     void dryRunFindsSameObstaclesAsRealRestore() {
-        EtcdRestore rehearsal = scene.restore("rehearsal", SPEC + "dryRun: true\n");
+        EtcdRestore dryRun = fixture.restore("rehearsal", SPEC + "dryRun: true\n");
 
-        PreflightReport rehearsed = refused(scene.look(rehearsal));
-        PreflightReport real = refused(scene.look(scene.restore("back", SPEC)));
+        PreflightReport dryRunReport = refused(fixture.runPreflight(dryRun));
+        PreflightReport real = refused(fixture.runPreflight(fixture.restore("back", SPEC)));
 
-        assertThat(rehearsed.obstacles()).isEqualTo(real.obstacles());
+        assertThat(dryRunReport.obstacles()).isEqualTo(real.obstacles());
     }
 
     @Test
     void requiresNoUserIfPlatformAssignsOne() {
         completeBackup();
-        scene.create(Manifests.statefulSet()
+        fixture.create(TargetManifests.statefulSet()
                 .replace("      containers:", "      securityContext: {runAsNonRoot: true}\n      containers:"));
-        EtcdRestore restore = scene.restore("back", SPEC);
-        assertThat(reasons(refused(scene.look(restore)))).containsExactly(Reason.NO_USER);
+        EtcdRestore restore = fixture.restore("back", SPEC);
+        assertThat(reasons(refused(fixture.runPreflight(restore)))).containsExactly(Reason.NO_USER);
 
-        scene.admin()
+        fixture.admin()
                 .namespaces()
-                .withName(scene.namespace())
+                .withName(fixture.namespace())
                 .edit(one -> one.edit()
                         .editMetadata()
                         .addToAnnotations("openshift.io/sa.scc.uid-range", "1000680000/10000")
                         .endMetadata()
                         .build());
 
-        assertThat(scene.look(restore)).isInstanceOf(Verdict.Clear.class);
+        assertThat(fixture.runPreflight(restore)).isInstanceOf(PreflightResult.Clear.class);
     }
 
     @Test
     void rejectsEtcdMemberLayoutWithoutWriting() throws Exception {
         completeBackup();
-        HasMetadata cluster = scene.create(Manifests.etcdCluster("etcd"));
+        HasMetadata cluster = fixture.create(TargetManifests.etcdCluster("etcd"));
         EtcdRestore restore =
-                scene.restore("back", SPEC.replace("statefulSet", "etcdCluster") + "existingData: Archive\n");
-        assertThat(scene.look(restore)).isInstanceOf(Verdict.Clear.class);
+                fixture.restore("back", SPEC.replace("statefulSet", "etcdCluster") + "existingData: Archive\n");
+        assertThat(fixture.runPreflight(restore)).isInstanceOf(PreflightResult.Clear.class);
 
-        try (var _ = Definitions.foreign(scene.admin(), "operator.etcd.io", "v1alpha1", "EtcdMember")) {
-            assertThat(reasons(refused(scene.look(restore))))
+        try (var _ = InstalledCrds.foreign(fixture.admin(), "operator.etcd.io", "v1alpha1", "EtcdMember")) {
+            assertThat(reasons(refused(fixture.runPreflight(restore))))
                     .as("before its first pod")
                     .containsExactly(Reason.TARGET_UNKNOWN);
         }
-        scene.create(Manifests.barePod(cluster, 0)
+        fixture.create(TargetManifests.barePod(cluster, 0)
                 .replace("kind: EtcdCluster, name: etcd", "kind: EtcdMember, name: etcd-0"));
-        scene.requests();
+        fixture.requests();
 
-        assertThat(refused(scene.look(restore)).obstacles())
+        assertThat(refused(fixture.runPreflight(restore)).obstacles())
                 .singleElement()
                 .asString()
                 .contains("through EtcdMembers", "restore into a new cluster");
-        assertThat(scene.requests()).allMatch(request -> request.startsWith("GET ") || request.contains("dryRun=All"));
+        assertThat(fixture.requests())
+                .allMatch(request -> request.startsWith("GET ") || request.contains("dryRun=All"));
     }
 
     @Test
     void reportsAllObstaclesAtOnce() {
-        StoredObjectReport object =
-                scene.stored("other", "nightly", SnapshotShape.AUTH.of(EtcdVersion.V3_6), UnaryOperator.identity());
-        scene.backup("nightly", "other", object, RestoreScene.TAKEN);
-        scene.create(Manifests.statefulSet()
+        StoredObjectReport object = fixture.storeSnapshot(
+                "other", "nightly", SnapshotShape.AUTH.of(EtcdVersion.V3_6), UnaryOperator.identity());
+        fixture.backup("nightly", "other", object, PreflightFixture.BACKUP_TIME);
+        fixture.create(TargetManifests.statefulSet()
                 .replace("etcd:v3.6.16", "etcd:v3.4.34")
                 .replace("storage: 1Gi", "storage: 1Mi")
                 .replace("mountPath: /var/lib/etcd", "mountPath: /var/lib/etcd, readOnly: true")
                 .replace("      containers:", "      securityContext: {runAsNonRoot: true}\n      containers:"));
-        scene.create(Manifests.claim("data-etcd-0"));
-        scene.label("disabled");
+        fixture.create(TargetManifests.claim("data-etcd-0"));
+        fixture.label("disabled");
 
-        PreflightReport report = refused(scene.look(scene.restore("back", SPEC)));
+        PreflightReport report = refused(fixture.runPreflight(fixture.restore("back", SPEC)));
 
         assertThat(report.clear()).isFalse();
         assertThat(reasons(report))
@@ -179,7 +184,7 @@ class PreflightTest {
         assertThat(report.obstacles())
                 .extracting(Obstacle::message)
                 .anyMatch(message -> message.contains(
-                        "kubectl label namespace " + scene.namespace() + " rekindle.dev/restore=enabled"));
+                        "kubectl label namespace " + fixture.namespace() + " rekindle.dev/restore=enabled"));
     }
 
     /** The probe is not an obstacle, but the pods are created twice. */
@@ -187,17 +192,17 @@ class PreflightTest {
     @CsvSource({"OrderedReady, /health, true", "OrderedReady, /livez, false", "Parallel, /health, false"})
     void warnsThatQuorumProbeIsRemoved(String management, String path, boolean lifted) {
         completeBackup();
-        scene.create(Manifests.statefulSet()
+        fixture.create(TargetManifests.statefulSet()
                 .replace("podManagementPolicy: Parallel", "podManagementPolicy: " + management)
                 .replace("/livez", path));
 
         List<PreflightReport> reports = Stream.of("real", "rehearsal")
                 .map(name -> {
-                    EtcdRestore restore = scene.restore(name, SPEC + "dryRun: " + name.equals("rehearsal") + "\n");
-                    Verdict verdict = scene.look(restore);
-                    scene.admin().resource(restore).delete();
-                    assertThat(verdict).isInstanceOf(Verdict.Clear.class);
-                    return ((Verdict.Clear) verdict).report();
+                    EtcdRestore restore = fixture.restore(name, SPEC + "dryRun: " + name.equals("rehearsal") + "\n");
+                    PreflightResult result = fixture.runPreflight(restore);
+                    fixture.admin().resource(restore).delete();
+                    assertThat(result).isInstanceOf(PreflightResult.Clear.class);
+                    return ((PreflightResult.Clear) result).report();
                 })
                 .toList();
 
@@ -211,9 +216,9 @@ class PreflightTest {
     @Test
     void reportsMissingContainer() {
         completeBackup();
-        scene.create(Manifests.statefulSet());
+        fixture.create(TargetManifests.statefulSet());
 
-        PreflightReport report = refused(scene.look(scene.restore(
+        PreflightReport report = refused(fixture.runPreflight(fixture.restore(
                 "back",
                 "source: {backup: {name: nightly}}\ntarget: {statefulSet: {name: etcd, container: database}}\n")));
 
@@ -226,11 +231,11 @@ class PreflightTest {
 
     @Test
     void rejectsLeftoverVolumes() {
-        StoredObjectReport object = scene.stored("prod", "nightly", SNAPSHOT, UnaryOperator.identity());
-        scene.backup("nightly", "prod", object, RestoreScene.TAKEN);
-        scene.create(Manifests.claim("etcd-data-prod-1"));
+        StoredObjectReport object = fixture.storeSnapshot("prod", "nightly", SNAPSHOT, UnaryOperator.identity());
+        fixture.backup("nightly", "prod", object, PreflightFixture.BACKUP_TIME);
+        fixture.create(TargetManifests.claim("etcd-data-prod-1"));
 
-        PreflightReport report = refused(scene.look(scene.restore(
+        PreflightReport report = refused(fixture.runPreflight(fixture.restore(
                 "back", "source: {backup: {name: nightly}}\ntarget: {etcdCluster: {name: prod, mode: Awaited}}\n")));
 
         assertThat(report.obstacles()).singleElement().satisfies(one -> {
@@ -241,18 +246,18 @@ class PreflightTest {
 
     @Test
     void waitsForRunningBackupAndEarlierRestore() {
-        scene.create(Manifests.statefulSet());
-        scene.create("""
+        fixture.create(TargetManifests.statefulSet());
+        fixture.create("""
                 apiVersion: rekindle.dev/v1alpha1
                 kind: EtcdBackup
                 metadata: {name: nightly}
                 spec: {source: {etcdCluster: {name: etcd}}, destination: {name: %s}}
-                """.formatted(scene.namespace()));
-        EtcdRestore first = scene.restore("a-first", SPEC);
-        EtcdRestore second = scene.restore("b-second", SPEC);
+                """.formatted(fixture.namespace()));
+        EtcdRestore first = fixture.restore("a-first", SPEC);
+        EtcdRestore second = fixture.restore("b-second", SPEC);
 
-        assertThat(waiting(scene.look(first)).reason()).isEqualTo(Reason.RUNNING);
-        Verdict.Waiting behind = waiting(scene.look(second));
+        assertThat(waiting(fixture.runPreflight(first)).reason()).isEqualTo(Reason.RUNNING);
+        PreflightResult.Waiting behind = waiting(fixture.runPreflight(second));
         assertThat(behind.reason()).isEqualTo(Reason.TARGET_BUSY);
         assertThat(behind.queuePosition()).hasValue(1);
         assertThat(behind.message()).contains("EtcdRestore/a-first");
@@ -260,38 +265,38 @@ class PreflightTest {
 
     @Test
     void rejectsMissingOrChangedObject() {
-        scene.create(Manifests.statefulSet());
-        StoredObjectReport stored = scene.stored("etcd", "nightly", SNAPSHOT, UnaryOperator.identity());
-        scene.backup(
+        fixture.create(TargetManifests.statefulSet());
+        StoredObjectReport stored = fixture.storeSnapshot("etcd", "nightly", SNAPSHOT, UnaryOperator.identity());
+        fixture.backup(
                 "gone",
                 "etcd",
                 at(stored, stored.key().replace("nightly", "never"), stored.sha256()),
-                RestoreScene.TAKEN);
-        scene.backup("other", "etcd", at(stored, stored.key(), "0".repeat(64)), RestoreScene.TAKEN);
+                PreflightFixture.BACKUP_TIME);
+        fixture.backup("other", "etcd", at(stored, stored.key(), "0".repeat(64)), PreflightFixture.BACKUP_TIME);
 
-        assertThat(reasons(refused(scene.look(from("gone"))))).containsExactly(Reason.OBJECT_NOT_FOUND);
-        scene.admin()
+        assertThat(reasons(refused(fixture.runPreflight(from("gone"))))).containsExactly(Reason.OBJECT_NOT_FOUND);
+        fixture.admin()
                 .resources(EtcdRestore.class)
-                .inNamespace(scene.namespace())
+                .inNamespace(fixture.namespace())
                 .delete();
-        assertThat(reasons(refused(scene.look(from("other"))))).containsExactly(Reason.DIGEST_MISMATCH);
+        assertThat(reasons(refused(fixture.runPreflight(from("other"))))).containsExactly(Reason.DIGEST_MISMATCH);
     }
 
     /** The checks that normally use the manifest use the object's own pages. */
     @Test
     void inspectsObjectWithoutManifest() throws IOException {
-        scene.create(Manifests.statefulSet().replace("etcd:v3.6.16", "etcd:v3.4.34"));
+        fixture.create(TargetManifests.statefulSet().replace("etcd:v3.6.16", "etcd:v3.4.34"));
         put(
                 "saved.db",
                 Files.readAllBytes(SnapshotShape.AUTH.of(EtcdVersion.V3_6).file()));
         put("page.db", "<html>404 Not Found</html>\n".repeat(300).getBytes(StandardCharsets.UTF_8));
         put("cut.db", Arrays.copyOf(Files.readAllBytes(SNAPSHOT.file()), 16_384));
 
-        PreflightReport report = refused(scene.look(withoutManifest("saved")));
+        PreflightReport report = refused(fixture.runPreflight(withoutManifest("saved")));
         assertThat(reasons(report)).containsExactly(Reason.VERSION_TOO_NEW, Reason.LOGIN_NEEDED);
         assertThat(report.warnings()).anyMatch(warning -> warning.endsWith("its origin, its time and its key hash"));
         for (String damaged : List.of("page", "cut")) {
-            assertThat(refused(scene.look(withoutManifest(damaged))).obstacles())
+            assertThat(refused(fixture.runPreflight(withoutManifest(damaged))).obstacles())
                     .singleElement()
                     .satisfies(one -> assertThat(one.reason()).isEqualTo(Reason.SNAPSHOT_CORRUPT.toString()))
                     .satisfies(one -> assertThat(one.message()).startsWith("object " + damaged + ".db of destination"));
@@ -303,33 +308,33 @@ class PreflightTest {
     }
 
     private EtcdRestore withoutManifest(String name) {
-        scene.admin()
+        fixture.admin()
                 .resources(EtcdRestore.class)
-                .inNamespace(scene.namespace())
+                .inNamespace(fixture.namespace())
                 .delete();
-        return scene.restore(name, """
+        return fixture.restore(name, """
                 source: {object: {destination: {name: %s}, key: %s.db, manifest: Optional}}
                 target: {statefulSet: {name: etcd}}
                 foreignCluster: Allow
-                """.formatted(scene.namespace(), name));
+                """.formatted(fixture.namespace(), name));
     }
 
     @Test
     void choosesLatestFromResourcesOrCatalogue() throws ProblemException {
-        StoredObjectReport older = scene.stored("etcd", "older", SNAPSHOT, UnaryOperator.identity());
-        StoredObjectReport newer = scene.stored("etcd", "newer", SNAPSHOT, UnaryOperator.identity());
-        scene.backup("older", "etcd", older, RestoreScene.TAKEN.minusSeconds(3600));
-        scene.backup("newer", "etcd", newer, RestoreScene.TAKEN);
+        StoredObjectReport older = fixture.storeSnapshot("etcd", "older", SNAPSHOT, UnaryOperator.identity());
+        StoredObjectReport newer = fixture.storeSnapshot("etcd", "newer", SNAPSHOT, UnaryOperator.identity());
+        fixture.backup("older", "etcd", older, PreflightFixture.BACKUP_TIME.minusSeconds(3600));
+        fixture.backup("newer", "etcd", newer, PreflightFixture.BACKUP_TIME);
 
         assertThat(chosen("latest: {cluster: etcd}").object().key()).isEqualTo(newer.key());
         assertThat(chosen("latest: {cluster: etcd, before: \"2026-11-27T03:00:00Z\"}")
                         .object()
                         .key())
                 .isEqualTo(older.key());
-        assertThat(chosen("latest: {cluster: etcd, destination: {name: " + scene.namespace() + "}}")
+        assertThat(chosen("latest: {cluster: etcd, destination: {name: " + fixture.namespace() + "}}")
                         .object()
                         .key())
-                .startsWith(scene.namespace() + "/etcd/");
+                .startsWith(fixture.namespace() + "/etcd/");
         assertThatExceptionOfType(ProblemException.class)
                 .isThrownBy(() -> chosen("latest: {cluster: another}"))
                 .satisfies(problem -> assertThat(problem.reason()).isEqualTo(Reason.BACKUP_NOT_FOUND));
@@ -341,13 +346,13 @@ class PreflightTest {
     @Test
     void ticketReadsObjectWithoutLongLivedCredentials() throws ProblemException, IOException, InterruptedException {
         completeBackup();
-        scene.create(Manifests.statefulSet());
-        EtcdRestore restore = scene.restore("back", SPEC + "existingData: Archive\n");
-        ChosenSnapshot chosen = scene.sources().choose(restore, Optional.empty());
-        EtcdRestore pinned = scene.with(restore, pinned(chosen));
+        fixture.create(TargetManifests.statefulSet());
+        EtcdRestore restore = fixture.restore("back", SPEC + "existingData: Archive\n");
+        ChosenSnapshot chosen = fixture.sources().choose(restore, Optional.empty());
+        EtcdRestore pinned = fixture.setStatus(restore, pinned(chosen));
 
         SortedMap<String, String> ticket =
-                scene.sources().ticket(pinned, Duration.ofMinutes(5)).files();
+                fixture.sources().ticket(pinned, Duration.ofMinutes(5)).files();
 
         assertThat(read(ticket)).isEqualTo(Files.readAllBytes(SNAPSHOT.file()));
         assertThat(ticket)
@@ -375,19 +380,19 @@ class PreflightTest {
     }
 
     private void completeBackup() {
-        StoredObjectReport object = scene.stored("etcd", "nightly", SNAPSHOT, UnaryOperator.identity());
-        scene.backup("nightly", "etcd", object, RestoreScene.TAKEN);
+        StoredObjectReport object = fixture.storeSnapshot("etcd", "nightly", SNAPSHOT, UnaryOperator.identity());
+        fixture.backup("nightly", "etcd", object, PreflightFixture.BACKUP_TIME);
     }
 
     private EtcdRestore from(String backup) {
-        return scene.restore("from-" + backup, SPEC.replace("nightly", backup));
+        return fixture.restore("from-" + backup, SPEC.replace("nightly", backup));
     }
 
     private ChosenSnapshot chosen(String source) throws ProblemException {
-        EtcdRestore restore = scene.restore(
+        EtcdRestore restore = fixture.restore(
                 "of-" + Integer.toHexString(source.hashCode()),
                 "source: {" + source + "}\ntarget: {statefulSet: {name: etcd}}\n");
-        return scene.sources().choose(restore, Optional.empty());
+        return fixture.sources().choose(restore, Optional.empty());
     }
 
     static EtcdRestoreStatus pinned(ChosenSnapshot chosen) {
@@ -426,14 +431,14 @@ class PreflightTest {
                 false);
     }
 
-    private static Verdict.Waiting waiting(Verdict verdict) {
-        assertThat(verdict).isInstanceOf(Verdict.Waiting.class);
-        return (Verdict.Waiting) verdict;
+    private static PreflightResult.Waiting waiting(PreflightResult result) {
+        assertThat(result).isInstanceOf(PreflightResult.Waiting.class);
+        return (PreflightResult.Waiting) result;
     }
 
-    private static PreflightReport refused(Verdict verdict) {
-        assertThat(verdict).isInstanceOf(Verdict.Refused.class);
-        return ((Verdict.Refused) verdict).report();
+    private static PreflightReport refused(PreflightResult result) {
+        assertThat(result).isInstanceOf(PreflightResult.Refused.class);
+        return ((PreflightResult.Refused) result).report();
     }
 
     private static List<Reason> reasons(PreflightReport report) {

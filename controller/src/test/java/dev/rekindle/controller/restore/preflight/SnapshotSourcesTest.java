@@ -41,18 +41,18 @@ import org.junit.jupiter.api.Test;
 class SnapshotSourcesTest {
     private static final PreparedSnapshot SNAPSHOT = SnapshotShape.ONE_KEY.of(EtcdVersion.V3_6);
 
-    private RestoreScene scene;
+    private PreflightFixture fixture;
     private S3Bucket bucket;
 
     @BeforeEach
     void install(KubernetesApi api, TestNamespace namespace, @ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
         this.bucket = bucket;
-        scene = RestoreScene.of(api, namespace, bucket);
+        fixture = PreflightFixture.of(api, namespace, bucket);
     }
 
     @AfterEach
     void close() {
-        scene.close();
+        fixture.close();
     }
 
     @Test
@@ -60,7 +60,7 @@ class SnapshotSourcesTest {
         put("elsewhere/saved.db", Files.readAllBytes(SNAPSHOT.file()));
 
         assertThat(refusal("elsewhere/saved.db", "")).isEqualTo(Reason.MANIFEST_NOT_FOUND);
-        ChosenSnapshot chosen = scene.sources()
+        ChosenSnapshot chosen = fixture.sources()
                 .choose(object("allowed", "elsewhere/saved.db", ", manifest: Optional"), Optional.empty());
 
         assertThat(chosen.origin()).isEmpty();
@@ -70,20 +70,20 @@ class SnapshotSourcesTest {
 
     @Test
     void warnsAboutOrRejectsBackupOfEarlierNamespace() throws ProblemException {
-        StoredObjectReport stored = scene.stored("etcd", "nightly", SNAPSHOT, UnaryOperator.identity());
-        String latest = "{latest: {cluster: etcd, destination: {name: " + scene.namespace() + "}}}";
-        assertThat(scene.sources()
+        StoredObjectReport stored = fixture.storeSnapshot("etcd", "nightly", SNAPSHOT, UnaryOperator.identity());
+        String latest = "{latest: {cluster: etcd, destination: {name: " + fixture.namespace() + "}}}";
+        assertThat(fixture.sources()
                         .choose(of("warned", latest), Optional.empty())
                         .warnings())
                 .anyMatch(warning -> warning.contains("an earlier namespace"));
 
-        scene.admin()
+        fixture.admin()
                 .resources(EtcdBackupDestination.class)
-                .withName(scene.namespace())
+                .withName(fixture.namespace())
                 .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"inheritedBackups\": \"Refused\"}}");
 
         assertThat(refusalOf("refused", latest)).isEqualTo(Reason.DESTINATION_NOT_PERMITTED);
-        assertThat(scene.sources()
+        assertThat(fixture.sources()
                         .choose(object("by-administrator", stored.key(), ""), Optional.empty())
                         .object()
                         .key())
@@ -99,14 +99,14 @@ class SnapshotSourcesTest {
 
     @Test
     void rejectsDigestMismatch() {
-        StoredObjectReport stored = scene.stored("etcd", "nightly", SNAPSHOT, UnaryOperator.identity());
+        StoredObjectReport stored = fixture.storeSnapshot("etcd", "nightly", SNAPSHOT, UnaryOperator.identity());
 
         assertThat(refusal(stored.key(), ", sha256: " + "0".repeat(64))).isEqualTo(Reason.DIGEST_MISMATCH);
     }
 
     @Test
     void rejectsOverwrittenObject() throws ProblemException, IOException {
-        StoredObjectReport stored = scene.stored("etcd", "nightly", SNAPSHOT, UnaryOperator.identity());
+        StoredObjectReport stored = fixture.storeSnapshot("etcd", "nightly", SNAPSHOT, UnaryOperator.identity());
         byte[] other = Files.readAllBytes(SNAPSHOT.file());
         other[other.length / 2] ^= 1;
         put(stored.key(), other);
@@ -116,25 +116,25 @@ class SnapshotSourcesTest {
 
     @Test
     void issuesNoTicketAfterManifestIsOverwritten() throws ProblemException {
-        StoredObjectReport stored = scene.stored("etcd", "nightly", SNAPSHOT, UnaryOperator.identity());
+        StoredObjectReport stored = fixture.storeSnapshot("etcd", "nightly", SNAPSHOT, UnaryOperator.identity());
         EtcdRestore restore = object("back", stored.key(), "");
-        EtcdRestore pinned =
-                scene.with(restore, PreflightTest.pinned(scene.sources().choose(restore, Optional.empty())));
-        assertThat(scene.sources().ticket(pinned, Duration.ofMinutes(1)).files())
+        EtcdRestore pinned = fixture.setStatus(
+                restore, PreflightTest.pinned(fixture.sources().choose(restore, Optional.empty())));
+        assertThat(fixture.sources().ticket(pinned, Duration.ofMinutes(1)).files())
                 .containsKey("url");
 
         put(String.valueOf(stored.manifestKey()), "{}".getBytes(StandardCharsets.UTF_8));
 
         assertThatExceptionOfType(ProblemException.class)
-                .isThrownBy(() -> scene.sources().ticket(pinned, Duration.ofMinutes(1)))
+                .isThrownBy(() -> fixture.sources().ticket(pinned, Duration.ofMinutes(1)))
                 .satisfies(problem -> assertThat(problem.reason()).isEqualTo(Reason.OBJECT_CHANGED));
     }
 
     @Test
     void usesOtherNamespaceIfDestinationPermitsBoth() throws ProblemException {
-        StoredObjectReport stored = scene.stored("etcd", "nightly", SNAPSHOT, UnaryOperator.identity());
-        scene.backup("nightly", "etcd", stored, RestoreScene.TAKEN);
-        String here = scene.namespace();
+        StoredObjectReport stored = fixture.storeSnapshot("etcd", "nightly", SNAPSHOT, UnaryOperator.identity());
+        fixture.backup("nightly", "etcd", stored, PreflightFixture.BACKUP_TIME);
+        String here = fixture.namespace();
         List<EtcdRestore> clones = List.of(
                 of("by-resource", "{latest: {cluster: etcd, namespace: %s}}".formatted(here)),
                 of(
@@ -142,18 +142,21 @@ class SnapshotSourcesTest {
                         "{latest: {cluster: etcd, namespace: %s, destination: {name: %s}}}".formatted(here, here)));
         for (EtcdRestore clone : clones) {
             clone.getMetadata().setNamespace("staging");
-            assertThat(scene.sources().choose(clone, Optional.empty()).object().key())
+            assertThat(fixture.sources()
+                            .choose(clone, Optional.empty())
+                            .object()
+                            .key())
                     .isEqualTo(stored.key());
         }
         assertThat(refusalOf("not-its-own", "{latest: {cluster: etcd, namespace: shop}}"))
                 .isEqualTo(Reason.BACKUP_NOT_FOUND);
 
         // From here on the destination permits this namespace alone.
-        scene.discovers();
-        scene.discovered(0);
+        fixture.enableDiscovery();
+        fixture.recordDiscovery(0);
         for (EtcdRestore clone : clones) {
             assertThatExceptionOfType(ProblemException.class)
-                    .isThrownBy(() -> scene.sources().choose(clone, Optional.empty()))
+                    .isThrownBy(() -> fixture.sources().choose(clone, Optional.empty()))
                     .withMessageContaining("namespace staging may not use destination");
         }
         assertThat(refusalOf(
@@ -164,38 +167,38 @@ class SnapshotSourcesTest {
 
     @Test
     void waitsForPendingDiscovery() throws ProblemException {
-        StoredObjectReport stored = scene.stored("etcd", "nightly", SNAPSHOT, UnaryOperator.identity());
+        StoredObjectReport stored = fixture.storeSnapshot("etcd", "nightly", SNAPSHOT, UnaryOperator.identity());
         String latest = "{latest: {cluster: etcd}}";
         assertThat(refusalOf("none", latest)).isEqualTo(Reason.BACKUP_NOT_FOUND);
 
-        scene.discovers();
+        fixture.enableDiscovery();
         assertThat(refusalOf("unseen", latest)).isEqualTo(Reason.RUNNING);
         assertThat(refusalOf("unseen-by-name", "{backup: {name: nightly}}")).isEqualTo(Reason.RUNNING);
         assertThat(refusalOf("by-schedule", "{latest: {schedule: hourly}}"))
                 .as("discovered backups have no schedule")
                 .isEqualTo(Reason.BACKUP_NOT_FOUND);
 
-        EtcdBackup found = scene.backup("found", "etcd", stored, RestoreScene.TAKEN);
-        scene.found(found);
+        EtcdBackup found = fixture.backup("found", "etcd", stored, PreflightFixture.BACKUP_TIME);
+        fixture.markDiscovered(found);
         assertThat(refusalOf("not-the-last", latest))
                 .as("a newer one may follow")
                 .isEqualTo(Reason.RUNNING);
 
-        scene.backup("taken-here", "etcd", stored, RestoreScene.TAKEN.plusSeconds(1));
+        fixture.backup("taken-here", "etcd", stored, PreflightFixture.BACKUP_TIME.plusSeconds(1));
         assertThat(refusalOf("of-a-new-etcd", latest))
                 .as("the newest may be of an empty etcd, and all that was lost is yet to be found")
                 .isEqualTo(Reason.RUNNING);
 
-        scene.discovered(1);
+        fixture.recordDiscovery(1);
         assertThat(refusalOf("of-another-bucket", "{backup: {name: gone}}"))
                 .as("discovery ran for an earlier spec")
                 .isEqualTo(Reason.RUNNING);
-        scene.discovered(0, new DiscoveryReport.Note(scene.namespace() + "/", "there is no such namespace"));
+        fixture.recordDiscovery(0, new DiscoveryReport.Note(fixture.namespace() + "/", "there is no such namespace"));
         assertThat(refusalOf("of-a-new-namespace", latest))
                 .as("discovery ran before the namespace existed")
                 .isEqualTo(Reason.RUNNING);
-        scene.discovered(0);
-        assertThat(scene.sources()
+        fixture.recordDiscovery(0);
+        assertThat(fixture.sources()
                         .choose(of("newer", latest), Optional.empty())
                         .object()
                         .key())
@@ -205,21 +208,21 @@ class SnapshotSourcesTest {
 
     @Test
     void rejectsLatestIfDiscoveredClustersAlternate() throws ProblemException {
-        StoredObjectReport stored = scene.stored("etcd", "nightly", SNAPSHOT, UnaryOperator.identity());
+        StoredObjectReport stored = fixture.storeSnapshot("etcd", "nightly", SNAPSHOT, UnaryOperator.identity());
         String latest = "{latest: {cluster: etcd}}";
-        discovered("a", stored, 1, RestoreScene.CLUSTER_ID);
+        discovered("a", stored, 1, PreflightFixture.CLUSTER_ID);
         discovered("b", stored, 2, "beef");
         discovered("c", stored, 3, "beef");
-        assertThat(scene.sources()
+        assertThat(fixture.sources()
                         .choose(of("restored-once", latest), Optional.empty())
                         .object()
                         .key())
                 .as("ids that follow each other are one etcd's")
                 .isEqualTo(stored.key());
 
-        discovered("d", stored, 4, RestoreScene.CLUSTER_ID);
+        discovered("d", stored, 4, PreflightFixture.CLUSTER_ID);
         assertThat(refusalOf("turns", latest)).isEqualTo(Reason.FOREIGN_CLUSTER);
-        assertThat(scene.sources()
+        assertThat(fixture.sources()
                         .choose(of("by-name", "{backup: {name: d}}"), Optional.empty())
                         .object()
                         .key())
@@ -229,28 +232,28 @@ class SnapshotSourcesTest {
     /** The fixture's only store has the copy. The original destination does not exist. */
     @Test
     void suggestsAndUsesCopyIfOriginalStoreIsLost() throws ProblemException {
-        StoredObjectReport copy = scene.stored("etcd", "nightly", SNAPSHOT, UnaryOperator.identity());
-        EtcdBackup backup = scene.backup("nightly", "etcd", in("gone", copy), RestoreScene.TAKEN);
-        scene.copied(
+        StoredObjectReport copy = fixture.storeSnapshot("etcd", "nightly", SNAPSHOT, UnaryOperator.identity());
+        EtcdBackup backup = fixture.backup("nightly", "etcd", in("gone", copy), PreflightFixture.BACKUP_TIME);
+        fixture.setCopies(
                 backup,
                 List.of(
-                        report(scene.namespace(), BackupPhase.COMPLETED, copy),
+                        report(fixture.namespace(), BackupPhase.COMPLETED, copy),
                         report("tape", BackupPhase.RETRYING, null),
                         report("burnt", BackupPhase.FAILED, null)));
-        String from = "from: " + scene.namespace();
+        String from = "from: " + fixture.namespace();
 
         assertThatExceptionOfType(ProblemException.class)
-                .isThrownBy(() -> scene.sources().choose(of("lost", "{backup: {name: nightly}}"), Optional.empty()))
+                .isThrownBy(() -> fixture.sources().choose(of("lost", "{backup: {name: nightly}}"), Optional.empty()))
                 .withMessageContaining("there is no EtcdBackupDestination gone")
-                .withMessageContaining("a verified copy of EtcdBackup/nightly is in " + scene.namespace())
+                .withMessageContaining("a verified copy of EtcdBackup/nightly is in " + fixture.namespace())
                 .withMessageContaining("cancel this EtcdRestore if it is waiting, and create another")
                 .withMessageContaining("source: {backup: {name: nightly, " + from + "}}")
                 .satisfies(problem -> assertThat(problem.reason()).isEqualTo(Reason.DESTINATION_NOT_FOUND));
-        assertThat(scene.sources()
+        assertThat(fixture.sources()
                         .choose(of("by-copy", "{backup: {name: nightly, " + from + "}}"), Optional.empty())
                         .object())
                 .satisfies(chosen -> {
-                    assertThat(chosen.destination()).isEqualTo(scene.namespace());
+                    assertThat(chosen.destination()).isEqualTo(fixture.namespace());
                     assertThat(chosen.key()).isEqualTo(copy.key());
                 });
         assertThat(refusalOf("later", "{backup: {name: nightly, from: tape}}")).isEqualTo(Reason.RUNNING);
@@ -260,7 +263,7 @@ class SnapshotSourcesTest {
     }
 
     private static CopyReport report(String destination, BackupPhase phase, @Nullable StoredObjectReport object) {
-        return new CopyReport(destination, phase, 1, RestoreScene.TAKEN, null, null, object, null, null);
+        return new CopyReport(destination, phase, 1, PreflightFixture.BACKUP_TIME, null, null, object, null, null);
     }
 
     private static StoredObjectReport in(String destination, StoredObjectReport stored) {
@@ -277,14 +280,15 @@ class SnapshotSourcesTest {
     }
 
     private void discovered(String name, StoredObjectReport object, int second, String clusterId) {
-        EtcdBackup backup = scene.backup(name, "etcd", object, RestoreScene.TAKEN.plusSeconds(second), clusterId);
-        scene.found(backup);
+        EtcdBackup backup =
+                fixture.backup(name, "etcd", object, PreflightFixture.BACKUP_TIME.plusSeconds(second), clusterId);
+        fixture.markDiscovered(backup);
     }
 
     private Reason refusalOf(String name, String source) {
         EtcdRestore restore = of(name, source);
         try {
-            scene.sources().choose(restore, Optional.empty());
+            fixture.sources().choose(restore, Optional.empty());
         } catch (ProblemException problem) {
             return problem.reason();
         }
@@ -292,7 +296,7 @@ class SnapshotSourcesTest {
     }
 
     private EtcdRestore of(String name, String source) {
-        return scene.restore(name, "source: " + source + "\ntarget: {statefulSet: {name: etcd}}\n");
+        return fixture.restore(name, "source: " + source + "\ntarget: {statefulSet: {name: etcd}}\n");
     }
 
     private void put(String key, byte[] content) {
@@ -302,7 +306,7 @@ class SnapshotSourcesTest {
     private Reason refusal(String key, String more) {
         EtcdRestore restore = object("refused-" + Integer.toHexString((key + more).hashCode()), key, more);
         try {
-            scene.sources().choose(restore, Optional.empty());
+            fixture.sources().choose(restore, Optional.empty());
         } catch (ProblemException problem) {
             return problem.reason();
         }
@@ -310,9 +314,9 @@ class SnapshotSourcesTest {
     }
 
     private EtcdRestore object(String name, String key, String more) {
-        return scene.restore(name, """
+        return fixture.restore(name, """
                 source: {object: {destination: {name: %s}, key: %s%s}}
                 target: {statefulSet: {name: etcd}}
-                """.formatted(scene.namespace(), key, more));
+                """.formatted(fixture.namespace(), key, more));
     }
 }

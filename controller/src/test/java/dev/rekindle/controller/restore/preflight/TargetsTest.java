@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.controller.restore.target.DataVolume;
-import dev.rekindle.controller.restore.target.TargetFacts;
-import dev.rekindle.controller.restore.target.TargetFacts.Evidence;
-import dev.rekindle.controller.restore.target.TargetFacts.OwnerLayout;
-import dev.rekindle.controller.restore.target.TargetFacts.Situation;
+import dev.rekindle.controller.restore.target.ObservedTarget;
+import dev.rekindle.controller.restore.target.ObservedTarget.LayoutSource;
+import dev.rekindle.controller.restore.target.ObservedTarget.OwnerLayout;
+import dev.rekindle.controller.restore.target.ObservedTarget.TargetPresence;
 import dev.rekindle.controller.restore.target.Targets.RestoreLock;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.testing.kubernetes.ApiServer;
@@ -27,32 +27,36 @@ import org.junit.jupiter.api.Test;
 /** Tests how targets are observed on a real API server. */
 @ApiServer
 class TargetsTest {
-    private RestoreScene scene;
+    private PreflightFixture fixture;
 
     @BeforeEach
     void install(KubernetesApi api, TestNamespace namespace, @ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
-        scene = RestoreScene.of(api, namespace, bucket);
+        fixture = PreflightFixture.of(api, namespace, bucket);
     }
 
     @AfterEach
     void close() {
-        scene.close();
+        fixture.close();
     }
 
     @Test
     void readsPlainStatefulSetFromTemplate() throws ProblemException {
-        HasMetadata set = scene.create(Manifests.statefulSet());
+        HasMetadata set = fixture.create(TargetManifests.statefulSet());
 
-        TargetFacts facts = observe("{statefulSet: {name: etcd}}");
+        ObservedTarget facts = observe("{statefulSet: {name: etcd}}");
 
         assertThat(facts.layout()).isEqualTo(OwnerLayout.PLAIN_STATEFUL_SET);
         assertThat(facts.uid()).contains(set.getMetadata().getUid());
-        assertThat(facts.situation()).isEqualTo(Situation.NEW);
+        assertThat(facts.presence()).isEqualTo(TargetPresence.NEW);
         assertThat(facts.podNames()).containsExactly("etcd-0", "etcd-1", "etcd-2");
         assertThat(roles(facts)).isEqualTo("[etcd-0 MEMBER, etcd-1 MEMBER, etcd-2 MEMBER]");
-        assertThat(facts.shape().getMetadata().getOwnerReferences().getFirst().getUid())
+        assertThat(facts.expectedPod()
+                        .getMetadata()
+                        .getOwnerReferences()
+                        .getFirst()
+                        .getUid())
                 .isEqualTo(set.getMetadata().getUid());
-        assertThat(facts.shape()
+        assertThat(facts.expectedPod()
                         .getSpec()
                         .getVolumes()
                         .getFirst()
@@ -68,17 +72,17 @@ class TargetsTest {
 
     @Test
     void restoresWholeInitialClusterOfOperatorStatefulSet() throws ProblemException {
-        HasMetadata cluster = scene.create(Manifests.etcdCluster("prod"));
-        HasMetadata set = scene.create(Manifests.operatorSet(cluster, 3));
-        scene.create(
-                Manifests.operatorState("prod", "prod-0=http://p0:2380,prod-1=http://p1:2380,prod-2=http://p2:2380"));
-        scene.create(Manifests.claim("etcd-data-prod-0"));
+        HasMetadata cluster = fixture.create(TargetManifests.etcdCluster("prod"));
+        HasMetadata set = fixture.create(TargetManifests.operatorSet(cluster, 3));
+        fixture.create(TargetManifests.operatorState(
+                "prod", "prod-0=http://p0:2380,prod-1=http://p1:2380,prod-2=http://p2:2380"));
+        fixture.create(TargetManifests.claim("etcd-data-prod-0"));
 
-        TargetFacts facts = observe("{etcdCluster: {name: prod}}");
+        ObservedTarget facts = observe("{etcdCluster: {name: prod}}");
 
         assertThat(facts.layout()).isEqualTo(OwnerLayout.OPERATOR_STATEFUL_SET);
-        assertThat(facts.evidence()).isEqualTo(Evidence.SEEN);
-        assertThat(facts.situation()).isEqualTo(Situation.IN_PLACE);
+        assertThat(facts.layoutSource()).isEqualTo(LayoutSource.OBSERVED);
+        assertThat(facts.presence()).isEqualTo(TargetPresence.IN_PLACE);
         assertThat(facts.podOwner().kind()).isEqualTo("StatefulSet");
         assertThat(facts.podOwner().uid()).isEqualTo(set.getMetadata().getUid());
         assertThat(facts.etcd().dataDir()).contains("/var/lib/etcd");
@@ -87,66 +91,66 @@ class TargetsTest {
 
     @Test
     void barePodsStartFromSeedWithoutEarlierInjection() throws ProblemException {
-        HasMetadata cluster = scene.create(Manifests.etcdCluster("prod"));
+        HasMetadata cluster = fixture.create(TargetManifests.etcdCluster("prod"));
         for (int i = 0; i < 2; i++) {
-            scene.create(Manifests.claim("etcd-data-prod-" + i, cluster));
-            scene.create(Manifests.barePod(cluster, i));
+            fixture.create(TargetManifests.claim("etcd-data-prod-" + i, cluster));
+            fixture.create(TargetManifests.barePod(cluster, i));
         }
 
-        TargetFacts facts = observe("{etcdCluster: {name: prod}}");
+        ObservedTarget facts = observe("{etcdCluster: {name: prod}}");
 
         assertThat(facts.layout()).isEqualTo(OwnerLayout.OPERATOR_BARE_PODS);
         assertThat(facts.podOwner().kind()).isEqualTo("EtcdCluster");
         assertThat(facts.podOwner().uid()).isEqualTo(cluster.getMetadata().getUid());
         assertThat(roles(facts)).isEqualTo("[prod-0 SEED, prod-1 JOINER]");
         assertThat(facts.pods()).hasSize(2);
-        assertThat(facts.shape().getSpec().getInitContainers())
+        assertThat(facts.expectedPod().getSpec().getInitContainers())
                 .extracting(Container::getName)
                 .isEmpty();
     }
 
     @Test
     void guessesLayoutOfAwaitedClusterAndDetectsWrongGuess() throws ProblemException {
-        EtcdRestore restore = scene.restore("back", """
+        EtcdRestore restore = fixture.restore("back", """
                 source: {backup: {name: b}}
                 target: {etcdCluster: {name: prod, mode: Awaited}}
                 """);
 
-        TargetFacts guessed = scene.targets().observe(restore);
-        HasMetadata cluster = scene.create(Manifests.etcdCluster("prod"));
-        TargetFacts nothingYet = scene.targets().observe(restore);
+        ObservedTarget guessed = fixture.targets().observe(restore);
+        HasMetadata cluster = fixture.create(TargetManifests.etcdCluster("prod"));
+        ObservedTarget nothingYet = fixture.targets().observe(restore);
         OwnerLayout other = guessed.layout() == OwnerLayout.OPERATOR_STATEFUL_SET
                 ? OwnerLayout.OPERATOR_BARE_PODS
                 : OwnerLayout.OPERATOR_STATEFUL_SET;
-        scene.create(
+        fixture.create(
                 other == OwnerLayout.OPERATOR_BARE_PODS
-                        ? Manifests.claim("etcd-data-prod-0", cluster)
-                        : Manifests.operatorSet(cluster, 0));
-        TargetFacts seen = scene.targets().observe(restore);
+                        ? TargetManifests.claim("etcd-data-prod-0", cluster)
+                        : TargetManifests.operatorSet(cluster, 0));
+        ObservedTarget seen = fixture.targets().observe(restore);
 
         assertThat(guessed.exists()).isFalse();
-        assertThat(guessed.evidence()).isEqualTo(Evidence.GUESSED);
+        assertThat(guessed.layoutSource()).isEqualTo(LayoutSource.GUESSED);
         assertThat(roles(guessed)).isEqualTo("[prod-0 SEED]");
         assertThat(guessed.podOwner().uid()).isNull();
-        assertThat(nothingYet.refute(guessed)).isFalse();
+        assertThat(nothingYet.contradicts(guessed)).isFalse();
         assertThat(seen.layout()).isEqualTo(other);
-        assertThat(seen.refute(guessed)).isTrue();
+        assertThat(seen.contradicts(guessed)).isTrue();
     }
 
     @Test
     void findsVolumesOfEarlierCluster() throws ProblemException {
-        scene.create(Manifests.claim("etcd-data-prod-0"));
-        scene.create(Manifests.claim("etcd-data-prod-2"));
+        fixture.create(TargetManifests.claim("etcd-data-prod-0"));
+        fixture.create(TargetManifests.claim("etcd-data-prod-2"));
 
-        TargetFacts facts = observe("{etcdCluster: {name: prod, mode: Awaited}}");
+        ObservedTarget facts = observe("{etcdCluster: {name: prod, mode: Awaited}}");
 
-        assertThat(facts.situation()).isEqualTo(Situation.VOLUMES_SURVIVE);
+        assertThat(facts.presence()).isEqualTo(TargetPresence.LEFTOVER_VOLUMES);
         assertThat(roles(facts)).isEqualTo("[prod-0 SEED, prod-2 JOINER]");
     }
 
     @Test
     void findsPodsOfCustomOwner() throws ProblemException {
-        HasMetadata owner = scene.create("""
+        HasMetadata owner = fixture.create("""
                 apiVersion: apps/v1
                 kind: Deployment
                 metadata: {name: tenant}
@@ -156,22 +160,22 @@ class TargetsTest {
                     metadata: {labels: {app: t}}
                     spec: {containers: [{name: x, image: x}]}
                 """);
-        scene.create(Manifests.barePod(owner, 0));
+        fixture.create(TargetManifests.barePod(owner, 0));
         String target = """
                 {owner: {apiVersion: apps/v1, kind: Deployment, name: tenant}, roles: [{pod: tenant-0, role: Seed}]}""";
 
-        TargetFacts facts = observe(target);
+        ObservedTarget facts = observe(target);
 
         assertThat(facts.layout()).isEqualTo(OwnerLayout.OTHER);
         assertThat(facts.podOwner().uid()).isEqualTo(owner.getMetadata().getUid());
-        assertThat(facts.situation()).isEqualTo(Situation.IN_PLACE);
+        assertThat(facts.presence()).isEqualTo(TargetPresence.IN_PLACE);
     }
 
     @Test
     void rejectsPodsOfDifferentOwner() {
-        HasMetadata owner = scene.create(Manifests.statefulSet());
-        HasMetadata cluster = scene.create(Manifests.etcdCluster("prod"));
-        scene.create(Manifests.barePod(cluster, 0));
+        HasMetadata owner = fixture.create(TargetManifests.statefulSet());
+        HasMetadata cluster = fixture.create(TargetManifests.etcdCluster("prod"));
+        fixture.create(TargetManifests.barePod(cluster, 0));
 
         assertThatExceptionOfType(ProblemException.class)
                 .isThrownBy(
@@ -184,8 +188,8 @@ class TargetsTest {
 
     @Test
     void rejectsOwnedStatefulSet() {
-        HasMetadata cluster = scene.create(Manifests.etcdCluster("prod"));
-        scene.create(Manifests.operatorSet(cluster, 1));
+        HasMetadata cluster = fixture.create(TargetManifests.etcdCluster("prod"));
+        fixture.create(TargetManifests.operatorSet(cluster, 1));
 
         assertThatExceptionOfType(ProblemException.class)
                 .isThrownBy(() -> observe("{statefulSet: {name: prod}}"))
@@ -211,12 +215,13 @@ class TargetsTest {
         assertThat(RestoreLock.parse("anything else")).isEmpty();
     }
 
-    private TargetFacts observe(String target) throws ProblemException {
-        return scene.targets()
-                .observe(scene.restore("back-" + target.hashCode(), "source: {backup: {name: b}}\ntarget: " + target));
+    private ObservedTarget observe(String target) throws ProblemException {
+        return fixture.targets()
+                .observe(
+                        fixture.restore("back-" + target.hashCode(), "source: {backup: {name: b}}\ntarget: " + target));
     }
 
-    private static String roles(TargetFacts facts) {
+    private static String roles(ObservedTarget facts) {
         return facts.roles().stream()
                 .map(role -> role.pod() + " " + role.role())
                 .toList()

@@ -6,7 +6,7 @@ import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.StoredObjectReport;
 import dev.rekindle.api.restore.InjectionWay;
 import dev.rekindle.api.restore.PreflightReport;
-import dev.rekindle.controller.restore.preflight.Preflight.Verdict;
+import dev.rekindle.controller.restore.preflight.Preflight.PreflightResult;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.SnapshotShape;
 import dev.rekindle.testing.kubernetes.ApiServer;
@@ -31,24 +31,24 @@ class TemplatePreflightTest {
             target: {statefulSet: {name: etcd}}
             """;
 
-    private RestoreScene scene;
+    private PreflightFixture fixture;
 
     @BeforeEach
     void install(KubernetesApi api, TestNamespace namespace, @ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
-        scene = RestoreScene.withoutInjection(api, namespace, bucket);
-        StoredObjectReport object =
-                scene.stored("etcd", "nightly", SnapshotShape.ONE_KEY.of(EtcdVersion.V3_6), UnaryOperator.identity());
-        scene.backup("nightly", "etcd", object, RestoreScene.TAKEN);
+        fixture = PreflightFixture.withoutInjection(api, namespace, bucket);
+        StoredObjectReport object = fixture.storeSnapshot(
+                "etcd", "nightly", SnapshotShape.ONE_KEY.of(EtcdVersion.V3_6), UnaryOperator.identity());
+        fixture.backup("nightly", "etcd", object, PreflightFixture.BACKUP_TIME);
     }
 
     @AfterEach
     void close() {
-        scene.close();
+        fixture.close();
     }
 
     @Test
     void choosesTemplateAndWarns() {
-        scene.create(Manifests.statefulSet());
+        fixture.create(TargetManifests.statefulSet());
 
         assertByTemplate("does not serve MutatingAdmissionPolicy");
     }
@@ -60,14 +60,14 @@ class TemplatePreflightTest {
             spec:                         | initContainers: [{name: restore-localize, image: x}] | already has an init container restore-localize
             """)
     void rejectsUnsuitableTemplate(String after, String line, String message) {
-        String probed = Manifests.statefulSet().replace("/livez", "/health");
-        scene.create(
+        String probed = TargetManifests.statefulSet().replace("/livez", "/health");
+        fixture.create(
                 after.startsWith("pod")
                         ? probed.replace(after, line)
                         : probed.replaceFirst(
                                 "( +)" + after + "\n( +)(containers|podM)", "$1" + after + "\n$2" + line + "\n$2$3"));
 
-        PreflightReport report = report(SPEC, Verdict.Refused.class);
+        PreflightReport report = report(SPEC, PreflightResult.Refused.class);
 
         assertThat(report.obstacles()).singleElement().satisfies(one -> {
             assertThat(one.reason()).isEqualTo(Reason.TEMPLATE_UNFIT.toString());
@@ -77,13 +77,13 @@ class TemplatePreflightTest {
 
     @Test
     void rejectsOtherOwnersWithAdvice() {
-        scene.create(Manifests.etcdCluster("prod"));
+        fixture.create(TargetManifests.etcdCluster("prod"));
 
         PreflightReport report = report("""
                 source: {backup: {name: nightly}}
                 target: {etcdCluster: {name: prod}}
                 foreignCluster: Allow
-                """, Verdict.Refused.class);
+                """, PreflightResult.Refused.class);
 
         assertThat(report.obstacles())
                 .filteredOn(one -> one.reason().equals(Reason.POLICY_MISSING.toString()))
@@ -93,17 +93,19 @@ class TemplatePreflightTest {
     }
 
     private void assertByTemplate(String why) {
-        PreflightReport report = report(SPEC, Verdict.Clear.class);
+        PreflightReport report = report(SPEC, PreflightResult.Clear.class);
         assertThat(report.injection()).isEqualTo(InjectionWay.TEMPLATE);
         assertThat(report.warnings())
                 .anyMatch(warning -> warning.contains(why)
                         && warning.contains("is added to the template of StatefulSet/etcd while the restore runs"));
     }
 
-    private PreflightReport report(String spec, Class<? extends Verdict> expected) {
-        Verdict verdict = scene.look(scene.restore("back", spec));
-        assertThat(verdict).isInstanceOf(expected);
-        return verdict instanceof Verdict.Clear clear ? clear.report() : ((Verdict.Refused) verdict).report();
+    private PreflightReport report(String spec, Class<? extends PreflightResult> expected) {
+        PreflightResult result = fixture.runPreflight(fixture.restore("back", spec));
+        assertThat(result).isInstanceOf(expected);
+        return result instanceof PreflightResult.Clear clear
+                ? clear.report()
+                : ((PreflightResult.Refused) result).report();
     }
 
     /** The API server accepts the policies but ignores them. */
@@ -112,7 +114,7 @@ class TemplatePreflightTest {
     class WithItsPluginSwitchedOff {
         @Test
         void alsoChoosesTemplate() {
-            scene.create(Manifests.statefulSet());
+            fixture.create(TargetManifests.statefulSet());
 
             assertByTemplate("ignores mutating policies");
         }

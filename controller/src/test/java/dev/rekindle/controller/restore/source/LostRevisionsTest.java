@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.controller.restore.source.ChosenSnapshot.EtcdState;
-import dev.rekindle.controller.restore.source.RevisionHistory.SeenEtcd;
+import dev.rekindle.controller.restore.source.RevisionHistory.BackupRevision;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;
 import java.util.Arrays;
@@ -65,9 +65,9 @@ class LostRevisionsTest {
     }
 
     /** Its revision is also its time and the digest of its snapshot. */
-    private static SeenEtcd backup(String text) {
+    private static BackupRevision backup(String text) {
         EtcdState etcd = state(text);
-        return new SeenEtcd(
+        return new BackupRevision(
                 Optional.of("prod"),
                 Optional.of(etcd.clusterId()),
                 etcd.revision(),

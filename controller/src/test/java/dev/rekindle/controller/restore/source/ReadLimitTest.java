@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.rekindle.bbolt.PositionalSource;
-import dev.rekindle.controller.restore.source.SnapshotBytes.ReadLimit;
+import dev.rekindle.controller.restore.source.StoredSnapshotPages.ReadLimit;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,12 +22,12 @@ class ReadLimitTest {
 
     @Test
     void limitsBytes() throws IOException {
-        try (PositionalSource source = limit.on(new Endless())) {
+        try (PositionalSource source = limit.wrap(new Endless())) {
             assertThat(source.read(0, 100)).hasSize(100);
             assertThat(source.read(0, 100)).hasSize(100);
             assertThatExceptionOfType(ReadLimit.ExceededException.class).isThrownBy(() -> source.read(0, 100));
         }
-        try (PositionalSource source = limit.on(new Endless())) {
+        try (PositionalSource source = limit.wrap(new Endless())) {
             assertThatExceptionOfType(ReadLimit.ExceededException.class).isThrownBy(() -> source.read(0, 101));
         }
     }
@@ -35,7 +35,7 @@ class ReadLimitTest {
     /** Pages that are kept in memory cost no read. */
     @Test
     void limitsPages() throws IOException {
-        try (PositionalSource source = limit.on(new Endless())) {
+        try (PositionalSource source = limit.wrap(new Endless())) {
             for (int i = 0; i < 3; i++) {
                 source.used(7);
             }
@@ -45,8 +45,8 @@ class ReadLimitTest {
 
     @Test
     void limitsTime() throws IOException {
-        try (PositionalSource source = limit.on(new Endless());
-                InputStream stream = limit.on(new ByteArrayInputStream(new byte[100]))) {
+        try (PositionalSource source = limit.wrap(new Endless());
+                InputStream stream = limit.wrap(new ByteArrayInputStream(new byte[100]))) {
             assertThat(source.read(0, 1)).hasSize(1);
             assertThat(stream.readNBytes(10)).hasSize(10);
             now.set(BEGIN.plusSeconds(61));

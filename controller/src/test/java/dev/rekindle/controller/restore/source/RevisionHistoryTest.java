@@ -10,7 +10,7 @@ import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.RevisionBump;
 import dev.rekindle.controller.restore.source.ChosenSnapshot.EtcdState;
 import dev.rekindle.controller.restore.source.ChosenSnapshot.SnapshotOrigin;
-import dev.rekindle.controller.restore.source.RevisionHistory.SeenEtcd;
+import dev.rekindle.controller.restore.source.RevisionHistory.BackupRevision;
 import dev.rekindle.controller.status.ProblemException;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
@@ -79,7 +79,7 @@ class RevisionHistoryTest {
                 .hasValue(9000);
 
         OptionalLong claimed = highest(discovered("Completed", "Skipped", Long.MAX_VALUE));
-        assertThat(claimed).hasValue(RevisionHistory.BELIEVED);
+        assertThat(claimed).hasValue(RevisionHistory.MAX_UNVERIFIED_REVISION);
         assertThat(RevisionHistory.bump(new RevisionBump(RevisionBump.Mode.AUTO, null), 100, claimed))
                 .isPositive();
     }
@@ -91,7 +91,7 @@ class RevisionHistoryTest {
         assertThatThrownBy(() -> RevisionHistory.bump(auto, 100, OptionalLong.of(Long.MAX_VALUE)))
                 .isInstanceOfSatisfying(ProblemException.class, problem -> {
                     assertThat(problem.reason()).isEqualTo(Reason.REVISION_MISMATCH);
-                    assertThat(problem.sentence()).contains("cannot be raised", "9223372036854775807");
+                    assertThat(problem.userMessage()).contains("cannot be raised", "9223372036854775807");
                 });
         assertThatThrownBy(() -> RevisionHistory.bump(auto, Long.MAX_VALUE - 5, OptionalLong.empty()))
                 .isInstanceOf(ProblemException.class);
@@ -128,7 +128,9 @@ class RevisionHistoryTest {
         return new RevisionHistory(
                 target,
                 living,
-                backups.stream().flatMap(backup -> SeenEtcd.of(backup).stream()).toList(),
+                backups.stream()
+                        .flatMap(backup -> BackupRevision.of(backup).stream())
+                        .toList(),
                 List.of(restores));
     }
 

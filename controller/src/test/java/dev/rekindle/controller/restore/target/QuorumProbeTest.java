@@ -2,7 +2,7 @@ package dev.rekindle.controller.restore.target;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rekindle.controller.restore.target.PodShape.QuorumProbe;
+import dev.rekindle.controller.restore.target.ExpectedPod.QuorumProbe;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;

@@ -46,7 +46,7 @@ record ImageArchive(String name, Map<String, TarEntry> files) {
     }
 
     /** Returns the SBOM stored next to the archive. */
-    byte[] materialsBeside() {
+    byte[] sbomFile() {
         return bytes(built().resolve(name + ".cdx.json"));
     }
 

@@ -21,9 +21,9 @@ class ShippedImageTest {
     private static final char FILE = '0';
     private static final char LINK = '2';
     private static final char DIRECTORY = '5';
-    private static final int ANY_MAY_RUN = 0111;
+    private static final int EXECUTE_BITS = 0111;
     private static final int OTHERS_MAY_WRITE = 0022;
-    private static final int RIGHTS_OF_ITS_OWN = 06000;
+    private static final int PRIVILEGE_BITS = 06000;
     private static final String LABEL = "org.opencontainers.image.";
 
     private final ImageArchive archive;
@@ -43,7 +43,7 @@ class ShippedImageTest {
     @Test
     void containsNoProgramExceptJava() {
         assertThat(files)
-                .filteredOn(file -> file.isFile() && (file.mode() & ANY_MAY_RUN) != 0)
+                .filteredOn(file -> file.isFile() && (file.mode() & EXECUTE_BITS) != 0)
                 .extracting(TarEntry::name)
                 .filteredOn(name -> !name.matches(".*\\.so(\\.\\d+)*"))
                 .containsExactly("jre/bin/java");
@@ -53,7 +53,7 @@ class ShippedImageTest {
     void containsNoWritableOrPrivilegedFile() {
         assertThat(files)
                 .filteredOn(file -> file.type() != LINK && !file.name().equals("tmp"))
-                .allSatisfy(file -> assertThat(file.mode() & (OTHERS_MAY_WRITE | RIGHTS_OF_ITS_OWN))
+                .allSatisfy(file -> assertThat(file.mode() & (OTHERS_MAY_WRITE | PRIVILEGE_BITS))
                         .as(file.name())
                         .isZero());
         assertThat(file("tmp").mode()).isEqualTo(01777);
@@ -135,7 +135,7 @@ class ShippedImageTest {
     void hasSbomInsideAndAlongside() {
         TarEntry inside = file("sbom/" + archive.name() + ".cdx.json");
 
-        assertThat(archive.materialsBeside()).isEqualTo(inside.bytes());
+        assertThat(archive.sbomFile()).isEqualTo(inside.bytes());
         JsonNode materials = ImageArchive.json(inside);
         assertThat(materials.path("bomFormat").textValue()).isEqualTo("CycloneDX");
         assertThat(materials.has("serialNumber")).as("a number of its own").isFalse();

@@ -26,7 +26,7 @@ public record NodeShell(KubernetesClient client, String namespace, String node) 
     /** Runs a bash script and returns its output. Fails if any command does. */
     public String run(String script) {
         client.resource(pod(script)).create();
-        Await.patiently(
+        Await.pollSlowly(
                 "a script on node " + node,
                 DEADLINE,
                 () -> {
@@ -40,7 +40,7 @@ public record NodeShell(KubernetesClient client, String namespace, String node) 
                 () -> "; it is " + shell().getStatus());
         String said = log();
         client.resource(shell()).withGracePeriod(0).delete();
-        Await.patiently("the shell to be gone", DEADLINE, () -> shells().get() == null);
+        Await.pollSlowly("the shell to be gone", DEADLINE, () -> shells().get() == null);
         return said;
     }
 

@@ -7,9 +7,9 @@ import dev.rekindle.e2e.restore.HowTo;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.CommandResult;
 import dev.rekindle.testing.EtcdKeyValue;
-import dev.rekindle.testing.TestAuthority;
-import dev.rekindle.testing.TestAuthority.PemPair;
-import dev.rekindle.testing.TestAuthority.Validity;
+import dev.rekindle.testing.TestCa;
+import dev.rekindle.testing.TestCa.PemPair;
+import dev.rekindle.testing.TestCa.Validity;
 import dev.rekindle.testing.kubernetes.Cluster;
 import dev.rekindle.testing.kubernetes.TestNamespace;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -43,7 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class StaticPodTest {
     private static final Path PROJECT = Path.of("..", "..");
     private static final Pattern COMMANDS = Pattern.compile("(?ms)^```bash\n(.*?)^```$");
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final String SYSTEM = "kube-system";
     private static final String OWN_NAMESPACE = "rekindle-nodes";
     private static final int KEYS = 500;
@@ -69,24 +69,24 @@ class StaticPodTest {
 
     @BeforeEach
     void layOut(@TempDir Path directory) throws IOException {
-        TestAuthority authority = TestAuthority.create("ca");
+        TestCa authority = TestCa.create("ca");
         Path trusted = authority.write(directory);
         PemPair server = authority.issue(directory, "server", Validity.now());
         PemPair health = authority.issue(directory, "healthcheck-client", Validity.now());
-        String pki = Elsewhere.told("/etc/kubernetes/pki/etcd/");
+        String pki = RelocatedEtcd.rewrite("/etc/kubernetes/pki/etcd/");
         var script = new StringBuilder("umask 077\nmkdir -p " + pki + "\n");
         for (Path file : List.of(trusted, server.certificate(), server.key(), health.certificate(), health.key())) {
             script.append(written(pki + file.getFileName(), Files.readString(file)));
         }
         for (String pod : List.of("etcd", "kube-apiserver")) {
-            script.append(Elsewhere.told(written("/etc/kubernetes/manifests/" + pod + ".yaml", manifest(pod))));
+            script.append(RelocatedEtcd.rewrite(written("/etc/kubernetes/manifests/" + pod + ".yaml", manifest(pod))));
         }
         node.run(script.toString());
         etcd = new PodEtcd(
                 client,
                 SYSTEM,
-                Elsewhere.pods(node.node()).getFirst(),
-                Elsewhere.CLIENT_PORT,
+                RelocatedEtcd.pods(node.node()).getFirst(),
+                RelocatedEtcd.CLIENT_PORT,
                 Optional.of(health.trusting(trusted)));
     }
 
@@ -100,16 +100,16 @@ class StaticPodTest {
                         .endMetadata()
                         .build());
         client.namespaces().withName(OWN_NAMESPACE).delete();
-        node.run(Elsewhere.told(
+        node.run(RelocatedEtcd.rewrite(
                 "rm -f /etc/kubernetes/manifests/etcd.yaml /etc/kubernetes/manifests/kube-apiserver.yaml"));
-        Await.patiently(
-                "the static pods to be gone", PATIENCE, () -> staticPods().isEmpty());
-        Await.patiently(
+        Await.pollSlowly(
+                "the static pods to be gone", TIMEOUT, () -> staticPods().isEmpty());
+        Await.pollSlowly(
                 OWN_NAMESPACE + " to be gone",
-                PATIENCE,
+                TIMEOUT,
                 () -> client.namespaces().withName(OWN_NAMESPACE).get() == null);
         // ctr leaves its parent cgroup behind, and other cgroups may be below it.
-        node.run("rm -rf " + Elsewhere.ROOT
+        node.run("rm -rf " + RelocatedEtcd.ROOT
                 + "\nrmdir /sys/fs/cgroup/*/k8s.io /sys/fs/cgroup/k8s.io 2>/dev/null || true");
     }
 
@@ -119,14 +119,14 @@ class StaticPodTest {
         install("static-pods", HowTo.page("static-pods").commands("## Install")).orFail();
         awaitBackup();
         loseTheDisk();
-        String said = node.run(Elsewhere.told(waysBack()));
+        String said = node.run(RelocatedEtcd.rewrite(restoreCommands()));
 
         Map<String, String> after = etcd.await("to serve", api -> content(api.list("")), keys -> true);
         assertThat(after).as(said).isEqualTo(before);
         long revision = etcd.await("to take a write", api -> api.put("/registry/pods/new", "new"), written -> true);
         assertThat(revision).as("no watcher sees a revision twice").isGreaterThan(1_000_000_000);
-        Await.patiently(
-                "what stands for the API server", PATIENCE, () -> staticPods().size() == 2);
+        Await.pollSlowly(
+                "what stands for the API server", TIMEOUT, () -> staticPods().size() == 2);
     }
 
     /** Simulates an etcd-only node with the distribution's label and certificates. */
@@ -134,7 +134,7 @@ class StaticPodTest {
     @ValueSource(strings = {"rke2", "k3s"})
     void distributionOverlayTakesRestorableBackup(String distribution) {
         Map<String, String> before = fill();
-        node.run(Elsewhere.told("""
+        node.run(RelocatedEtcd.rewrite("""
                 tls=/var/lib/rancher/%s/server/tls/etcd
                 mkdir -p $tls
                 cd /etc/kubernetes/pki/etcd
@@ -160,7 +160,7 @@ class StaticPodTest {
 
         begin = Instant.now();
         // --cluster-reset-restore-path hands the file to etcdutl's code.
-        node.run(Elsewhere.told("""
+        node.run(RelocatedEtcd.rewrite("""
                 mv /etc/kubernetes/manifests/etcd.yaml /etc/kubernetes/stopped/
                 while ss -Htln 'sport = :2379' | grep -q .; do sleep 1; done
                 mv /var/lib/etcd /var/lib/etcd-old
@@ -192,14 +192,14 @@ class StaticPodTest {
     /** Installs with the commands of a page, adapted to the test's paths and ports. */
     private static CommandResult install(String directory, String commands) {
         String yaml =
-                HowTo.tryOut("kubectl kustomize config/" + directory).orFail().out();
-        return HowTo.tryOut(
-                "{\n" + commands.replaceFirst("-k \\S+", "-f -") + "\n} <<'END'\n" + Elsewhere.told(yaml) + "END");
+                HowTo.tryRun("kubectl kustomize config/" + directory).orFail().out();
+        return HowTo.tryRun("{\n" + commands.replaceFirst("-k \\S+", "-f -") + "\n} <<'END'\n"
+                + RelocatedEtcd.rewrite(yaml) + "END");
     }
 
     private void awaitBackup() {
-        Await.patiently(
-                "a backup", PATIENCE, () -> keeperLog().contains("\"BackedUp\""), () -> "; it said: " + keeperLog());
+        Await.pollSlowly(
+                "a backup", TIMEOUT, () -> keeperLog().contains("\"BackedUp\""), () -> "; it said: " + keeperLog());
     }
 
     private String keeperLog() {
@@ -214,7 +214,7 @@ class StaticPodTest {
 
     /** Wipes the disk. etcd then bootstraps an empty cluster, and a client writes to it. */
     private void loseTheDisk() {
-        node.run(Elsewhere.told("""
+        node.run(RelocatedEtcd.rewrite("""
                 mkdir -p /etc/kubernetes/stopped
                 mv /etc/kubernetes/manifests/etcd.yaml /etc/kubernetes/stopped/
                 while ss -Htln 'sport = :2379' | grep -q .; do sleep 1; done
@@ -226,7 +226,7 @@ class StaticPodTest {
     }
 
     /** Returns the page's restore commands in order. */
-    private static String waysBack() throws IOException {
+    private static String restoreCommands() throws IOException {
         String commands = COMMANDS.matcher(Files.readString(PROJECT.resolve("docs/how-to/static-pods.md")))
                 .results()
                 .map((MatchResult block) -> block.group(1))
@@ -237,8 +237,8 @@ class StaticPodTest {
 
     private List<Pod> staticPods() {
         return client.pods().inNamespace(SYSTEM).list().getItems().stream()
-                .filter(pod ->
-                        Elsewhere.pods(node.node()).contains(pod.getMetadata().getName()))
+                .filter(pod -> RelocatedEtcd.pods(node.node())
+                        .contains(pod.getMetadata().getName()))
                 .toList();
     }
 

@@ -42,7 +42,7 @@ class OwnedEtcdTest {
             etcd.losePod(1);
 
             etcd.awaitVoters(3);
-            etcd.proveThatAllHave(KEYS, revision, 3);
+            etcd.assertAllHave(KEYS, revision, 3);
         }
     }
 
@@ -65,7 +65,7 @@ class OwnedEtcdTest {
                         });
                 awaitSize(operator, client, namespace, size);
                 etcd.awaitVoters(size);
-                etcd.proveThatAllHave(KEYS, revision, size);
+                etcd.assertAllHave(KEYS, revision, size);
             }
         }
     }
@@ -91,7 +91,7 @@ class OwnedEtcdTest {
     }
 
     private static void awaitSize(PeerOperator operator, KubernetesClient client, TestNamespace namespace, int size) {
-        Await.patiently(
+        Await.pollSlowly(
                 "the operator to report " + size + " members",
                 DEADLINE,
                 () -> Optional.ofNullable(client.resources(EtcdCluster.class)
@@ -101,6 +101,6 @@ class OwnedEtcdTest {
                                 .getStatus())
                         .filter(status -> status.memberCount() == size && !status.is("Progressing"))
                         .isPresent(),
-                () -> "; last seen: " + operator.lastWord());
+                () -> "; last seen: " + operator.lastOutcome());
     }
 }

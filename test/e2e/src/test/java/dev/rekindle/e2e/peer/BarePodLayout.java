@@ -51,16 +51,16 @@ final class BarePodLayout implements Layout {
     }
 
     @Override
-    public void found(EtcdCluster cluster) {
+    public void bootstrap(EtcdCluster cluster) {
         run(cluster, 0);
     }
 
     /** Does nothing: upstream records the spec hash but never compares it. */
     @Override
-    public void keep(EtcdCluster cluster, List<Integer> ordinals) {}
+    public void resetSpec(EtcdCluster cluster, List<Integer> ordinals) {}
 
     @Override
-    public void runOneMore(EtcdCluster cluster, List<Integer> ordinals) {
+    public void scaleOut(EtcdCluster cluster, List<Integer> ordinals) {
         run(
                 cluster,
                 Stream.iterate(0, ordinal -> ordinal + 1)
@@ -70,7 +70,7 @@ final class BarePodLayout implements Layout {
     }
 
     @Override
-    public void runOneLess(EtcdCluster cluster, List<Integer> ordinals) {
+    public void scaleIn(EtcdCluster cluster, List<Integer> ordinals) {
         client.pods()
                 .inNamespace(cluster.getMetadata().getNamespace())
                 .withName(names(cluster).pod(ordinals.getLast()))
@@ -83,8 +83,8 @@ final class BarePodLayout implements Layout {
     }
 
     @Override
-    public Silence silence() {
-        return Silence.IS_REPORTED;
+    public OnUnreachable onUnreachable() {
+        return OnUnreachable.IS_REPORTED;
     }
 
     private static boolean isOwned(Pod pod, EtcdCluster cluster) {

@@ -17,15 +17,15 @@ class BarePodLayoutTest {
 
     @Test
     void bootstrapsClusterFromFirstPod(KubernetesClient client, TestNamespace namespace) {
-        try (PeerScene scene = scene(client, namespace, EtcdClusterSpec.of(3, "v3.6.16"))) {
-            scene.step();
+        try (PeerFixture fixture = fixture(client, namespace, EtcdClusterSpec.of(3, "v3.6.16"))) {
+            fixture.step();
 
-            assertThat(scene.pods()).containsExactly("ec-0");
-            assertThat(scene.pod(0).getSpec().getHostname()).isEqualTo("ec-0");
-            assertThat(scene.pod(0).getSpec().getSubdomain()).isEqualTo("ec");
-            assertThat(scene.pod(0).getMetadata().getAnnotations().get("operator.etcd.io/spec-hash"))
+            assertThat(fixture.pods()).containsExactly("ec-0");
+            assertThat(fixture.pod(0).getSpec().getHostname()).isEqualTo("ec-0");
+            assertThat(fixture.pod(0).getSpec().getSubdomain()).isEqualTo("ec");
+            assertThat(fixture.pod(0).getMetadata().getAnnotations().get("operator.etcd.io/spec-hash"))
                     .matches("[0-9a-f]{12}");
-            Container etcd = scene.pod(0).getSpec().getContainers().getFirst();
+            Container etcd = fixture.pod(0).getSpec().getContainers().getFirst();
             assertThat(environment(etcd))
                     .contains(
                             "ETCD_INITIAL_CLUSTER_STATE=new",
@@ -35,12 +35,12 @@ class BarePodLayoutTest {
                     .singleElement()
                     .extracting(VolumeMount::getMountPath, VolumeMount::getSubPathExpr)
                     .containsExactly("/var/lib/etcd", null);
-            assertThat(scene.claims()).singleElement().satisfies(claim -> {
+            assertThat(fixture.claims()).singleElement().satisfies(claim -> {
                 assertThat(claim.getMetadata().getName()).isEqualTo("etcd-data-ec-0");
                 assertThat(claim.getMetadata().getOwnerReferences())
                         .singleElement()
                         .satisfies(owner -> assertThat(owner.getUid())
-                                .isEqualTo(scene.cluster().getMetadata().getUid()));
+                                .isEqualTo(fixture.cluster().getMetadata().getUid()));
             });
             assertThat(client.services()
                             .inNamespace(namespace.name())
@@ -54,102 +54,102 @@ class BarePodLayoutTest {
 
     @Test
     void scalesOneMemberAtATime(KubernetesClient client, TestNamespace namespace) {
-        try (PeerScene scene = scene(client, namespace, EtcdClusterSpec.of(3, "v3.6.16"))) {
-            scene.settle();
-            assertThat(scene.pods()).containsExactly("ec-0", "ec-1", "ec-2");
-            assertThat(environment(scene.pod(2).getSpec().getContainers().getFirst()))
+        try (PeerFixture fixture = fixture(client, namespace, EtcdClusterSpec.of(3, "v3.6.16"))) {
+            fixture.settle();
+            assertThat(fixture.pods()).containsExactly("ec-0", "ec-1", "ec-2");
+            assertThat(environment(fixture.pod(2).getSpec().getContainers().getFirst()))
                     .contains("ETCD_INITIAL_CLUSTER_STATE=existing");
-            scene.resize(5);
-            scene.settle();
-            assertThat(scene.pods()).hasSize(5);
+            fixture.resize(5);
+            fixture.settle();
+            assertThat(fixture.pods()).hasSize(5);
 
-            scene.resize(3);
-            scene.settle();
+            fixture.resize(3);
+            fixture.settle();
 
-            assertThat(scene.pods()).containsExactly("ec-0", "ec-1", "ec-2");
-            assertThat(scene.claims()).hasSize(5);
-            assertThat(scene.cluster().getStatus().memberCount()).isEqualTo(3);
+            assertThat(fixture.pods()).containsExactly("ec-0", "ec-1", "ec-2");
+            assertThat(fixture.claims()).hasSize(5);
+            assertThat(fixture.cluster().getStatus().memberCount()).isEqualTo(3);
         }
     }
 
     @Test
     void recreatesLostPod(KubernetesClient client, TestNamespace namespace) {
-        try (PeerScene scene = scene(client, namespace, EtcdClusterSpec.of(3, "v3.6.16"))) {
-            scene.settle();
-            scene.deletePod(1);
+        try (PeerFixture fixture = fixture(client, namespace, EtcdClusterSpec.of(3, "v3.6.16"))) {
+            fixture.settle();
+            fixture.deletePod(1);
 
-            scene.settle();
+            fixture.settle();
 
-            assertThat(scene.pods()).containsExactly("ec-0", "ec-1", "ec-2");
+            assertThat(fixture.pods()).containsExactly("ec-0", "ec-1", "ec-2");
         }
     }
 
     /** An etcd that lost all its pods therefore stays down until someone creates enough for a quorum. */
     @Test
     void createsOnlyFirstPodWithoutQuorum(KubernetesClient client, TestNamespace namespace) {
-        try (PeerScene scene = scene(client, namespace, EtcdClusterSpec.of(3, "v3.6.16"))) {
-            scene.settle();
+        try (PeerFixture fixture = fixture(client, namespace, EtcdClusterSpec.of(3, "v3.6.16"))) {
+            fixture.settle();
             for (int ordinal = 0; ordinal < 3; ordinal++) {
-                scene.deletePod(ordinal);
+                fixture.deletePod(ordinal);
             }
-            scene.etcd().silence(1);
-            scene.etcd().silence(2);
+            fixture.etcd().disconnect(1);
+            fixture.etcd().disconnect(2);
 
             for (int i = 0; i < 5; i++) {
-                scene.step();
+                fixture.step();
             }
-            assertThat(scene.pods()).containsExactly("ec-0");
+            assertThat(fixture.pods()).containsExactly("ec-0");
 
-            client.resource(new PodBuilder(scene.pod(0))
+            client.resource(new PodBuilder(fixture.pod(0))
                             .editMetadata()
                             .withName("ec-1")
                             .withResourceVersion(null)
                             .endMetadata()
                             .build())
                     .create();
-            scene.etcd().wake(1);
-            scene.step();
-            assertThat(scene.pods()).containsExactly("ec-0", "ec-1", "ec-2");
+            fixture.etcd().reconnect(1);
+            fixture.step();
+            assertThat(fixture.pods()).containsExactly("ec-0", "ec-1", "ec-2");
         }
     }
 
     @Test
     void reportsUnreachableMember(KubernetesClient client, TestNamespace namespace) {
-        try (PeerScene scene = scene(client, namespace, EtcdClusterSpec.of(3, "v3.6.16"))) {
-            scene.settle();
-            scene.etcd().silence(1);
+        try (PeerFixture fixture = fixture(client, namespace, EtcdClusterSpec.of(3, "v3.6.16"))) {
+            fixture.settle();
+            fixture.etcd().disconnect(1);
 
-            scene.step();
+            fixture.step();
 
-            assertThat(scene.cluster().getStatus().is("Available")).isTrue();
-            assertThat(scene.cluster().getStatus().is("Degraded")).isTrue();
+            assertThat(fixture.cluster().getStatus().is("Available")).isTrue();
+            assertThat(fixture.cluster().getStatus().is("Degraded")).isTrue();
         }
     }
 
     @Test
     void deletesOtherMembersIfFirstBootstrapsNewCluster(KubernetesClient client, TestNamespace namespace) {
-        try (PeerScene scene = scene(client, namespace, EtcdClusterSpec.of(3, "v3.6.16"))) {
-            scene.settle();
-            scene.deletePod(0);
-            scene.step();
-            assertThat(environment(scene.pod(0).getSpec().getContainers().getFirst()))
+        try (PeerFixture fixture = fixture(client, namespace, EtcdClusterSpec.of(3, "v3.6.16"))) {
+            fixture.settle();
+            fixture.deletePod(0);
+            fixture.step();
+            assertThat(environment(fixture.pod(0).getSpec().getContainers().getFirst()))
                     .contains("ETCD_INITIAL_CLUSTER_STATE=new");
 
-            scene.etcd().foundAnew();
-            scene.step();
-            scene.step();
+            fixture.etcd().bootstrapAgain();
+            fixture.step();
+            fixture.step();
 
-            assertThat(scene.pods()).containsExactly("ec-0");
+            assertThat(fixture.pods()).containsExactly("ec-0");
         }
     }
 
     @Test
     void servesTlsFromSecrets(KubernetesClient client, TestNamespace namespace) {
-        try (PeerScene scene =
-                scene(client, namespace, EtcdClusterSpec.of(1, "v3.6.16").withTls())) {
-            scene.step();
+        try (PeerFixture fixture =
+                fixture(client, namespace, EtcdClusterSpec.of(1, "v3.6.16").withTls())) {
+            fixture.step();
 
-            Container etcd = scene.pod(0).getSpec().getContainers().getFirst();
+            Container etcd = fixture.pod(0).getSpec().getContainers().getFirst();
             assertThat(etcd.getArgs())
                     .contains(
                             "--listen-client-urls=https://0.0.0.0:2379",
@@ -168,8 +168,8 @@ class BarePodLayoutTest {
         }
     }
 
-    private static PeerScene scene(KubernetesClient client, TestNamespace namespace, EtcdClusterSpec spec) {
-        return new PeerScene(client, namespace.name(), OwnerLayout.BARE_PODS, spec);
+    private static PeerFixture fixture(KubernetesClient client, TestNamespace namespace, EtcdClusterSpec spec) {
+        return new PeerFixture(client, namespace.name(), OwnerLayout.BARE_PODS, spec);
     }
 
     private static List<String> environment(Container container) {

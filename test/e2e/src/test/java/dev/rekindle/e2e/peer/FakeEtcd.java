@@ -24,16 +24,16 @@ final class FakeEtcd implements Membership {
         join(0, Role.VOTER);
     }
 
-    void silence(int ordinal) {
+    void disconnect(int ordinal) {
         silent.add(ordinal);
     }
 
-    void wake(int ordinal) {
+    void reconnect(int ordinal) {
         silent.remove(ordinal);
     }
 
     /** Simulates the first member bootstrapping a new cluster on an empty volume. */
-    void foundAnew() {
+    void bootstrapAgain() {
         members.clear();
         join(0, Role.VOTER);
     }
@@ -42,7 +42,7 @@ final class FakeEtcd implements Membership {
     public List<EtcdMember> members(int asked) {
         answering(asked);
         if (members.size() - silent.size() <= members.size() / 2) {
-            throw new SilentMemberException(names.pod(asked), new IOException("no quorum"));
+            throw new MemberUnreachableException(names.pod(asked), new IOException("no quorum"));
         }
         return List.copyOf(members.values());
     }
@@ -81,7 +81,7 @@ final class FakeEtcd implements Membership {
     private EtcdMember answering(int ordinal) {
         EtcdMember member = members.get(ordinal);
         if (member == null || silent.contains(ordinal)) {
-            throw new SilentMemberException(names.pod(ordinal), new IOException("no etcd there"));
+            throw new MemberUnreachableException(names.pod(ordinal), new IOException("no etcd there"));
         }
         return member;
     }

@@ -16,7 +16,7 @@ import javax.net.ssl.SSLContext;
 
 /** Reaches members by port-forward through the API server. */
 final class ForwardedMembership implements Membership {
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final KubernetesClient client;
     private final Names names;
@@ -30,22 +30,22 @@ final class ForwardedMembership implements Membership {
 
     @Override
     public List<EtcdMember> members(int asked) {
-        return ask(asked, etcd -> etcd.members().listByQuorum());
+        return call(asked, etcd -> etcd.members().listByQuorum());
     }
 
     @Override
     public EtcdStatus status(int asked) {
-        return ask(asked, etcd -> etcd.maintenance().status(PATIENCE));
+        return call(asked, etcd -> etcd.maintenance().status(TIMEOUT));
     }
 
     @Override
     public void addLearner(int asked, String peerUrl) {
-        ask(asked, etcd -> etcd.members().add(peerUrl, EtcdMember.Role.LEARNER));
+        call(asked, etcd -> etcd.members().add(peerUrl, EtcdMember.Role.LEARNER));
     }
 
     @Override
     public void promote(int asked, long id) {
-        ask(asked, etcd -> {
+        call(asked, etcd -> {
             etcd.members().promote(id);
             return id;
         });
@@ -53,13 +53,13 @@ final class ForwardedMembership implements Membership {
 
     @Override
     public void remove(int asked, long id) {
-        ask(asked, etcd -> {
+        call(asked, etcd -> {
             etcd.members().remove(id);
             return id;
         });
     }
 
-    private <T> T ask(int ordinal, Function<EtcdApi, T> question) {
+    private <T> T call(int ordinal, Function<EtcdApi, T> question) {
         String pod = names.pod(ordinal);
         try (LocalPortForward forward = client.pods()
                         .inNamespace(names.namespace())
@@ -68,7 +68,7 @@ final class ForwardedMembership implements Membership {
                 EtcdApi etcd = api(names.scheme() + "://127.0.0.1:" + forward.getLocalPort())) {
             return question.apply(etcd);
         } catch (EtcdApiException | KubernetesClientException | IOException e) {
-            throw new SilentMemberException(pod, e);
+            throw new MemberUnreachableException(pod, e);
         }
     }
 

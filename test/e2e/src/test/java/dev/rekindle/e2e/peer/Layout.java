@@ -11,23 +11,23 @@ interface Layout {
     List<Integer> ordinals(EtcdCluster cluster);
 
     /** Takes one step towards a single-member cluster. */
-    void found(EtcdCluster cluster);
+    void bootstrap(EtcdCluster cluster);
 
     /** Resets the workload to the operator's desired spec. */
-    void keep(EtcdCluster cluster, List<Integer> ordinals);
+    void resetSpec(EtcdCluster cluster, List<Integer> ordinals);
 
-    void runOneMore(EtcdCluster cluster, List<Integer> ordinals);
+    void scaleOut(EtcdCluster cluster, List<Integer> ordinals);
 
     /** Stops the last member. */
-    void runOneLess(EtcdCluster cluster, List<Integer> ordinals);
+    void scaleIn(EtcdCluster cluster, List<Integer> ordinals);
 
     /** Returns the Service's publishNotReadyAddresses, or null if unset. */
     @Nullable Boolean publishesNotReady();
 
-    Silence silence();
+    OnUnreachable onUnreachable();
 
     /** How an unreachable member affects the status. */
-    enum Silence {
+    enum OnUnreachable {
         FREEZES_THE_STATUS,
         IS_REPORTED
     }

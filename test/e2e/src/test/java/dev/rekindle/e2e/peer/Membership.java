@@ -5,7 +5,7 @@ import dev.rekindle.testing.EtcdStatus;
 import java.util.List;
 
 /**
- * Reads and changes a cluster's membership through one member. Each call throws {@link SilentMemberException} if that
+ * Reads and changes a cluster's membership through one member. Each call throws {@link MemberUnreachableException} if that
  * member fails.
  */
 interface Membership {

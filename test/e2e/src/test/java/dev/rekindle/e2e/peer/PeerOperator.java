@@ -30,8 +30,8 @@ public final class PeerOperator implements AutoCloseable {
     }
 
     /** Returns the last action or error, for timeout messages. */
-    public String lastWord() {
-        return reconciler.lastWord();
+    public String lastOutcome() {
+        return reconciler.lastOutcome();
     }
 
     /** Waits for the current reconcile to finish. */
@@ -41,7 +41,7 @@ public final class PeerOperator implements AutoCloseable {
         try {
             if (!thread.join(STOP_DEADLINE)) {
                 throw new AssertionError(
-                        "the peer operator did not stop within " + STOP_DEADLINE.toSeconds() + " s; " + lastWord());
+                        "the peer operator did not stop within " + STOP_DEADLINE.toSeconds() + " s; " + lastOutcome());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -9,15 +9,15 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.SSLContext;
 
-/** Advances a namespace's clusters by one step per call. Only {@link #lastWord()} is thread-safe. */
+/** Advances a namespace's clusters by one step per call. Only {@link #lastOutcome()} is thread-safe. */
 final class PeerReconciler implements AutoCloseable {
     private final KubernetesClient client;
     private final String namespace;
     private final Layout layout;
     private final Memberships memberships;
     private final PeerSecrets secrets;
-    private final StatusText statusText = new StatusText(Clock.systemUTC());
-    private final AtomicReference<String> lastWord = new AtomicReference<>("no cluster seen");
+    private final ClusterStatusFactory statusText = new ClusterStatusFactory(Clock.systemUTC());
+    private final AtomicReference<String> lastOutcome = new AtomicReference<>("no cluster seen");
 
     /** Connects to a cluster's members, with TLS if the layout serves it. */
     @FunctionalInterface
@@ -41,15 +41,15 @@ final class PeerReconciler implements AutoCloseable {
                 .getItems()) {
             String name = cluster.getMetadata().getName();
             try {
-                lastWord.set(name + ": " + reconcile(cluster));
-            } catch (SilentMemberException | KubernetesClientException e) {
-                lastWord.set(name + ": " + e.getMessage());
+                lastOutcome.set(name + ": " + reconcile(cluster));
+            } catch (MemberUnreachableException | KubernetesClientException e) {
+                lastOutcome.set(name + ": " + e.getMessage());
             }
         }
     }
 
-    String lastWord() {
-        return lastWord.get();
+    String lastOutcome() {
+        return lastOutcome.get();
     }
 
     @Override
@@ -65,51 +65,51 @@ final class PeerReconciler implements AutoCloseable {
         ensureService(cluster, names);
         List<Integer> ordinals = layout.ordinals(cluster);
         if (ordinals.isEmpty()) {
-            layout.found(cluster);
+            layout.bootstrap(cluster);
             return "founded";
         }
-        layout.keep(cluster, ordinals);
+        layout.resetSpec(cluster, ordinals);
         Membership etcd = memberships.of(
                 names, names.scheme().equals("https") ? Optional.of(secrets.context(names)) : Optional.empty());
-        View view;
+        OperatorView view;
         try {
-            view = View.of(etcd, ordinals);
-        } catch (SilentMemberException e) {
+            view = OperatorView.of(etcd, ordinals);
+        } catch (MemberUnreachableException e) {
             write(cluster, statusText.withoutAnswer(cluster, ordinals));
             throw e;
         }
-        return goOn(cluster, ordinals, etcd, view);
+        return advance(cluster, ordinals, etcd, view);
     }
 
-    private String goOn(EtcdCluster cluster, List<Integer> ordinals, Membership etcd, View view) {
+    private String advance(EtcdCluster cluster, List<Integer> ordinals, Membership etcd, OperatorView view) {
         if (view.silent().isPresent()) {
-            switch (layout.silence()) {
+            switch (layout.onUnreachable()) {
                 case FREEZES_THE_STATUS -> {}
                 case IS_REPORTED -> write(cluster, statusText.of(cluster, ordinals, view));
             }
             throw view.silent().get();
         }
-        Step step = Step.next(cluster.getSpec().size(), ordinals, view);
-        take(step, cluster, ordinals, etcd);
+        ReconcileAction step = ReconcileAction.next(cluster.getSpec().size(), ordinals, view);
+        execute(step, cluster, ordinals, etcd);
         write(cluster, statusText.of(cluster, ordinals, view));
         return step.toString();
     }
 
-    private void take(Step step, EtcdCluster cluster, List<Integer> ordinals, Membership etcd) {
+    private void execute(ReconcileAction step, EtcdCluster cluster, List<Integer> ordinals, Membership etcd) {
         int first = ordinals.getFirst();
         switch (step) {
-            case Step.RunOneMore() -> layout.runOneMore(cluster, ordinals);
-            case Step.RunOneLess() -> layout.runOneLess(cluster, ordinals);
-            case Step.Promote(long id) -> etcd.promote(first, id);
-            case Step.AddLearner(int ordinal) -> {
+            case ReconcileAction.RunOneMore() -> layout.scaleOut(cluster, ordinals);
+            case ReconcileAction.RunOneLess() -> layout.scaleIn(cluster, ordinals);
+            case ReconcileAction.Promote(long id) -> etcd.promote(first, id);
+            case ReconcileAction.AddLearner(int ordinal) -> {
                 etcd.addLearner(first, layout.names(cluster).peerUrl(ordinal));
-                layout.runOneMore(cluster, ordinals);
+                layout.scaleOut(cluster, ordinals);
             }
-            case Step.Remove(long id) -> {
+            case ReconcileAction.Remove(long id) -> {
                 etcd.remove(first, id);
-                layout.runOneLess(cluster, ordinals);
+                layout.scaleIn(cluster, ordinals);
             }
-            case Step.Wait _, Step.Settled() -> {}
+            case ReconcileAction.Wait _, ReconcileAction.Settled() -> {}
         }
     }
 

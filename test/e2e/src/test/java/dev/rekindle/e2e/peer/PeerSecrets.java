@@ -1,10 +1,10 @@
 package dev.rekindle.e2e.peer;
 
 import dev.rekindle.testing.TemporaryDirectory;
-import dev.rekindle.testing.TestAuthority;
-import dev.rekindle.testing.TestAuthority.PemPair;
-import dev.rekindle.testing.TestAuthority.Subject;
-import dev.rekindle.testing.TestAuthority.Validity;
+import dev.rekindle.testing.TestCa;
+import dev.rekindle.testing.TestCa.PemPair;
+import dev.rekindle.testing.TestCa.Subject;
+import dev.rekindle.testing.TestCa.Validity;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -22,12 +22,12 @@ import javax.net.ssl.SSLContext;
 
 /** The TLS Secrets. One CA signs server, peer and client certificates, and each is valid for all three uses. */
 final class PeerSecrets implements AutoCloseable {
-    private static final int MOST_MEMBERS = 7;
+    private static final int MAX_MEMBERS = 7;
 
     private final KubernetesClient client;
     private final TemporaryDirectory directory = TemporaryDirectory.create("peer-operator");
-    private final TestAuthority issuer = TestAuthority.create("etcd-ca");
-    private final Path authority = issuer.write(directory.path());
+    private final TestCa issuer = TestCa.create("etcd-ca");
+    private final Path ca = issuer.write(directory.path());
 
     PeerSecrets(KubernetesClient client) {
         this.client = client;
@@ -68,13 +68,13 @@ final class PeerSecrets implements AutoCloseable {
                 .withData(Map.of(
                         "tls.crt", encoded(pair.certificate()),
                         "tls.key", encoded(pair.key()),
-                        "ca.crt", encoded(authority)))
+                        "ca.crt", encoded(ca)))
                 .build();
     }
 
     private static List<String> hosts(Names names) {
         var hosts = new ArrayList<>(
-                IntStream.range(0, MOST_MEMBERS).mapToObj(names::host).toList());
+                IntStream.range(0, MAX_MEMBERS).mapToObj(names::host).toList());
         hosts.add(names.cluster() + "." + names.namespace() + ".svc.cluster.local");
         return hosts;
     }

@@ -44,22 +44,22 @@ final class StatefulSetLayout implements Layout {
     }
 
     @Override
-    public void found(EtcdCluster cluster) {
+    public void bootstrap(EtcdCluster cluster) {
         apply(cluster, find(cluster).isPresent() ? 1 : 0);
     }
 
     @Override
-    public void keep(EtcdCluster cluster, List<Integer> ordinals) {
+    public void resetSpec(EtcdCluster cluster, List<Integer> ordinals) {
         apply(cluster, ordinals.size());
     }
 
     @Override
-    public void runOneMore(EtcdCluster cluster, List<Integer> ordinals) {
+    public void scaleOut(EtcdCluster cluster, List<Integer> ordinals) {
         apply(cluster, ordinals.size() + 1);
     }
 
     @Override
-    public void runOneLess(EtcdCluster cluster, List<Integer> ordinals) {
+    public void scaleIn(EtcdCluster cluster, List<Integer> ordinals) {
         apply(cluster, ordinals.size() - 1);
     }
 
@@ -69,8 +69,8 @@ final class StatefulSetLayout implements Layout {
     }
 
     @Override
-    public Silence silence() {
-        return Silence.FREEZES_THE_STATUS;
+    public OnUnreachable onUnreachable() {
+        return OnUnreachable.FREEZES_THE_STATUS;
     }
 
     private Optional<StatefulSet> find(EtcdCluster cluster) {

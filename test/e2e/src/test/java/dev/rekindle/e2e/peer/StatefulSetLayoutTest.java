@@ -20,13 +20,13 @@ import org.junit.jupiter.api.Test;
 class StatefulSetLayoutTest {
     private KubernetesClient client;
     private String namespace;
-    private PeerScene scene;
+    private PeerFixture fixture;
 
     @BeforeEach
     void create(KubernetesClient client, TestNamespace namespace) {
         this.client = client;
         this.namespace = namespace.name();
-        this.scene = new PeerScene(
+        this.fixture = new PeerFixture(
                 client,
                 namespace.name(),
                 OwnerLayout.STATEFUL_SET,
@@ -35,15 +35,15 @@ class StatefulSetLayoutTest {
 
     @AfterEach
     void close() {
-        scene.close();
+        fixture.close();
     }
 
     @Test
     void createsStatefulSetWithZeroThenOneReplica() {
-        scene.step();
+        fixture.step();
         assertThat(set().getSpec().getReplicas()).isZero();
 
-        scene.step();
+        fixture.step();
 
         assertThat(set().getSpec().getReplicas()).isEqualTo(1);
         assertThat(state())
@@ -54,12 +54,12 @@ class StatefulSetLayoutTest {
         assertThat(set().getMetadata().getOwnerReferences())
                 .singleElement()
                 .satisfies(owner -> assertThat(owner.getUid())
-                        .isEqualTo(scene.cluster().getMetadata().getUid()));
+                        .isEqualTo(fixture.cluster().getMetadata().getUid()));
     }
 
     @Test
     void podsHaveSettingsThatRestoreReads() {
-        scene.step();
+        fixture.step();
 
         Container etcd = set().getSpec().getTemplate().getSpec().getContainers().getFirst();
         assertThat(etcd.getName()).isEqualTo("etcd");
@@ -86,22 +86,22 @@ class StatefulSetLayoutTest {
 
     @Test
     void scalesOneMemberAtATime() {
-        scene.settle();
+        fixture.settle();
         assertThat(set().getSpec().getReplicas()).isEqualTo(3);
         assertThat(state())
                 .containsEntry("ETCD_INITIAL_CLUSTER_STATE", "existing")
                 .containsEntry("ETCD_INITIAL_CLUSTER", "ec-0=" + peer(0) + ",ec-1=" + peer(1) + ",ec-2=" + peer(2));
 
-        scene.resize(5);
-        scene.settle();
+        fixture.resize(5);
+        fixture.settle();
         assertThat(set().getSpec().getReplicas()).isEqualTo(5);
-        assertThat(scene.etcd().members(0)).hasSize(5);
+        assertThat(fixture.etcd().members(0)).hasSize(5);
 
-        scene.resize(3);
-        scene.settle();
+        fixture.resize(3);
+        fixture.settle();
         assertThat(set().getSpec().getReplicas()).isEqualTo(3);
-        assertThat(scene.etcd().members(0)).extracting("name").containsExactly("ec-0", "ec-1", "ec-2");
-        assertThat(scene.cluster().getStatus())
+        assertThat(fixture.etcd().members(0)).extracting("name").containsExactly("ec-0", "ec-1", "ec-2");
+        assertThat(fixture.cluster().getStatus())
                 .satisfies(status -> assertThat(status.memberCount()).isEqualTo(3))
                 .satisfies(status -> assertThat(status.is("Available")).isTrue())
                 .satisfies(status -> assertThat(status.is("Progressing")).isFalse());
@@ -109,7 +109,7 @@ class StatefulSetLayoutTest {
 
     @Test
     void overwritesForeignSpecChanges() {
-        scene.settle();
+        fixture.settle();
         client.apps().statefulSets().inNamespace(namespace).withName("ec").edit(set -> {
             set.getSpec()
                     .getTemplate()
@@ -126,26 +126,26 @@ class StatefulSetLayoutTest {
         });
         assertThat(set().getSpec().getTemplate().getSpec().getInitContainers()).isNotEmpty();
 
-        scene.step();
+        fixture.step();
 
         assertThat(set().getSpec().getTemplate().getSpec().getInitContainers()).isEmpty();
     }
 
     @Test
     void keepsStaleStatusWhileMemberIsUnreachable() {
-        scene.settle();
-        scene.etcd().silence(0);
+        fixture.settle();
+        fixture.etcd().disconnect(0);
 
-        scene.step();
+        fixture.step();
 
-        assertThat(scene.cluster().getStatus().is("Available")).isTrue();
-        assertThat(scene.cluster().getStatus().is("Degraded")).isFalse();
+        assertThat(fixture.cluster().getStatus().is("Available")).isTrue();
+        assertThat(fixture.cluster().getStatus().is("Degraded")).isFalse();
     }
 
     @Test
     void createsCertificatesThatEtcdDoesNotUse(TestNamespace own) {
-        client.resource(scene.cluster()).delete();
-        try (var secure = new PeerScene(
+        client.resource(fixture.cluster()).delete();
+        try (var secure = new PeerFixture(
                 client,
                 own.name(),
                 OwnerLayout.STATEFUL_SET,

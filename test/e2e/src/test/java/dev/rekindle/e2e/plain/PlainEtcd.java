@@ -3,10 +3,10 @@ package dev.rekindle.e2e.plain;
 import dev.rekindle.e2e.Edits;
 import dev.rekindle.e2e.EtcdPods;
 import dev.rekindle.testing.Await;
-import dev.rekindle.testing.TestAuthority;
-import dev.rekindle.testing.TestAuthority.PemPair;
-import dev.rekindle.testing.TestAuthority.Subject;
-import dev.rekindle.testing.TestAuthority.Validity;
+import dev.rekindle.testing.TestCa;
+import dev.rekindle.testing.TestCa.PemPair;
+import dev.rekindle.testing.TestCa.Subject;
+import dev.rekindle.testing.TestCa.Validity;
 import io.fabric8.kubernetes.api.model.Probe;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -64,7 +64,7 @@ public enum PlainEtcd {
             Probe usual = probe(statefulSet(client));
             var set = client.apps().statefulSets().inNamespace(namespace).withName(NAME);
             Edits.edit(set, found -> probedBy(found, usual));
-            Await.patiently("all pods to be made anew and ready", DEADLINE, () -> isReady(set.get()));
+            Await.pollSlowly("all pods to be made anew and ready", DEADLINE, () -> isReady(set.get()));
         }
         return etcd;
     }
@@ -118,13 +118,13 @@ public enum PlainEtcd {
         client.apps().statefulSets().inNamespace(namespace).withName(NAME).delete();
         var pods = client.pods().inNamespace(namespace).withLabel("app", NAME);
         pods.withGracePeriod(KILLED_AFTER_SECONDS).delete();
-        Await.patiently(
+        Await.pollSlowly(
                 "the pods of etcd to be gone",
                 DEADLINE,
                 () -> pods.list().getItems().isEmpty());
         var volumes = client.persistentVolumeClaims().inNamespace(namespace).withLabel("app", NAME);
         // The StatefulSet controller may see a pod's deletion before the set's, and recreate pod and claim.
-        Await.patiently("the volumes of etcd to be gone", DEADLINE, () -> {
+        Await.pollSlowly("the volumes of etcd to be gone", DEADLINE, () -> {
             pods.withGracePeriod(KILLED_AFTER_SECONDS).delete();
             volumes.delete();
             return volumes.list().getItems().isEmpty();
@@ -142,7 +142,7 @@ public enum PlainEtcd {
     }
 
     private static SSLContext createSecret(KubernetesClient client, String namespace, Path scratch) {
-        TestAuthority issuer = TestAuthority.create("etcd-ca");
+        TestCa issuer = TestCa.create("etcd-ca");
         Path authority = issuer.write(scratch);
         PemPair pair = issuer.issue(
                 scratch,

@@ -40,7 +40,7 @@ class PlainEtcdFilesTest {
 
     @Test
     void restrictedVariantPassesPodSecurity(KubernetesClient client, TestNamespace namespace) {
-        RestrictedNamespace.make(client, namespace.name());
+        RestrictedNamespace.enforce(client, namespace.name());
         Pod restricted = pod(client, namespace, PlainEtcd.RESTRICTED);
         Pod usual = pod(client, namespace, PlainEtcd.FLAGS);
 

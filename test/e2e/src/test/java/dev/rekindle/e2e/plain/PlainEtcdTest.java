@@ -25,6 +25,6 @@ class PlainEtcdTest {
         etcd.losePod(1);
 
         etcd.awaitVoters(3);
-        etcd.proveThatAllHave(KEYS, revision, 3);
+        etcd.assertAllHave(KEYS, revision, 3);
     }
 }

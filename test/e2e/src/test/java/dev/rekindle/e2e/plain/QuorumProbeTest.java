@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 class QuorumProbeTest {
     private static final Duration DEADLINE = Duration.ofMinutes(3);
     private static final int KEYS = 100;
-    private static final int REFUSALS = 5;
+    private static final int PROBE_FAILURES = 5;
 
     private final KubernetesClient client;
     private final String namespace;
@@ -60,32 +60,32 @@ class QuorumProbeTest {
         etcd.losePod(0);
         etcd.awaitVoters(3);
         long revision = etcd.write(KEYS);
-        probeBy(usualProbe());
+        probeBy(originalProbe());
         awaitAllReady();
 
         set().scale(0);
-        Await.patiently("all pods to be gone", DEADLINE, () -> pods().isEmpty());
+        Await.pollSlowly("all pods to be gone", DEADLINE, () -> pods().isEmpty());
         set().scale(3);
         awaitOneThatIsNeverReady();
         probeBy(null);
         etcd.losePod(0);
 
         etcd.awaitVoters(3);
-        etcd.proveThatAllHave(KEYS, revision, 3);
+        etcd.assertAllHave(KEYS, revision, 3);
     }
 
     /** Waits for several failed probes, and checks that no other pod is created. */
     private void awaitOneThatIsNeverReady() {
-        Await.patiently(
-                "etcd-0, alone, to be refused " + REFUSALS + " times",
+        Await.pollSlowly(
+                "etcd-0, alone, to be refused " + PROBE_FAILURES + " times",
                 DEADLINE,
-                () -> pods().equals(List.of("etcd-0")) && refusals() >= REFUSALS,
-                () -> "; there are " + pods() + ", and it was refused " + refusals() + " times");
+                () -> pods().equals(List.of("etcd-0")) && probeFailures() >= PROBE_FAILURES,
+                () -> "; there are " + pods() + ", and it was refused " + probeFailures() + " times");
         assertThat(pods()).containsExactly("etcd-0");
     }
 
     /** Counts only the current pod's failures. */
-    private int refusals() {
+    private int probeFailures() {
         Pod pod = client.pods().inNamespace(namespace).withName("etcd-0").get();
         if (pod == null) {
             return 0;
@@ -108,13 +108,13 @@ class QuorumProbeTest {
         Edits.edit(set(), found -> PlainEtcd.probedBy(found, probe));
     }
 
-    private Probe usualProbe() {
+    private Probe originalProbe() {
         return PlainEtcd.probe(PlainEtcd.QUORUM_PROBE.statefulSet(client));
     }
 
     /** Waits for the rollout to finish. */
     private void awaitAllReady() {
-        Await.patiently("all pods to be made anew and ready", DEADLINE, () -> PlainEtcd.isReady(set().get()));
+        Await.pollSlowly("all pods to be made anew and ready", DEADLINE, () -> PlainEtcd.isReady(set().get()));
     }
 
     private RollableScalableResource<StatefulSet> set() {

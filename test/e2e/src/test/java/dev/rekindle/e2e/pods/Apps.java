@@ -21,11 +21,12 @@ import java.util.regex.Pattern;
  */
 record Apps(KubernetesClient client, String namespace) {
     private static final Duration DEADLINE = Duration.ofMinutes(5);
-    private static final Pattern PLACE = Pattern.compile("@([a-z0-9.-]+)@");
+    private static final Pattern PLACEHOLDER = Pattern.compile("@([a-z0-9.-]+)@");
 
-    void create(String app, Map<String, String> said) {
-        String yaml = PLACE.matcher(read(app))
-                .replaceAll(place -> Matcher.quoteReplacement(Optional.ofNullable(said.get(place.group(1)))
+    void create(String app, Map<String, String> values) {
+        String yaml = PLACEHOLDER
+                .matcher(read(app))
+                .replaceAll(place -> Matcher.quoteReplacement(Optional.ofNullable(values.get(place.group(1)))
                         .orElseGet(() -> BuiltImage.reference(place.group(1)))));
         client.load(new ByteArrayInputStream(yaml.getBytes(StandardCharsets.UTF_8)))
                 .inNamespace(namespace)
@@ -61,12 +62,12 @@ record Apps(KubernetesClient client, String namespace) {
     void remove(String app) {
         var pods = client.pods().inNamespace(namespace).withLabel("app", app);
         pods.withGracePeriod(1).delete();
-        Await.patiently(
+        Await.pollSlowly(
                 app + " to be gone", DEADLINE, () -> pods.list().getItems().isEmpty());
     }
 
     private void await(String app, String what, Predicate<Pod> condition) {
-        Await.patiently(
+        Await.pollSlowly(
                 app + " " + what,
                 DEADLINE,
                 () -> {

@@ -25,12 +25,12 @@ public record BackupStore(KubernetesClient client, String namespace, String name
     private static final String APP = "store";
     private static final int PORT = 9000;
     private static final String BUCKET = "backups";
-    private static final Duration LIFE = Duration.ofMinutes(10);
+    private static final Duration TICKET_LIFETIME = Duration.ofMinutes(10);
     /** The prefix of the temporary objects of a destination probe. */
-    private static final String TRIAL = "rekindle-probe-";
+    private static final String PROBE_PREFIX = "rekindle-probe-";
 
     /** An action on the store, at an address that this process can reach. */
-    private interface Visit<T> {
+    private interface StoreAction<T> {
         T with(S3Requests requests) throws IOException;
     }
 
@@ -54,7 +54,7 @@ public record BackupStore(KubernetesClient client, String namespace, String name
         var apps = new Apps(client, namespace);
         apps.create(APP, Map.of("name", name));
         apps.awaitReady(name);
-        store.visit(requests -> {
+        store.withStore(requests -> {
             requests.createBucket(BUCKET, BucketOption.VERSIONING);
             return BUCKET;
         });
@@ -68,14 +68,14 @@ public record BackupStore(KubernetesClient client, String namespace, String name
 
     /** Lists the object keys. */
     public List<String> keys() {
-        return visit(requests -> requests.keys(BUCKET).stream()
-                .filter(key -> !key.contains(TRIAL))
+        return withStore(requests -> requests.keys(BUCKET).stream()
+                .filter(key -> !key.contains(PROBE_PREFIX))
                 .toList());
     }
 
     /** Returns the only backup. */
     Backup only() {
-        return visit(requests -> {
+        return withStore(requests -> {
             String manifest = requests.keys(BUCKET).stream()
                     .filter(key -> key.endsWith(".manifest.json"))
                     .findFirst()
@@ -88,7 +88,7 @@ public record BackupStore(KubernetesClient client, String namespace, String name
 
     /** Flips one bit of this text in the backup's object and returns the damaged backup. */
     Backup damage(Backup backup, String text) {
-        return visit(requests -> {
+        return withStore(requests -> {
             String key = backup.object().key();
             byte[] bytes = requests.get(BUCKET, key);
             int at = new String(bytes, StandardCharsets.ISO_8859_1).indexOf(text);
@@ -109,7 +109,7 @@ public record BackupStore(KubernetesClient client, String namespace, String name
                             .endMetadata()
                             .addToStringData(
                                     "url",
-                                    requests.presigned(BUCKET, backup.object(), LIFE)
+                                    requests.presigned(BUCKET, backup.object(), TICKET_LIFETIME)
                                             .toString())
                             .addToStringData(
                                     "size",
@@ -145,12 +145,12 @@ public record BackupStore(KubernetesClient client, String namespace, String name
                 .orElseThrow();
     }
 
-    private <T> T visit(Visit<T> visit) {
+    private <T> T withStore(StoreAction<T> withStore) {
         try (LocalPortForward forward =
                         client.pods().inNamespace(namespace).withName(name).portForward(PORT);
                 S3Requests requests =
                         S3Requests.to(owner().at(URI.create("http://127.0.0.1:" + forward.getLocalPort())))) {
-            return visit.with(requests);
+            return withStore.with(requests);
         } catch (IOException e) {
             throw new AssertionError("the store in " + namespace + " could not be asked", e);
         }

@@ -51,7 +51,7 @@ class RestoreInPodsTest {
 
     @BeforeEach
     void allowOnlyWhatIsRestricted() {
-        RestrictedNamespace.make(client, namespace);
+        RestrictedNamespace.enforce(client, namespace);
     }
 
     @Test
@@ -66,7 +66,7 @@ class RestoreInPodsTest {
         KvHash before = etcd.agreedHash(revision, MEMBERS);
         writer.awaitMore(SOME);
         PlainEtcd.remove(client, namespace);
-        String log = writer.end();
+        String log = writer.stop();
 
         store.issueTicket(backup, "ticket");
         PlainEtcd.RESTRICTED.create(client, namespace, scratch, new RestoreInit("restore-1", "ticket")::in);
@@ -120,7 +120,7 @@ class RestoreInPodsTest {
     /** Waits for the init container's first exit, with any code. */
     private ContainerStateTerminated awaitRestore(int ordinal) {
         var end = new AtomicReference<Optional<ContainerStateTerminated>>(Optional.empty());
-        Await.patiently("the first end of " + RestoreInit.NAME + " in etcd-" + ordinal, DEADLINE, () -> {
+        Await.pollSlowly("the first end of " + RestoreInit.NAME + " in etcd-" + ordinal, DEADLINE, () -> {
             end.set(restore(ordinal));
             return end.get().isPresent();
         });

@@ -20,7 +20,7 @@ record Writer(Apps apps) {
     /** Waits until this many more keys are acknowledged. */
     void awaitMore(int keys) {
         long before = acknowledged();
-        Await.patiently(
+        Await.pollSlowly(
                 keys + " more keys",
                 DEADLINE,
                 () -> acknowledged() >= before + keys,
@@ -28,7 +28,7 @@ record Writer(Apps apps) {
     }
 
     /** Stops the writer and returns its log. Call it after etcd is gone, so that the log has every acknowledged key. */
-    String end() {
+    String stop() {
         // Drop the connection errors, because a ConfigMap holds only 1 MiB.
         String log = apps.log("writer")
                 .lines()

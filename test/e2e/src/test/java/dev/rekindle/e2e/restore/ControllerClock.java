@@ -70,7 +70,7 @@ record ControllerClock(KubernetesClient admin, String namespace, String name) {
     }
 
     /** Sets the offset, which may be negative. It takes effect within {@link #MOVES_WITHIN}. */
-    void isAheadBy(Duration offset) {
+    void setOffset(Duration offset) {
         admin.configMaps()
                 .inNamespace(namespace)
                 .withName(MAP)

@@ -1,7 +1,7 @@
 package dev.rekindle.e2e.restore;
 
-import static dev.rekindle.e2e.restore.RestoreScene.DEADLINE;
-import static dev.rekindle.e2e.restore.RestoreScene.MEMBERS;
+import static dev.rekindle.e2e.restore.ClusterRestoreFixture.DEADLINE;
+import static dev.rekindle.e2e.restore.ClusterRestoreFixture.MEMBERS;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -44,7 +44,7 @@ class CopiesTest {
     private final String namespace;
     private final String offsite;
     private final String elsewhere;
-    private RestoreScene scene;
+    private ClusterRestoreFixture fixture;
     private InstalledController installed;
     private BackupStore first;
     private BackupStore second;
@@ -59,8 +59,8 @@ class CopiesTest {
     @BeforeEach
     void install(@TempDir Path work) {
         PeerResources.install(client);
-        scene = RestoreScene.start(client, namespace, work);
-        scene.controller().close();
+        fixture = ClusterRestoreFixture.start(client, namespace, work);
+        fixture.controller().close();
         installed = InstalledController.start(client, namespace);
         first = BackupStore.start(client, namespace, "offsite");
         second = BackupStore.start(client, namespace, "elsewhere");
@@ -73,29 +73,29 @@ class CopiesTest {
     @AfterEach
     void stop() {
         installed.close();
-        scene.close();
+        fixture.close();
     }
 
     @Test
     void restoresFromCopyIfFirstStoreIsLost() {
         try (PeerOperator _ = PeerOperator.start(client, namespace, OwnerLayout.BARE_PODS)) {
-            EtcdPods etcd = scene.cluster(CLUSTER, MEMBERS, VERSION);
+            EtcdPods etcd = fixture.cluster(CLUSTER, MEMBERS, VERSION);
             EtcdBackupStatus backup = backUp("Retain");
             first.lose();
             loseCluster();
 
             restore(null);
-            Await.patiently(
+            Await.pollSlowly(
                     "the restore to name the copy",
                     DEADLINE,
                     () -> message().contains("from: " + elsewhere + "}"),
                     () -> "; it says: " + message());
             assertThat(message()).contains("cancel this EtcdRestore");
-            scene.cancel();
+            fixture.cancel();
             restore(elsewhere);
-            EtcdRestoreStatus status = scene.end();
+            EtcdRestoreStatus status = fixture.awaitEnd();
 
-            scene.assertRestored(etcd, status);
+            fixture.assertRestored(etcd, status);
             assertThat(requireNonNull(status.snapshot()).revision())
                     .isEqualTo(requireNonNull(backup.snapshot()).revision());
         }
@@ -104,7 +104,7 @@ class CopiesTest {
     @Test
     void deletesBackupFromBothStores() {
         try (PeerOperator _ = PeerOperator.start(client, namespace, OwnerLayout.BARE_PODS)) {
-            scene.cluster(CLUSTER, 1, VERSION);
+            fixture.cluster(CLUSTER, 1, VERSION);
             backUp("Delete");
             assertThat(first.keys()).as("snapshot and manifest").hasSize(2);
             assertThat(second.keys()).containsExactlyElementsOf(first.keys());
@@ -131,7 +131,7 @@ class CopiesTest {
                 END
                 kubectl -n %s wait etcdbackup/%s --for=condition=Copied --timeout=3m
                 """.formatted(namespace, BACKUP, CLUSTER, offsite, elsewhere, deletionPolicy, namespace, BACKUP));
-        EtcdBackupStatus status = installed.end(BACKUP);
+        EtcdBackupStatus status = installed.awaitEnd(BACKUP);
         assertThat(status.phase()).as("%s", status).isEqualTo(BackupPhase.COMPLETED);
         assertThat(status.verification())
                 .isNotEmpty()
@@ -154,14 +154,14 @@ class CopiesTest {
     }
 
     private void restore(@Nullable String from) {
-        scene.ask(
+        fixture.createRestore(
                 new RestoreSource(new BackupReference(BACKUP, from), null, null),
-                RestoreScene.newCluster(CLUSTER, VERSION),
+                ClusterRestoreFixture.newCluster(CLUSTER, VERSION),
                 ExistingData.REFUSE);
     }
 
     private String message() {
-        return scene.status().map(EtcdRestoreStatus::message).orElse("nothing");
+        return fixture.status().map(EtcdRestoreStatus::message).orElse("nothing");
     }
 
     /** Kubernetes garbage-collects the pods and volumes. */
@@ -170,7 +170,7 @@ class CopiesTest {
                 .inNamespace(namespace)
                 .withName(CLUSTER)
                 .delete();
-        Await.patiently(
+        Await.pollSlowly(
                 "the pods and volumes of etcd to be gone",
                 DEADLINE,
                 () -> client.pods()

@@ -1,8 +1,8 @@
 package dev.rekindle.e2e.restore;
 
-import static dev.rekindle.e2e.restore.RestoreScene.DEADLINE;
-import static dev.rekindle.e2e.restore.RestoreScene.KEYS;
-import static dev.rekindle.e2e.restore.RestoreScene.MEMBERS;
+import static dev.rekindle.e2e.restore.ClusterRestoreFixture.DEADLINE;
+import static dev.rekindle.e2e.restore.ClusterRestoreFixture.KEYS;
+import static dev.rekindle.e2e.restore.ClusterRestoreFixture.MEMBERS;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -49,7 +49,7 @@ class GuardedClusterTest {
 
     private final KubernetesClient client;
     private final String namespace;
-    private RestoreScene scene;
+    private ClusterRestoreFixture fixture;
     private InstalledController installed;
     private BackupStore store;
 
@@ -61,8 +61,8 @@ class GuardedClusterTest {
     @BeforeEach
     void install(@TempDir Path work) {
         PeerResources.install(client);
-        scene = RestoreScene.start(client, namespace, work);
-        scene.controller().close();
+        fixture = ClusterRestoreFixture.start(client, namespace, work);
+        fixture.controller().close();
         installed = InstalledController.start(client, namespace);
         store = BackupStore.start(client, namespace);
         StoredSnapshot.createDestination(store, namespace);
@@ -77,37 +77,37 @@ class GuardedClusterTest {
                 + "kubectl delete --ignore-not-found -k config/final-backup\n"
                 + "kubectl delete --ignore-not-found -k config/upgrade-backup");
         installed.close();
-        scene.close();
+        fixture.close();
     }
 
     @Test
     void deletesClusterAfterVerifiedFinalBackupAndRestoresIt() {
         try (PeerOperator _ = PeerOperator.start(client, namespace, OwnerLayout.BARE_PODS)) {
-            EtcdPods etcd = scene.cluster(CLUSTER, MEMBERS, VERSION);
-            askForAFinalBackup();
+            EtcdPods etcd = fixture.cluster(CLUSTER, MEMBERS, VERSION);
+            requireFinalBackup();
 
             run("kubectl -n team-a delete etcdcluster prod --timeout=3m");
 
             EtcdBackup backup = only("prod-final-");
-            assertProved(backup.getStatus());
+            assertVerified(backup.getStatus());
             awaitNothingLeft();
-            scene.ask(
+            fixture.createRestore(
                     new RestoreSource(new BackupReference(backup.getMetadata().getName(), null), null, null),
-                    RestoreScene.newCluster(CLUSTER, VERSION),
+                    ClusterRestoreFixture.newCluster(CLUSTER, VERSION),
                     ExistingData.REFUSE);
-            scene.assertRestored(etcd, scene.end());
+            fixture.assertRestored(etcd, fixture.awaitEnd());
         }
     }
 
     @Test
     void blocksDeletionAndExplainsIfStoreIsUnreachable() {
         try (PeerOperator _ = PeerOperator.start(client, namespace, OwnerLayout.BARE_PODS)) {
-            EtcdPods etcd = scene.cluster(CLUSTER, MEMBERS, VERSION);
-            askForAFinalBackup();
+            EtcdPods etcd = fixture.cluster(CLUSTER, MEMBERS, VERSION);
+            requireFinalBackup();
             store.lose();
 
             run("kubectl -n team-a delete etcdcluster prod --wait=false");
-            String why = awaitWord(
+            String why = awaitMessage(
                     "kubectl -n team-a describe etcdcluster prod", "annotate etcdclusters.operator.etcd.io prod");
 
             etcd.awaitVoters(MEMBERS);
@@ -119,12 +119,12 @@ class GuardedClusterTest {
     @Test
     void allowsVersionChangeOnlyAfterBackup() {
         try (PeerOperator operator = PeerOperator.start(client, namespace, OwnerLayout.STATEFUL_SET)) {
-            EtcdPods etcd = scene.cluster(CLUSTER, MEMBERS, VERSION);
+            EtcdPods etcd = fixture.cluster(CLUSTER, MEMBERS, VERSION);
             long revision = etcd.member(0).await("to say its revision", EtcdApi::revision, _ -> true);
             List<String> before = pods();
             run(PAGE.commands("## Before a change of version"));
 
-            Await.patiently(
+            Await.pollSlowly(
                     "the new version to be refused",
                     DEADLINE,
                     () -> tryVersion("server")
@@ -135,27 +135,27 @@ class GuardedClusterTest {
             assertThat(pods()).as("pods after the refusal").isEqualTo(before);
             HowTo.run(found("echo '.*' \\| kubectl .* -f -", refusal));
             EtcdBackup backup = only("prod-upgrade-");
-            assertProved(installed.end(backup.getMetadata().getName()));
-            Await.patiently(
+            assertVerified(installed.awaitEnd(backup.getMetadata().getName()));
+            Await.pollSlowly(
                     "the new version to be taken",
                     DEADLINE,
                     () -> tryVersion("none").exit() == 0,
                     () -> "; last seen: " + tryVersion("server"));
-            Await.patiently(
+            Await.pollSlowly(
                     "the operator to run the new version",
                     DEADLINE,
                     () -> runs(NEXT_VERSION),
-                    () -> "; last seen: " + operator.lastWord());
+                    () -> "; last seen: " + operator.lastOutcome());
             etcd.awaitVoters(MEMBERS);
-            etcd.proveThatAllHave(KEYS, revision, MEMBERS);
+            etcd.assertAllHave(KEYS, revision, MEMBERS);
             assertThat(resource().getMetadata().getAnnotations().get("rekindle.dev/upgrade-backup-found"))
                     .startsWith(backup.getMetadata().getName() + "@");
         }
     }
 
-    private void askForAFinalBackup() {
+    private void requireFinalBackup() {
         run(PAGE.commands("# Take a final backup before an EtcdCluster is deleted"));
-        Await.patiently(
+        Await.pollSlowly(
                 "the cluster to be held",
                 DEADLINE,
                 () -> resource().getMetadata().getFinalizers().contains("rekindle.dev/final-backup"));
@@ -168,17 +168,17 @@ class GuardedClusterTest {
 
     /** Requests the next version; {@code server} makes it a dry run. */
     private CommandResult tryVersion(String dryRun) {
-        return HowTo.tryOut("kubectl -n " + namespace + " patch etcdcluster prod --type=merge --dry-run=" + dryRun
+        return HowTo.tryRun("kubectl -n " + namespace + " patch etcdcluster prod --type=merge --dry-run=" + dryRun
                 + " -p '{\"spec\": {\"version\": \"" + NEXT_VERSION + "\"}}'");
     }
 
-    private String awaitWord(String command, String word) {
+    private String awaitMessage(String command, String word) {
         String wanted = command.replace("team-a", namespace);
-        Await.patiently(
+        Await.pollSlowly(
                 wanted + " to say " + word,
                 DEADLINE,
-                () -> HowTo.tryOut(wanted).out().contains(word),
-                () -> "; it says: " + HowTo.tryOut(wanted));
+                () -> HowTo.tryRun(wanted).out().contains(word),
+                () -> "; it says: " + HowTo.tryRun(wanted));
         return HowTo.run(wanted);
     }
 
@@ -198,7 +198,7 @@ class GuardedClusterTest {
         return backups.getFirst();
     }
 
-    private static void assertProved(EtcdBackupStatus status) {
+    private static void assertVerified(EtcdBackupStatus status) {
         assertThat(status.phase()).as("%s", status).isEqualTo(BackupPhase.COMPLETED);
         assertThat(status.verification())
                 .isNotEmpty()
@@ -231,7 +231,7 @@ class GuardedClusterTest {
     }
 
     private void awaitNothingLeft() {
-        Await.patiently(
+        Await.pollSlowly(
                 "the cluster to be gone with its pods and volumes",
                 DEADLINE,
                 () -> resource() == null

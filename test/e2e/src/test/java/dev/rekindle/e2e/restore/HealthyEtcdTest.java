@@ -72,7 +72,7 @@ class HealthyEtcdTest {
     void keepsServingWhateverMakesRestoreFail(@TempDir Path scratch) throws Exception {
         EtcdPods etcd = PlainEtcd.FLAGS.start(client, namespace, scratch);
         etcd.write(100);
-        etcd.member(0).ask(api -> {
+        etcd.member(0).call(api -> {
             api.auth().enable(AT_BACKUP);
             return true;
         });
@@ -81,7 +81,7 @@ class HealthyEtcdTest {
         StoredSnapshot.createDestination(client, namespace);
         installed.awaitReady(namespace);
         backUp();
-        etcd.member(0).ask(api -> {
+        etcd.member(0).call(api -> {
             api.auth().login("root", AT_BACKUP);
             api.auth().changePassword("root", SINCE);
             return true;
@@ -89,23 +89,23 @@ class HealthyEtcdTest {
         before = pods();
         node = new NodeShell(client, namespace, nodeOf(PlainEtcd.NAME + "-0"));
 
-        endsAndIsNotNoticed("a password of after the backup", "since", "password");
-        endsAndIsNotNoticed("a Secret that is not there", "nowhere", "Secret " + namespace + "/nowhere");
-        withImages("rm", () -> endsAndIsNotNoticed("an image that is not there", "at-backup", "pull"));
+        assertFailsWithoutOutage("a password of after the backup", "since", "password");
+        assertFailsWithoutOutage("a Secret that is not there", "nowhere", "Secret " + namespace + "/nowhere");
+        withImages("rm", () -> assertFailsWithoutOutage("an image that is not there", "at-backup", "pull"));
         withImages(
                 "tag --force " + WITHOUT_PROGRAM,
-                () -> endsAndIsNotNoticed("a program that does not start", "at-backup", "was tried on node"));
-        withFullVolume(() -> endsAndIsNotNoticed("a volume without room", "at-backup", "has too little space"));
+                () -> assertFailsWithoutOutage("a program that does not start", "at-backup", "was tried on node"));
+        withFullVolume(() -> assertFailsWithoutOutage("a volume without room", "at-backup", "has too little space"));
         new BackupStore(client, namespace, "store").lose();
-        endsAndIsNotNoticed("a store that went away", "at-backup", "the store at");
+        assertFailsWithoutOutage("a store that went away", "at-backup", "the store at");
     }
 
-    private interface Scene {
+    private interface Scenario {
         void play() throws Exception;
     }
 
     /** Temporarily removes or replaces the init container images on the node. */
-    private void withImages(String change, Scene scene) throws Exception {
+    private void withImages(String change, Scenario scene) throws Exception {
         node.run(forBoth("tag --force $image $image-kept") + forBoth(change + " $image"));
         try {
             scene.play();
@@ -115,7 +115,7 @@ class HealthyEtcdTest {
     }
 
     /** Makes new mounts of the first member's volume see a full one. The member keeps its existing mount. */
-    private void withFullVolume(Scene scene) throws Exception {
+    private void withFullVolume(Scenario scene) throws Exception {
         PersistentVolumeSpec volume = client.persistentVolumes()
                 .withName(client.persistentVolumeClaims()
                         .inNamespace(namespace)
@@ -141,7 +141,7 @@ class HealthyEtcdTest {
                 + "; done\n";
     }
 
-    private void endsAndIsNotNoticed(String what, String secret, String said) throws Exception {
+    private void assertFailsWithoutOutage(String what, String secret, String said) throws Exception {
         String name = secret + "-" + Integer.toHexString(what.hashCode());
         try (var writer = ConstantWriter.start(
                 client, namespace, PlainEtcd.NAME + "-0", api -> api.auth().login("root", SINCE))) {
@@ -155,7 +155,7 @@ class HealthyEtcdTest {
                       existingData: Archive
                       timeout: 2m
                     """.formatted(name, namespace, secret));
-            Await.patiently(
+            Await.pollSlowly(
                     "the restore with " + what + " to be over",
                     DEADLINE,
                     () -> status(name).map(EtcdRestoreStatus::terminal).orElse(false),
@@ -186,7 +186,7 @@ class HealthyEtcdTest {
                   source: {statefulSet: {name: etcd}, auth: {secret: {name: at-backup}}}
                   destination: {name: "%1$s"}
                 """.formatted(namespace));
-        assertThat(installed.end("before").message()).contains("all " + MEMBERS + " members agree");
+        assertThat(installed.awaitEnd("before").message()).contains("all " + MEMBERS + " members agree");
     }
 
     private void secret(String name, String password) {

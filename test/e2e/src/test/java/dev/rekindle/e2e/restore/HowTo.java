@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 public record HowTo(String text) {
     private static final Path ROOT = Path.of("..", "..").toAbsolutePath().normalize();
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```\\w*\n(.*?)^```$");
-    private static final Duration PATIENCE = Duration.ofMinutes(8);
+    private static final Duration TIMEOUT = Duration.ofMinutes(8);
 
     /** Reads the page with this name, such as {@code install}. */
     public static HowTo page(String name) {
@@ -48,20 +48,20 @@ public record HowTo(String text) {
 
     /** Runs commands, all of which have to succeed; returns what they print. */
     public static String run(String commands) {
-        String out = tryOut(commands).orFail().out();
+        String out = tryRun(commands).orFail().out();
         System.out.println(out);
         return out;
     }
 
     /** Runs commands in a shell at the root of the repository, up to the first that fails. */
-    public static CommandResult tryOut(String commands) {
+    public static CommandResult tryRun(String commands) {
         Path kubectl = TestCache.binary("kube-api", "kubectl").resolveSibling("");
         return Command.of(
                         Path.of("bash"),
                         "-c",
                         "set -e; cd '" + ROOT + "'; [ -n \"${KUBECONFIG:-}\" ] || eval \"$(hack/cluster env)\"\n"
                                 + "PATH=\"" + kubectl + ":$PATH\"\n" + commands)
-                .within(PATIENCE)
+                .within(TIMEOUT)
                 .run();
     }
 }

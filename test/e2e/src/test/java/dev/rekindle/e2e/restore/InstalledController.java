@@ -31,7 +31,7 @@ final class InstalledController implements AutoCloseable {
     private static final String SYSTEM = "rekindle-system";
     private static final String NAME = "rekindle-controller";
     private static final Path CONFIG = Path.of("..", "..", "config", "default");
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     private final KubernetesClient admin;
     private final String namespace;
@@ -48,7 +48,7 @@ final class InstalledController implements AutoCloseable {
                 .orFail()
                 .out();
         admin.load(new ByteArrayInputStream(yaml.getBytes(StandardCharsets.UTF_8)))
-                .fieldManager(RunningController.PERSON)
+                .fieldManager(RunningController.FIELD_MANAGER)
                 .forceConflicts()
                 .serverSideApply();
         return await(admin, namespace);
@@ -85,7 +85,7 @@ final class InstalledController implements AutoCloseable {
     /** Waits until an already installed controller is ready. */
     static InstalledController await(KubernetesClient admin, String namespace) {
         var installed = new InstalledController(admin, namespace);
-        Await.patiently("the controller to be ready", PATIENCE, installed::isReady, installed::log);
+        Await.pollSlowly("the controller to be ready", TIMEOUT, installed::isReady, installed::log);
         return installed;
     }
 
@@ -129,9 +129,9 @@ final class InstalledController implements AutoCloseable {
 
     /** Waits until a destination has passed its probe. */
     void awaitReady(String destination) {
-        Await.patiently(
+        Await.pollSlowly(
                 "EtcdBackupDestination/" + destination + " to be ready",
-                PATIENCE,
+                TIMEOUT,
                 () -> destination(destination).flatMap(found -> Optional.ofNullable(found.getStatus())).stream()
                         .flatMap(status -> status.conditions().stream())
                         .anyMatch(one -> one.type().equals("Ready")
@@ -145,10 +145,10 @@ final class InstalledController implements AutoCloseable {
     }
 
     /** Waits until a backup has ended. */
-    EtcdBackupStatus end(String name) {
-        Await.patiently(
+    EtcdBackupStatus awaitEnd(String name) {
+        Await.pollSlowly(
                 "EtcdBackup/" + name + " to be over",
-                PATIENCE,
+                TIMEOUT,
                 () -> status(name).map(EtcdBackupStatus::terminal).orElse(false),
                 () -> "; last seen: " + status(name) + log());
         return status(name).orElseThrow();
@@ -166,7 +166,7 @@ final class InstalledController implements AutoCloseable {
     @Override
     public void close() {
         admin.apps().deployments().inNamespace(SYSTEM).withName(NAME).delete();
-        Await.patiently("the controller to be gone", PATIENCE, () -> pods().isEmpty());
+        Await.pollSlowly("the controller to be gone", TIMEOUT, () -> pods().isEmpty());
         clock().unmount();
     }
 

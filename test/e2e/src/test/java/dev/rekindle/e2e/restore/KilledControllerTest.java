@@ -1,8 +1,8 @@
 package dev.rekindle.e2e.restore;
 
-import static dev.rekindle.e2e.restore.RestoreScene.DEADLINE;
-import static dev.rekindle.e2e.restore.RestoreScene.KEYS;
-import static dev.rekindle.e2e.restore.RestoreScene.MEMBERS;
+import static dev.rekindle.e2e.restore.ClusterRestoreFixture.DEADLINE;
+import static dev.rekindle.e2e.restore.ClusterRestoreFixture.KEYS;
+import static dev.rekindle.e2e.restore.ClusterRestoreFixture.MEMBERS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.restore.EtcdRestoreStatus;
@@ -14,7 +14,7 @@ import dev.rekindle.e2e.EtcdPods;
 import dev.rekindle.e2e.plain.PlainEtcd;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.kubernetes.Cluster;
-import dev.rekindle.testing.kubernetes.MortalClient;
+import dev.rekindle.testing.kubernetes.CrashingClient;
 import dev.rekindle.testing.kubernetes.TestNamespace;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Path;
@@ -33,14 +33,14 @@ class KilledControllerTest {
     private static final int STEP = Integer.getInteger("rekindle.kills.step", 5);
 
     /** More than an in-place restore of three members ever needs. */
-    private static final int MOST_WRITES = 60;
+    private static final int MAX_WRITES = 60;
 
     @TempDir
     private Path work;
 
     private final KubernetesClient client;
     private final String namespace;
-    private RestoreScene scene;
+    private ClusterRestoreFixture fixture;
 
     KilledControllerTest(KubernetesClient client, TestNamespace namespace) {
         this.client = client;
@@ -49,12 +49,12 @@ class KilledControllerTest {
 
     @BeforeEach
     void install() {
-        scene = RestoreScene.start(client, namespace, work);
+        fixture = ClusterRestoreFixture.start(client, namespace, work);
     }
 
     @AfterEach
     void stop() {
-        scene.close();
+        fixture.close();
     }
 
     @Test
@@ -62,14 +62,14 @@ class KilledControllerTest {
         EtcdPods etcd = PlainEtcd.FLAGS.create(client, namespace, scratch, set -> set);
         etcd.awaitVoters(MEMBERS);
         etcd.write(KEYS);
-        StoredSnapshot snapshot = scene.snapshot(PlainEtcd.NAME);
+        StoredSnapshot snapshot = fixture.snapshot(PlainEtcd.NAME);
         int kills = 0;
 
-        for (int writes = 0; writes < MOST_WRITES; writes += STEP) {
-            MortalClient mortal = MortalClient.of(RunningController.account(client), writes);
-            scene.replace(() -> RunningController.start(mortal.client(), namespace, work));
-            scene.ask(snapshot, target(), ExistingData.ARCHIVE);
-            Await.patiently(
+        for (int writes = 0; writes < MAX_WRITES; writes += STEP) {
+            CrashingClient mortal = CrashingClient.of(RunningController.account(client), writes);
+            fixture.replace(() -> RunningController.start(mortal.client(), namespace, work));
+            fixture.createRestore(snapshot, target(), ExistingData.ARCHIVE);
+            Await.pollSlowly(
                     "the controller to be killed, or the restore to be over",
                     DEADLINE,
                     () -> mortal.left() < 0 || isOver());
@@ -77,10 +77,10 @@ class KilledControllerTest {
                 break;
             }
             kills++;
-            scene.replace(
+            fixture.replace(
                     () -> RunningController.start(ApiClients.of(RunningController.account(client)), namespace, work));
 
-            scene.assertRestored(etcd, scene.end());
+            fixture.assertRestored(etcd, fixture.awaitEnd());
             System.out.println("killed before write " + (writes + 1) + ": complete");
         }
 
@@ -89,7 +89,7 @@ class KilledControllerTest {
     }
 
     private boolean isOver() {
-        return scene.status().map(EtcdRestoreStatus::terminal).orElse(false);
+        return fixture.status().map(EtcdRestoreStatus::terminal).orElse(false);
     }
 
     private static RestoreTarget target() {

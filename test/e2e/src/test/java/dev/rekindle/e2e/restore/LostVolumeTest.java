@@ -1,8 +1,8 @@
 package dev.rekindle.e2e.restore;
 
-import static dev.rekindle.e2e.restore.RestoreScene.DEADLINE;
-import static dev.rekindle.e2e.restore.RestoreScene.KEYS;
-import static dev.rekindle.e2e.restore.RestoreScene.MEMBERS;
+import static dev.rekindle.e2e.restore.ClusterRestoreFixture.DEADLINE;
+import static dev.rekindle.e2e.restore.ClusterRestoreFixture.KEYS;
+import static dev.rekindle.e2e.restore.ClusterRestoreFixture.MEMBERS;
 
 import dev.rekindle.e2e.EtcdPods;
 import dev.rekindle.e2e.peer.EtcdCluster;
@@ -78,11 +78,11 @@ class LostVolumeTest {
                 });
 
         try (PeerOperator operator = PeerOperator.start(client, namespace, layout)) {
-            Await.patiently(
+            Await.pollSlowly(
                     "the operator to have nothing to do",
                     DEADLINE,
-                    () -> operator.lastWord().contains("Settled"),
-                    () -> "; last seen: " + operator.lastWord());
+                    () -> operator.lastOutcome().contains("Settled"),
+                    () -> "; last seen: " + operator.lastOutcome());
         }
         etcd.awaitVoters(MEMBERS);
     }
@@ -91,13 +91,13 @@ class LostVolumeTest {
         String lost = volumeUid(name);
         client.persistentVolumeClaims().inNamespace(namespace).withName(name).delete();
         etcd.losePod(0);
-        Await.patiently(
+        Await.pollSlowly(
                 "the volume to be gone", DEADLINE, () -> !volumeUid(name).equals(lost));
     }
 
     /** Runs the commands under this heading. A key that was written meanwhile has to be on all members, too. */
     private void replaceMember(EtcdPods etcd, Path scratch, String heading) {
-        Await.patiently("the first pod to crash-loop", DEADLINE, this::crashLoops);
+        Await.pollSlowly("the first pod to crash-loop", DEADLINE, this::crashLoops);
         long revision = etcd.member(1).await("to take a key", api -> api.put("key-later", "value"), any -> true);
         EtcdMember lost =
                 etcd.member(1).await("to list members", api -> api.members().listByQuorum(), any -> true).stream()
@@ -115,7 +115,7 @@ class LostVolumeTest {
 
         System.out.println(heading + ": " + (System.nanoTime() - begin) / 1_000_000_000 + " s");
         etcd.awaitVoters(MEMBERS);
-        etcd.proveThatAllHave(KEYS + 1, revision, MEMBERS);
+        etcd.assertAllHave(KEYS + 1, revision, MEMBERS);
     }
 
     private boolean crashLoops() {

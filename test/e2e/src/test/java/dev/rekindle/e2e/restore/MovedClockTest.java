@@ -29,21 +29,21 @@ class MovedClockTest {
     void resumesBackupsAtOnceAfterClockIsCorrected(KubernetesClient client, TestNamespace own, @TempDir Path work)
             throws Exception {
         String namespace = own.name();
-        try (RestoreScene scene = RestoreScene.start(client, namespace, work)) {
-            scene.controller().close();
+        try (ClusterRestoreFixture fixture = ClusterRestoreFixture.start(client, namespace, work)) {
+            fixture.controller().close();
             try (var installed = InstalledController.startWithClock(client, namespace)) {
                 StoredSnapshot.createDestination(client, namespace);
                 installed.awaitReady(namespace);
                 EtcdPods etcd = PlainEtcd.FLAGS.start(client, namespace, work);
-                etcd.write(RestoreScene.KEYS);
+                etcd.write(ClusterRestoreFixture.KEYS);
                 schedule(client, namespace);
                 awaitSuccess(client, namespace, Instant.EPOCH);
 
-                installed.clock().isAheadBy(AHEAD);
+                installed.clock().setOffset(AHEAD);
                 awaitSuccess(client, namespace, Instant.now().plus(AHEAD.dividedBy(2)));
 
-                installed.clock().isAheadBy(Duration.ZERO);
-                Await.patiently(
+                installed.clock().setOffset(Duration.ZERO);
+                Await.pollSlowly(
                         "the schedule to know that this was not the time",
                         A_BACKUP.plus(ControllerClock.MOVES_WITHIN),
                         () -> lastSuccess(client, namespace)
@@ -89,7 +89,7 @@ class MovedClockTest {
 
     /** Waits for a successful backup that was due after this time. */
     private static ScheduledRun awaitSuccess(KubernetesClient client, String namespace, Instant after) {
-        Await.patiently(
+        Await.pollSlowly(
                 "a backup that was due after " + after,
                 A_BACKUP.plus(ControllerClock.MOVES_WITHIN),
                 () -> lastSuccess(client, namespace)

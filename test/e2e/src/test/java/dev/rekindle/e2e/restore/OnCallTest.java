@@ -61,18 +61,18 @@ class OnCallTest {
     @AfterEach
     void cleanUp() {
         table.forEach(System.out::println);
-        HowTo.tryOut("kubectl delete namespace shop billing staging --ignore-not-found");
-        HowTo.tryOut("kubectl delete -k config/default --ignore-not-found");
+        HowTo.tryRun("kubectl delete namespace shop billing staging --ignore-not-found");
+        HowTo.tryRun("kubectl delete -k config/default --ignore-not-found");
     }
 
     @Test
     void completesOnCallTasks() {
-        start(SHOP, PlainEtcd.TLS).write(RestoreScene.KEYS);
-        start(BILLING, PlainEtcd.FLAGS).write(RestoreScene.KEYS);
+        start(SHOP, PlainEtcd.TLS).write(ClusterRestoreFixture.KEYS);
+        start(BILLING, PlainEtcd.FLAGS).write(ClusterRestoreFixture.KEYS);
         etcdctl(SHOP, "user add root:" + password);
         etcdctl(SHOP, "auth enable");
         String original = keys(SHOP);
-        assertThat(original.lines()).hasSize(2 * RestoreScene.KEYS);
+        assertThat(original.lines()).hasSize(2 * ClusterRestoreFixture.KEYS);
 
         job("install", this::install);
         job("schedule", this::schedule);
@@ -80,7 +80,7 @@ class OnCallTest {
                 "backup before a change",
                 () -> backUp(SHOP, BACK_UP.blocks("## Take a backup").get(1)).orFail());
         job("roll back in place, and read the old data", () -> rollBack(original));
-        job("deleted namespace", () -> bringBackBilling(original));
+        job("deleted namespace", () -> recoverBilling(original));
         job("clone", () -> cloneShop(original));
         job("mistakes", this::makeMistakes);
         job("changed password", () -> restoreWithNewPassword(original));
@@ -102,8 +102,8 @@ class OnCallTest {
                                         + ".svc:9000\n    plainHttp: Allowed\n    privateNetworks: Allowed"));
         type(SHOP, blocks.getFirst().replace("ID=…", "ID=minio-owner").replace("Key=…", "Key=minio-owner-secret"))
                 .orFail();
-        letIn(SHOP);
-        letIn(BILLING);
+        enableNamespace(SHOP);
+        enableNamespace(BILLING);
     }
 
     private void schedule() {
@@ -142,10 +142,10 @@ class OnCallTest {
                 .contains("deleted: ");
     }
 
-    private void bringBackBilling(String original) {
+    private void recoverBilling(String original) {
         HowTo.run("kubectl delete namespace " + BILLING);
         start(BILLING, PlainEtcd.FLAGS);
-        letIn(BILLING);
+        enableNamespace(BILLING);
         restore(
                         BILLING,
                         "back",
@@ -156,7 +156,7 @@ class OnCallTest {
 
     private void cloneShop(String original) {
         start(STAGING, PlainEtcd.FLAGS);
-        letIn(STAGING);
+        enableNamespace(STAGING);
         restore(
                         STAGING,
                         "clone",
@@ -218,7 +218,7 @@ class OnCallTest {
                         .formatted(namespace, password));
     }
 
-    private void letIn(String namespace) {
+    private void enableNamespace(String namespace) {
         type(namespace, INSTALL.commands("## Enable a namespace")).orFail();
     }
 
@@ -258,7 +258,7 @@ class OnCallTest {
     private CommandResult type(String namespace, String lines) {
         Instant begin = Instant.now();
         CommandResult result =
-                HowTo.tryOut(lines.replace("team-a", namespace).replace("apply -f ", "apply -f " + files + "/"));
+                HowTo.tryRun(lines.replace("team-a", namespace).replace("apply -f ", "apply -f " + files + "/"));
         commands += COMMAND.matcher(lines).results().count();
         spent = spent.plus(Duration.between(begin, Instant.now()));
         System.out.println(result.out() + result.err());
@@ -273,7 +273,7 @@ class OnCallTest {
         String tls = namespace.equals(SHOP)
                 ? "--endpoints=https://127.0.0.1:2379 --cacert=/tls/ca.crt --cert=/tls/tls.crt --key=/tls/tls.key"
                 : "";
-        return HowTo.tryOut(
+        return HowTo.tryRun(
                         "kubectl -n %s exec -i etcd-0 -- etcdctl --command-timeout=1m --dial-timeout=1m %s --user=root:%s </dev/null %s"
                                 .formatted(namespace, tls, password, arguments))
                 .orFail()

@@ -28,7 +28,7 @@ class OpenShiftTest {
 
     @AfterEach
     void uninstall() {
-        HowTo.tryOut(INSTALL.blocks("## Uninstall").getFirst());
+        HowTo.tryRun(INSTALL.blocks("## Uninstall").getFirst());
         HowTo.run("kubectl delete -f " + RULES);
     }
 
@@ -41,8 +41,8 @@ class OpenShiftTest {
             set.getSpec().getTemplate().getSpec().getSecurityContext().setFsGroup(null);
             return set;
         });
-        etcd.awaitVoters(RestoreScene.MEMBERS);
-        etcd.write(RestoreScene.KEYS);
+        etcd.awaitVoters(ClusterRestoreFixture.MEMBERS);
+        etcd.write(ClusterRestoreFixture.KEYS);
 
         Instant begin = Instant.now();
         HowTo.run(INSTALL.commands("## Install the operator"));
@@ -64,7 +64,7 @@ class OpenShiftTest {
         assertThat(status.phase()).as("%s", status).isEqualTo(RestorePhase.COMPLETED);
         System.out.println("restore: "
                 + Duration.between(status.startTime(), status.completionTime()).toSeconds() + " s");
-        etcd.proveThatAllHave(RestoreScene.KEYS, 0, RestoreScene.MEMBERS);
+        etcd.assertAllHave(ClusterRestoreFixture.KEYS, 0, ClusterRestoreFixture.MEMBERS);
         assertThat(client.pods().inNamespace("rekindle-system").list().getItems())
                 .hasSizeGreaterThanOrEqualTo(3)
                 .filteredOn(pod -> pod.getStatus().getPhase().equals("Running"))
@@ -78,10 +78,10 @@ class OpenShiftTest {
                 kubectl annotate namespace rekindle-system %2$s openshift.io/sa.scc.uid-range=%3$d/10000
                 kubectl label namespace rekindle-system %2$s assigned-users=true
                 """.formatted(RULES, team, ASSIGNED));
-        Await.patiently(
+        Await.pollSlowly(
                 "a fixed user to be refused",
-                RestoreScene.DEADLINE,
-                () -> HowTo.tryOut(
+                ClusterRestoreFixture.DEADLINE,
+                () -> HowTo.tryRun(
                                 "kubectl -n " + team
                                         + " run fixed --image=none --dry-run=server --overrides='{\"spec\": {\"securityContext\": {\"runAsUser\": 65532}}}'")
                         .err()

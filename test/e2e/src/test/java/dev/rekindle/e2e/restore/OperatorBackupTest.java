@@ -1,7 +1,7 @@
 package dev.rekindle.e2e.restore;
 
-import static dev.rekindle.e2e.restore.RestoreScene.KEYS;
-import static dev.rekindle.e2e.restore.RestoreScene.MEMBERS;
+import static dev.rekindle.e2e.restore.ClusterRestoreFixture.KEYS;
+import static dev.rekindle.e2e.restore.ClusterRestoreFixture.MEMBERS;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -48,7 +48,7 @@ class OperatorBackupTest {
 
     private final KubernetesClient client;
     private final String namespace;
-    private RestoreScene scene;
+    private ClusterRestoreFixture fixture;
     private InstalledController installed;
 
     OperatorBackupTest(KubernetesClient client, TestNamespace namespace) {
@@ -59,8 +59,8 @@ class OperatorBackupTest {
     @BeforeEach
     void install(@TempDir Path work) {
         PeerResources.install(client);
-        scene = RestoreScene.start(client, namespace, work);
-        scene.controller().close();
+        fixture = ClusterRestoreFixture.start(client, namespace, work);
+        fixture.controller().close();
         installed = InstalledController.start(client, namespace);
         StoredSnapshot.createDestination(client, namespace);
         installed.awaitReady(namespace);
@@ -69,7 +69,7 @@ class OperatorBackupTest {
     @AfterEach
     void stop() {
         installed.close();
-        scene.close();
+        fixture.close();
     }
 
     @Test
@@ -108,12 +108,12 @@ class OperatorBackupTest {
     private void assertIsRefused(String backup, String target) {
         List<String> before = uids(target);
 
-        scene.ask(
+        fixture.createRestore(
                 new RestoreSource(new RestoreSource.BackupReference(backup, null), null, null),
                 new RestoreTarget(
                         new EtcdClusterTarget(target, TargetMode.EXISTING, null), null, null, List.of(), null, null),
                 ExistingData.ARCHIVE);
-        EtcdRestoreStatus refused = scene.end();
+        EtcdRestoreStatus refused = fixture.awaitEnd();
 
         assertThat(refused.phase()).as("%s", refused).isEqualTo(RestorePhase.REFUSED);
         assertThat(requireNonNull(refused.preflight()).obstacles())
@@ -158,7 +158,7 @@ class OperatorBackupTest {
                           destination: {name: "%s"}
                         """.formatted(name, namespace, source, namespace).getBytes(StandardCharsets.UTF_8)))
                 .create();
-        return installed.end(name);
+        return installed.awaitEnd(name);
     }
 
     private void create(String name, EtcdClusterSpec spec) {
@@ -166,9 +166,9 @@ class OperatorBackupTest {
     }
 
     private void awaitMembers(String cluster, PeerOperator operator) {
-        Await.patiently(
+        Await.pollSlowly(
                 "the operator to report the members of " + cluster,
-                RestoreScene.DEADLINE,
+                ClusterRestoreFixture.DEADLINE,
                 () -> Optional.ofNullable(client.resources(EtcdCluster.class)
                                 .inNamespace(namespace)
                                 .withName(cluster)
@@ -176,6 +176,6 @@ class OperatorBackupTest {
                                 .getStatus())
                         .filter(status -> status.memberCount() == MEMBERS && !status.is("Progressing"))
                         .isPresent(),
-                () -> "; last seen: " + operator.lastWord());
+                () -> "; last seen: " + operator.lastOutcome());
     }
 }

@@ -1,7 +1,7 @@
 package dev.rekindle.e2e.restore;
 
-import static dev.rekindle.e2e.restore.RestoreScene.DEADLINE;
-import static dev.rekindle.e2e.restore.RestoreScene.MEMBERS;
+import static dev.rekindle.e2e.restore.ClusterRestoreFixture.DEADLINE;
+import static dev.rekindle.e2e.restore.ClusterRestoreFixture.MEMBERS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -14,9 +14,9 @@ import dev.rekindle.api.restore.TargetMode;
 import dev.rekindle.backup.etcd.EtcdConnection;
 import dev.rekindle.backup.etcd.EtcdException;
 import dev.rekindle.backup.etcd.RangeQuery;
-import dev.rekindle.controller.etcd.PodMember;
+import dev.rekindle.controller.etcd.PodMemberResolver;
 import dev.rekindle.controller.kube.PrivateFiles;
-import dev.rekindle.controller.restore.run.MemberEtcd;
+import dev.rekindle.controller.restore.steps.MemberConnector;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.e2e.EtcdPods;
 import dev.rekindle.e2e.peer.EtcdCluster;
@@ -46,7 +46,7 @@ class OperatorRestoreTest {
 
     private final KubernetesClient client;
     private final String namespace;
-    private RestoreScene scene;
+    private ClusterRestoreFixture fixture;
 
     OperatorRestoreTest(KubernetesClient client, TestNamespace namespace) {
         this.client = client;
@@ -56,28 +56,28 @@ class OperatorRestoreTest {
     @BeforeEach
     void install(@TempDir Path work) {
         PeerResources.install(client);
-        scene = RestoreScene.start(client, namespace, work);
+        fixture = ClusterRestoreFixture.start(client, namespace, work);
     }
 
     @AfterEach
     void stop() {
-        scene.close();
+        fixture.close();
     }
 
     @ParameterizedTest
     @EnumSource
     void restoresInPlace(OwnerLayout layout) throws Exception {
         try (PeerOperator _ = PeerOperator.start(client, namespace, layout)) {
-            EtcdPods etcd = scene.cluster(CLUSTER, MEMBERS, VERSION);
-            StoredSnapshot snapshot = scene.snapshot(CLUSTER);
-            etcd.member(0).ask(api -> api.put("key-lost", "written after the backup"));
+            EtcdPods etcd = fixture.cluster(CLUSTER, MEMBERS, VERSION);
+            StoredSnapshot snapshot = fixture.snapshot(CLUSTER);
+            etcd.member(0).call(api -> api.put("key-lost", "written after the backup"));
 
-            EtcdRestoreStatus status = scene.restore(
+            EtcdRestoreStatus status = fixture.restore(
                     snapshot,
                     operators(new EtcdClusterTarget(CLUSTER, TargetMode.EXISTING, null)),
                     ExistingData.ARCHIVE);
 
-            scene.assertRestored(etcd, status);
+            fixture.assertRestored(etcd, status);
             assertGuarded();
         }
     }
@@ -86,14 +86,14 @@ class OperatorRestoreTest {
     @EnumSource
     void restoresIntoNewCluster(OwnerLayout layout) throws Exception {
         try (PeerOperator _ = PeerOperator.start(client, namespace, layout)) {
-            EtcdPods etcd = scene.cluster(CLUSTER, MEMBERS, VERSION);
-            StoredSnapshot snapshot = scene.snapshot(CLUSTER);
+            EtcdPods etcd = fixture.cluster(CLUSTER, MEMBERS, VERSION);
+            StoredSnapshot snapshot = fixture.snapshot(CLUSTER);
             lose();
 
             EtcdRestoreStatus status =
-                    scene.restore(snapshot, RestoreScene.newCluster(CLUSTER, VERSION), ExistingData.REFUSE);
+                    fixture.restore(snapshot, ClusterRestoreFixture.newCluster(CLUSTER, VERSION), ExistingData.REFUSE);
 
-            scene.assertRestored(etcd, status);
+            fixture.assertRestored(etcd, status);
             assertGuarded();
         }
     }
@@ -104,20 +104,21 @@ class OperatorRestoreTest {
     void restoresABackupThatWasTakenAfterARestore(OwnerLayout layout) throws Exception {
         RestoreTarget inPlace = operators(new EtcdClusterTarget(CLUSTER, TargetMode.EXISTING, null));
         try (PeerOperator _ = PeerOperator.start(client, namespace, layout)) {
-            EtcdPods etcd = scene.cluster(CLUSTER, MEMBERS, VERSION);
-            scene.assertRestored(etcd, scene.restore(scene.snapshot(CLUSTER), inPlace, ExistingData.ARCHIVE));
-            RestoreScene.SecondSnapshot second = scene.secondSnapshot(CLUSTER, etcd);
-            etcd.member(0).ask(api -> api.put("key-lost", "written after the backup"));
+            EtcdPods etcd = fixture.cluster(CLUSTER, MEMBERS, VERSION);
+            fixture.assertRestored(etcd, fixture.restore(fixture.snapshot(CLUSTER), inPlace, ExistingData.ARCHIVE));
+            ClusterRestoreFixture.SecondSnapshot second = fixture.secondSnapshot(CLUSTER, etcd);
+            etcd.member(0).call(api -> api.put("key-lost", "written after the backup"));
 
             EtcdRestoreStatus status;
             if (layout == OwnerLayout.BARE_PODS) {
-                status = scene.restore(second.stored(), inPlace, ExistingData.ARCHIVE);
+                status = fixture.restore(second.stored(), inPlace, ExistingData.ARCHIVE);
             } else {
                 lose();
-                status = scene.restore(second.stored(), RestoreScene.newCluster(CLUSTER, VERSION), ExistingData.REFUSE);
+                status = fixture.restore(
+                        second.stored(), ClusterRestoreFixture.newCluster(CLUSTER, VERSION), ExistingData.REFUSE);
             }
 
-            scene.assertRestored(etcd, status);
+            fixture.assertRestored(etcd, status);
             second.assertHeldBy(etcd);
             assertGuarded();
         }
@@ -127,15 +128,15 @@ class OperatorRestoreTest {
     @Test
     void restoresIntoNewClusterOnOldVolumes() throws Exception {
         try (PeerOperator _ = PeerOperator.start(client, namespace, OwnerLayout.STATEFUL_SET)) {
-            EtcdPods etcd = scene.cluster(CLUSTER, MEMBERS, VERSION);
-            StoredSnapshot snapshot = scene.snapshot(CLUSTER);
-            etcd.member(0).ask(api -> api.put("key-lost", "written after the backup"));
+            EtcdPods etcd = fixture.cluster(CLUSTER, MEMBERS, VERSION);
+            StoredSnapshot snapshot = fixture.snapshot(CLUSTER);
+            etcd.member(0).call(api -> api.put("key-lost", "written after the backup"));
             losePods();
 
             EtcdRestoreStatus status =
-                    scene.restore(snapshot, RestoreScene.newCluster(CLUSTER, VERSION), ExistingData.ARCHIVE);
+                    fixture.restore(snapshot, ClusterRestoreFixture.newCluster(CLUSTER, VERSION), ExistingData.ARCHIVE);
 
-            scene.assertRestored(etcd, status);
+            fixture.assertRestored(etcd, status);
             assertThat(status.members())
                     .hasSize(MEMBERS)
                     .allSatisfy(member -> assertThat(member.archive()).contains("archive-" + status.token()));
@@ -154,10 +155,10 @@ class OperatorRestoreTest {
                     .create();
             awaitMembers(operator);
             ask(0, etcd -> etcd.kv().put(ByteString.copyFromUtf8("key-0"), ByteString.copyFromUtf8("value")));
-            StoredSnapshot snapshot = scene.snapshot(CLUSTER);
+            StoredSnapshot snapshot = fixture.snapshot(CLUSTER);
             ask(0, etcd -> etcd.kv().put(ByteString.copyFromUtf8("key-lost"), ByteString.copyFromUtf8("value")));
 
-            EtcdRestoreStatus status = scene.restore(
+            EtcdRestoreStatus status = fixture.restore(
                     snapshot,
                     operators(new EtcdClusterTarget(CLUSTER, TargetMode.EXISTING, null)),
                     ExistingData.ARCHIVE);
@@ -175,21 +176,21 @@ class OperatorRestoreTest {
         }
     }
 
-    private <T> T ask(int ordinal, MemberEtcd.Question<T> question) throws EtcdException, ProblemException {
+    private <T> T ask(int ordinal, MemberConnector.MemberCall<T> question) throws EtcdException, ProblemException {
         var pod = client.pods()
                 .inNamespace(namespace)
                 .withName(CLUSTER + "-" + ordinal)
                 .get();
-        try (PrivateFiles files = scene.controller().files()) {
-            PodMember.Way way = scene.controller().way(pod, files);
+        try (PrivateFiles files = fixture.controller().files()) {
+            PodMemberResolver.MemberAccess way = fixture.controller().access(pod, files);
             try (EtcdConnection etcd = EtcdConnection.open(way.endpoint(), way.options())) {
-                return question.ask(etcd);
+                return question.call(etcd);
             }
         }
     }
 
     private void awaitMembers(PeerOperator operator) {
-        Await.patiently(
+        Await.pollSlowly(
                 "the operator to report its members",
                 DEADLINE,
                 () -> Optional.ofNullable(client.resources(EtcdCluster.class)
@@ -199,7 +200,7 @@ class OperatorRestoreTest {
                                 .getStatus())
                         .filter(status -> status.memberCount() == MEMBERS && !status.is("Progressing"))
                         .isPresent(),
-                () -> "; last seen: " + operator.lastWord());
+                () -> "; last seen: " + operator.lastOutcome());
     }
 
     /** Deletes the cluster and its volumes. */
@@ -207,7 +208,7 @@ class OperatorRestoreTest {
         losePods();
         var volumes = client.persistentVolumeClaims().inNamespace(namespace);
         volumes.delete();
-        Await.patiently(
+        Await.pollSlowly(
                 "the volumes to be gone",
                 DEADLINE,
                 () -> volumes.list().getItems().isEmpty());
@@ -220,7 +221,7 @@ class OperatorRestoreTest {
                 .delete();
         client.apps().statefulSets().inNamespace(namespace).withName(CLUSTER).delete();
         var pods = client.pods().inNamespace(namespace).withLabel("app", CLUSTER);
-        Await.patiently("the pods to be gone", DEADLINE, () -> {
+        Await.pollSlowly("the pods to be gone", DEADLINE, () -> {
             pods.withGracePeriod(1).delete();
             return pods.list().getItems().isEmpty();
         });
@@ -231,7 +232,7 @@ class OperatorRestoreTest {
     }
 
     private void assertGuarded() {
-        assertThat(scene.guards())
+        assertThat(fixture.guards())
                 .singleElement()
                 .satisfies(guard -> assertThat(guard.getSpec().initialCluster())
                         .contains(CLUSTER + "-0=http://", CLUSTER + "-1=http://", CLUSTER + "-2=http://"));

@@ -1,8 +1,8 @@
 package dev.rekindle.e2e.restore;
 
-import static dev.rekindle.e2e.restore.RestoreScene.DEADLINE;
-import static dev.rekindle.e2e.restore.RestoreScene.KEYS;
-import static dev.rekindle.e2e.restore.RestoreScene.MEMBERS;
+import static dev.rekindle.e2e.restore.ClusterRestoreFixture.DEADLINE;
+import static dev.rekindle.e2e.restore.ClusterRestoreFixture.KEYS;
+import static dev.rekindle.e2e.restore.ClusterRestoreFixture.MEMBERS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.restore.EtcdRestoreStatus;
@@ -54,7 +54,7 @@ class OperatorRollbackTest {
 
     private final KubernetesClient client;
     private final String namespace;
-    private RestoreScene scene;
+    private ClusterRestoreFixture fixture;
 
     OperatorRollbackTest(KubernetesClient client, TestNamespace namespace) {
         this.client = client;
@@ -64,12 +64,12 @@ class OperatorRollbackTest {
     @BeforeEach
     void install(@TempDir Path work) {
         PeerResources.install(client);
-        scene = RestoreScene.start(client, namespace, work);
+        fixture = ClusterRestoreFixture.start(client, namespace, work);
     }
 
     @AfterEach
     void stop() {
-        scene.close();
+        fixture.close();
     }
 
     @ParameterizedTest
@@ -77,12 +77,12 @@ class OperatorRollbackTest {
     void rollsBackIfRestoredEtcdRejectsWrites(OwnerLayout layout) throws Exception {
         try (PeerOperator _ = PeerOperator.start(client, namespace, layout)) {
             StoredSnapshot tooLarge = largeSnapshot();
-            EtcdPods etcd =
-                    scene.cluster(CLUSTER, EtcdClusterSpec.of(MEMBERS, VERSION).withOptions(QUOTA));
+            EtcdPods etcd = fixture.cluster(
+                    CLUSTER, EtcdClusterSpec.of(MEMBERS, VERSION).withOptions(QUOTA));
             long revision = etcd.member(0).await("its revision", api -> api.revision(), found -> true);
             long cluster = clusterId(etcd, 0);
 
-            scene.ask(
+            fixture.createRestore(
                     tooLarge.source(),
                     new RestoreTarget(
                             new EtcdClusterTarget(CLUSTER, TargetMode.EXISTING, null),
@@ -94,9 +94,9 @@ class OperatorRollbackTest {
                     ExistingData.ARCHIVE,
                     ForeignCluster.ALLOW);
             if (layout == OwnerLayout.BARE_PODS) {
-                createThePodsThatOnlyAPersonCreates();
+                createMissingPodsByHand();
             }
-            EtcdRestoreStatus status = scene.end();
+            EtcdRestoreStatus status = fixture.awaitEnd();
 
             assertThat(status.phase()).as("%s", status).isEqualTo(RestorePhase.ROLLED_BACK);
             assertThat(status.message())
@@ -105,35 +105,35 @@ class OperatorRollbackTest {
                     + Duration.between(status.startTime(), status.completionTime())
                             .toSeconds() + " s after the restore began");
             etcd.awaitVoters(MEMBERS);
-            etcd.proveThatAllHave(KEYS, revision, MEMBERS);
+            etcd.assertAllHave(KEYS, revision, MEMBERS);
             for (int ordinal = 0; ordinal < MEMBERS; ordinal++) {
                 assertThat(clusterId(etcd, ordinal)).isEqualTo(cluster);
             }
-            etcd.member(0).ask(api -> api.put("after", "the rollback"));
+            etcd.member(0).call(api -> api.put("after", "the rollback"));
         }
     }
 
     /** Runs the exact command from the restore's status. */
-    private void createThePodsThatOnlyAPersonCreates() {
-        Await.patiently(
+    private void createMissingPodsByHand() {
+        Await.pollSlowly(
                 "a command in the message",
                 DEADLINE,
                 () -> command().isPresent() || isOver(),
-                () -> "; last seen: " + scene.status());
-        assertThat(scene.status()).hasValueSatisfying(status -> {
+                () -> "; last seen: " + fixture.status());
+        assertThat(fixture.status()).hasValueSatisfying(status -> {
             assertThat(status.phase()).as("%s", status).isEqualTo(RestorePhase.ROLLING_BACK);
             // The operator may have created the second pod just as the first was deleted.
             assertThat(status.message()).contains("ec-2 in its original place on claim etcd-data-ec-2");
         });
         Instant pasted = Instant.now();
         HowTo.run(command().orElseThrow());
-        Await.patiently("the restore to be over", DEADLINE, this::isOver, () -> "; last seen: " + scene.status());
+        Await.pollSlowly("the restore to be over", DEADLINE, this::isOver, () -> "; last seen: " + fixture.status());
         System.out.println("the pods of the command served after "
                 + Duration.between(pasted, Instant.now()).toSeconds() + " s");
     }
 
     private Optional<String> command() {
-        return scene.status()
+        return fixture.status()
                 .map(EtcdRestoreStatus::message)
                 .map(COMMAND::matcher)
                 .filter(Matcher::find)
@@ -141,12 +141,12 @@ class OperatorRollbackTest {
     }
 
     private boolean isOver() {
-        return scene.status().map(EtcdRestoreStatus::terminal).orElse(false);
+        return fixture.status().map(EtcdRestoreStatus::terminal).orElse(false);
     }
 
     /** Backs up another etcd, which has no quota. */
     private StoredSnapshot largeSnapshot() throws Exception {
-        EtcdPods etcd = scene.cluster(LARGE, 1, VERSION);
+        EtcdPods etcd = fixture.cluster(LARGE, 1, VERSION);
         String large = "x".repeat(LARGE_BYTES);
         etcd.member(0)
                 .await(
@@ -158,7 +158,7 @@ class OperatorRollbackTest {
                             return LARGE_VALUES;
                         },
                         count -> true);
-        StoredSnapshot snapshot = StoredSnapshot.take(client, scene.controller(), namespace, LARGE, 1);
+        StoredSnapshot snapshot = StoredSnapshot.take(client, fixture.controller(), namespace, LARGE, 1);
         client.resources(EtcdCluster.class)
                 .inNamespace(namespace)
                 .withName(LARGE)

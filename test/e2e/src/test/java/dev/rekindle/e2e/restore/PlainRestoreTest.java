@@ -1,7 +1,7 @@
 package dev.rekindle.e2e.restore;
 
-import static dev.rekindle.e2e.restore.RestoreScene.KEYS;
-import static dev.rekindle.e2e.restore.RestoreScene.MEMBERS;
+import static dev.rekindle.e2e.restore.ClusterRestoreFixture.KEYS;
+import static dev.rekindle.e2e.restore.ClusterRestoreFixture.MEMBERS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.restore.EtcdRestoreStatus;
@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class PlainRestoreTest {
     private final KubernetesClient client;
     private final String namespace;
-    private RestoreScene scene;
+    private ClusterRestoreFixture fixture;
 
     PlainRestoreTest(KubernetesClient client, TestNamespace namespace) {
         this.client = client;
@@ -44,12 +44,12 @@ class PlainRestoreTest {
 
     @BeforeEach
     void install(@TempDir Path work) {
-        scene = RestoreScene.start(client, namespace, work);
+        fixture = ClusterRestoreFixture.start(client, namespace, work);
     }
 
     @AfterEach
     void stop() {
-        scene.close();
+        fixture.close();
     }
 
     @ParameterizedTest
@@ -57,13 +57,13 @@ class PlainRestoreTest {
     void restoresInPlace(PlainEtcd layout, @TempDir Path scratch) throws Exception {
         EtcdPods etcd = layout.start(client, namespace, scratch);
         etcd.write(KEYS);
-        StoredSnapshot snapshot = scene.snapshot(PlainEtcd.NAME);
-        etcd.member(0).ask(api -> api.put("key-lost", "written after the backup"));
+        StoredSnapshot snapshot = fixture.snapshot(PlainEtcd.NAME);
+        etcd.member(0).call(api -> api.put("key-lost", "written after the backup"));
         StatefulSet before = set();
 
-        EtcdRestoreStatus status = scene.restore(snapshot, target(List.of()), ExistingData.ARCHIVE);
+        EtcdRestoreStatus status = fixture.restore(snapshot, target(List.of()), ExistingData.ARCHIVE);
 
-        scene.assertRestored(etcd, status);
+        fixture.assertRestored(etcd, status);
         assertPodsAreReadyAsTheirOwnerDeclares(layout);
         assertThat(status.members())
                 .hasSize(MEMBERS)
@@ -71,7 +71,7 @@ class PlainRestoreTest {
         assertThat(set().getSpec()).isEqualTo(before.getSpec());
         assertThat(set().getMetadata().getAnnotations())
                 .isEqualTo(before.getMetadata().getAnnotations());
-        assertThat(scene.guards()).isEmpty();
+        assertThat(fixture.guards()).isEmpty();
     }
 
     /**
@@ -83,16 +83,16 @@ class PlainRestoreTest {
     void restoresABackupThatWasTakenAfterARestore(@TempDir Path scratch) throws Exception {
         EtcdPods etcd = PlainEtcd.FLAGS.start(client, namespace, scratch);
         etcd.write(KEYS);
-        scene.assertRestored(
-                etcd, scene.restore(scene.snapshot(PlainEtcd.NAME), target(List.of()), ExistingData.ARCHIVE));
-        RestoreScene.SecondSnapshot second = scene.secondSnapshot(PlainEtcd.NAME, etcd);
+        fixture.assertRestored(
+                etcd, fixture.restore(fixture.snapshot(PlainEtcd.NAME), target(List.of()), ExistingData.ARCHIVE));
+        ClusterRestoreFixture.SecondSnapshot second = fixture.secondSnapshot(PlainEtcd.NAME, etcd);
         PlainEtcd.remove(client, namespace);
         PlainEtcd.FLAGS.createAgain(client, namespace, set -> set);
         etcd.awaitVoters(MEMBERS);
 
-        EtcdRestoreStatus status = scene.restore(second.stored(), target(List.of()), ExistingData.ARCHIVE);
+        EtcdRestoreStatus status = fixture.restore(second.stored(), target(List.of()), ExistingData.ARCHIVE);
 
-        scene.assertRestored(etcd, status);
+        fixture.assertRestored(etcd, status);
         second.assertHeldBy(etcd);
     }
 
@@ -102,26 +102,26 @@ class PlainRestoreTest {
     void restoresAfterVolumeLoss(PlainEtcd layout, @TempDir Path scratch) throws Exception {
         EtcdPods etcd = layout.start(client, namespace, scratch);
         etcd.write(KEYS);
-        StoredSnapshot snapshot = scene.snapshot(PlainEtcd.NAME);
+        StoredSnapshot snapshot = fixture.snapshot(PlainEtcd.NAME);
         StatefulSet declared = layout.statefulSet(client);
         PlainEtcd.remove(client, namespace);
         layout.createAgain(client, namespace, set -> scaled(set, 0));
 
-        scene.ask(
+        fixture.createRestore(
                 snapshot,
                 target(IntStream.range(0, MEMBERS)
                         .mapToObj(ordinal -> new PodRole(PlainEtcd.NAME + "-" + ordinal, Role.MEMBER))
                         .toList()),
                 ExistingData.REFUSE);
-        scene.awaitPodsToBeMissed();
+        fixture.awaitWaitingForPods();
         client.apps()
                 .statefulSets()
                 .inNamespace(namespace)
                 .withName(PlainEtcd.NAME)
                 .scale(MEMBERS);
-        EtcdRestoreStatus status = scene.end();
+        EtcdRestoreStatus status = fixture.awaitEnd();
 
-        scene.assertRestored(etcd, status);
+        fixture.assertRestored(etcd, status);
         assertPodsAreReadyAsTheirOwnerDeclares(layout);
         assertThat(set().getSpec().getTemplate().getSpec().getInitContainers())
                 .isEqualTo(declared.getSpec().getTemplate().getSpec().getInitContainers());

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Cluster
 class ProtectionTest {
     private static final String SYSTEM = "rekindle-system";
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     private final KubernetesClient client;
     private final String namespace;
@@ -55,7 +55,7 @@ class ProtectionTest {
     @Test
     void backsUpUnconfiguredEtcdAndRespectsEditsAndOptOut(@TempDir Path scratch) {
         EtcdPods etcd = PlainEtcd.FLAGS.start(client, namespace, scratch);
-        etcd.write(RestoreScene.KEYS);
+        etcd.write(ClusterRestoreFixture.KEYS);
         Instant begin = Instant.now();
 
         HowTo.run(HowTo.page("install").commands("## Protect every etcd"));
@@ -67,7 +67,7 @@ class ProtectionTest {
                                 .getStatus()
                                 .lastSuccess())
                 .backup();
-        EtcdBackupStatus backup = InstalledController.await(client, namespace).end(newest);
+        EtcdBackupStatus backup = InstalledController.await(client, namespace).awaitEnd(newest);
         assertThat(backup.phase()).isEqualTo(BackupPhase.COMPLETED);
         assertThat(backup.verification())
                 .isNotEmpty()
@@ -83,10 +83,10 @@ class ProtectionTest {
                 schedule("taken up again", one -> !one.getSpec().suspend());
         assertThat(back.getSpec().timeZone()).isEqualTo("Europe/Berlin");
 
-        findsClustersOfAKindThatComesLater();
+        findsClustersOfCrdInstalledLater();
     }
 
-    private void findsClustersOfAKindThatComesLater() {
+    private void findsClustersOfCrdInstalledLater() {
         HowTo.run("kubectl apply --server-side -f test/e2e/src/test/resources/etcdclusters.yaml\n"
                 + "kubectl wait --for=condition=Established crd/etcdclusters.operator.etcd.io\n"
                 + "kubectl apply -f - <<END\n"
@@ -97,9 +97,9 @@ class ProtectionTest {
                 spec: {size: 1, version: v3.6.16}
                 END
                 """.formatted(namespace));
-        Await.patiently(
+        Await.pollSlowly(
                 "the cluster to be found",
-                PATIENCE,
+                TIMEOUT,
                 () -> client.resources(EtcdBackupSchedule.class)
                                 .inNamespace(namespace)
                                 .withName("later")
@@ -111,9 +111,9 @@ class ProtectionTest {
         var schedule = client.resources(EtcdBackupSchedule.class)
                 .inNamespace(namespace)
                 .withName(PlainEtcd.NAME);
-        Await.patiently(
+        Await.pollSlowly(
                 "the schedule to be " + what,
-                PATIENCE,
+                TIMEOUT,
                 () -> schedule.get() != null && schedule.get().getStatus() != null && wanted.test(schedule.get()),
                 () -> "; it is " + schedule.get());
         return schedule.require();

@@ -76,7 +76,7 @@ class RollbackTest {
         EtcdPods etcd = layout.start(client, namespace, scratch);
         etcd.write(KEYS);
         StoredSnapshot snapshot = snapshotLargerThanTheQuota(etcd);
-        etcd.member(0).ask(api -> api.put("key-kept", "written after the backup"));
+        etcd.member(0).call(api -> api.put("key-kept", "written after the backup"));
         giveQuota(etcd);
         long revision = etcd.member(0).await("its revision", api -> api.revision(), found -> true);
         long cluster = clusterId(etcd, 0);
@@ -94,11 +94,11 @@ class RollbackTest {
                 + Duration.between(status.startTime(), status.completionTime()).toSeconds()
                 + " s after the restore began");
         etcd.awaitVoters(MEMBERS);
-        etcd.proveThatAllHave(KEYS + 1, revision, MEMBERS);
+        etcd.assertAllHave(KEYS + 1, revision, MEMBERS);
         for (int ordinal = 0; ordinal < MEMBERS; ordinal++) {
             assertThat(clusterId(etcd, ordinal)).isEqualTo(cluster);
         }
-        etcd.member(0).ask(api -> api.put("after", "the rollback"));
+        etcd.member(0).call(api -> api.put("after", "the rollback"));
         assertNothingIsLeft();
     }
 
@@ -133,13 +133,13 @@ class RollbackTest {
                         },
                         count -> true);
         StoredSnapshot snapshot = StoredSnapshot.take(client, controller, namespace, PlainEtcd.NAME, MEMBERS);
-        etcd.member(0).ask(api -> api.deletePrefix("large-"));
-        etcd.member(0).ask(api -> {
+        etcd.member(0).call(api -> api.deletePrefix("large-"));
+        etcd.member(0).call(api -> {
             api.compact(api.revision());
             return true;
         });
         for (int ordinal = 0; ordinal < MEMBERS; ordinal++) {
-            etcd.member(ordinal).ask(api -> {
+            etcd.member(ordinal).call(api -> {
                 api.maintenance().defragment();
                 return true;
             });
@@ -166,7 +166,7 @@ class RollbackTest {
                         .build());
         for (int ordinal = 0; ordinal < MEMBERS; ordinal++) {
             String name = PlainEtcd.NAME + "-" + ordinal;
-            Await.patiently(
+            Await.pollSlowly(
                     name + " to have its quota",
                     DEADLINE,
                     () -> Optional.ofNullable(client.pods()
@@ -217,7 +217,7 @@ class RollbackTest {
                 false,
                 "10m"));
         client.resource(restore).create();
-        Await.patiently(
+        Await.pollSlowly(
                 "the restore to be over",
                 DEADLINE,
                 () -> status().map(EtcdRestoreStatus::terminal).orElse(false),

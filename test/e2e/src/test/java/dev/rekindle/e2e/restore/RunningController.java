@@ -1,16 +1,16 @@
 package dev.rekindle.e2e.restore;
 
 import dev.rekindle.controller.destination.Destinations;
-import dev.rekindle.controller.etcd.PodMember;
+import dev.rekindle.controller.etcd.PodMemberResolver;
 import dev.rekindle.controller.kube.ApiClients;
 import dev.rekindle.controller.kube.Install;
 import dev.rekindle.controller.kube.PrivateFiles;
-import dev.rekindle.controller.restore.Restores;
-import dev.rekindle.controller.restore.Restores.Tickets;
-import dev.rekindle.controller.restore.preflight.LivingEtcd;
+import dev.rekindle.controller.restore.RestoreModule;
+import dev.rekindle.controller.restore.RestoreModule.DownloadTickets;
 import dev.rekindle.controller.restore.preflight.Preflight;
-import dev.rekindle.controller.restore.run.MemberEtcd.PodConnections;
+import dev.rekindle.controller.restore.preflight.RunningEtcdProbe;
 import dev.rekindle.controller.restore.source.SnapshotSources;
+import dev.rekindle.controller.restore.steps.MemberConnector.PodIpConnector;
 import dev.rekindle.controller.restore.target.Targets;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.objectstore.net.AddressPolicy;
@@ -44,30 +44,30 @@ final class RunningController implements AutoCloseable {
     private static final Duration SOON = Duration.ofSeconds(60);
 
     /** Avoids field manager conflicts if the same files are later applied by hand. */
-    static final String PERSON = "kubectl";
+    static final String FIELD_MANAGER = "kubectl";
 
     private final KubernetesClient client;
-    private final Restores restores;
+    private final RestoreModule restores;
     private final Operator operator;
     private final Destinations destinations;
-    private final PodMember members;
+    private final PodMemberResolver members;
     private final Path work;
 
     private RunningController(KubernetesClient client, String namespace, Install install) {
         this.client = client;
         this.destinations = new Destinations(client, install);
-        this.members = new PodMember(client);
+        this.members = new PodMemberResolver(client);
         this.work = install.directories().work();
         var sources = new SnapshotSources(client, destinations, install);
         var targets = new Targets(client);
-        var connections = new PodConnections(members, work);
-        var living = new LivingEtcd(connections);
+        var connections = new PodIpConnector(members, work);
+        var living = new RunningEtcdProbe(connections);
         var preflight = new Preflight(client, Optional.empty(), sources, targets, living, Clock.systemUTC());
-        this.restores = new Restores(
+        this.restores = new RestoreModule(
                 client,
                 Optional.empty(),
-                preflight::look,
-                new Tickets(sources, targets::observe, living),
+                preflight::run,
+                new DownloadTickets(sources, targets::observe, living),
                 connections,
                 Clock.systemUTC());
         this.operator = new Operator(overrider -> overrider
@@ -75,7 +75,7 @@ final class RunningController implements AutoCloseable {
                 .withCloseClientOnStop(false)
                 .checkingCRDAndValidateLocalModel(false));
         operator.register(restores.reconciler(), one -> {
-            Restores.configure(one);
+            RestoreModule.configure(one);
             // Test classes run in parallel, each with its own controller.
             one.settingNamespace(namespace);
         });
@@ -90,7 +90,7 @@ final class RunningController implements AutoCloseable {
         for (String file : List.of("restoreinjections", "bootstrapguards")) {
             apply(admin, read(CONFIG.resolve("crd").resolve("internal.rekindle.dev_" + file + ".yaml")));
         }
-        Await.patiently("definitions to be served", SOON, () -> admin.getApiGroup("internal.rekindle.dev") != null);
+        Await.pollSlowly("definitions to be served", SOON, () -> admin.getApiGroup("internal.rekindle.dev") != null);
         apply(admin, read(CONFIG.resolve("manager").resolve("namespace.yaml")));
         apply(admin, rendered("rbac"));
         apply(admin, rendered("policy"));
@@ -132,13 +132,13 @@ final class RunningController implements AutoCloseable {
     }
 
     /** Derives the connection settings from a pod, as the controller does. */
-    PodMember.Way way(Pod pod, PrivateFiles files) throws ProblemException {
-        return members.to(pod, "etcd", null, null, files);
+    PodMemberResolver.MemberAccess access(Pod pod, PrivateFiles files) throws ProblemException {
+        return members.resolve(pod, "etcd", null, null, files);
     }
 
     /** Returns a private directory for a connection's certificates. */
     PrivateFiles files() {
-        return PrivateFiles.below(work);
+        return PrivateFiles.createIn(work);
     }
 
     @Override
@@ -149,7 +149,7 @@ final class RunningController implements AutoCloseable {
     }
 
     private static void apply(KubernetesClient admin, String yaml) {
-        admin.load(stream(yaml)).fieldManager(PERSON).forceConflicts().serverSideApply();
+        admin.load(stream(yaml)).fieldManager(FIELD_MANAGER).forceConflicts().serverSideApply();
     }
 
     /** Renders a directory of {@code config} with kubectl. */

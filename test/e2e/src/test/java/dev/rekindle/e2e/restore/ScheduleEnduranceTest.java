@@ -46,7 +46,7 @@ class ScheduleEnduranceTest {
     private static final int KEPT = 5;
 
     /** Below the tolerated clock skew of 5 min, so a backup taken early is not repeated. */
-    private static final Duration A_LITTLE = Duration.ofSeconds(90);
+    private static final Duration SMALL_SKEW = Duration.ofSeconds(90);
 
     private final KubernetesClient client;
     private final String namespace;
@@ -54,7 +54,7 @@ class ScheduleEnduranceTest {
     /** Accumulated, because retention deletes backups during the test. */
     private final Set<String> complete = new TreeSet<>();
 
-    private RestoreScene scene;
+    private ClusterRestoreFixture fixture;
     private InstalledController installed;
 
     ScheduleEnduranceTest(KubernetesClient client, TestNamespace namespace) {
@@ -64,8 +64,8 @@ class ScheduleEnduranceTest {
 
     @BeforeEach
     void install(@TempDir Path work) {
-        scene = RestoreScene.start(client, namespace, work);
-        scene.controller().close();
+        fixture = ClusterRestoreFixture.start(client, namespace, work);
+        fixture.controller().close();
         installed = InstalledController.startWithClock(client, namespace);
         StoredSnapshot.createDestination(client, namespace);
         installed.awaitReady(namespace);
@@ -74,13 +74,13 @@ class ScheduleEnduranceTest {
     @AfterEach
     void stop() {
         installed.close();
-        scene.close();
+        fixture.close();
     }
 
     @Test
     void accountsForEveryMinute(@TempDir Path scratch) throws Exception {
         EtcdPods etcd = PlainEtcd.FLAGS.start(client, namespace, scratch);
-        etcd.write(RestoreScene.KEYS);
+        etcd.write(ClusterRestoreFixture.KEYS);
         Instant begin = create();
         Instant end = begin.plus(Duration.ofMinutes(MINUTES));
         Duration step = Duration.ofMinutes(MINUTES).dividedBy(KILLS);
@@ -89,24 +89,24 @@ class ScheduleEnduranceTest {
         for (int kill = 0; kill < KILLS; kill++) {
             until(begin.plus(step.multipliedBy(kill)).plus(step.dividedBy(2)));
             installed.kill();
-            etcd.losePod(kill % RestoreScene.MEMBERS);
-            installed.clock().isAheadBy(kill == KILLS / 2 - 1 ? A_LITTLE : Duration.ZERO);
+            etcd.losePod(kill % ClusterRestoreFixture.MEMBERS);
+            installed.clock().setOffset(kill == KILLS / 2 - 1 ? SMALL_SKEW : Duration.ZERO);
             if (kill == KILLS / 2) {
-                reach("http://192.0.2.1:9000");
+                setEndpoint("http://192.0.2.1:9000");
                 until(Instant.now().plus(Duration.ofMinutes(MINUTES).dividedBy(6)));
-                reach(endpoint);
+                setEndpoint(endpoint);
             }
         }
         until(end);
-        Await.patiently(
+        Await.pollSlowly(
                 "a backup that is complete after all that",
-                RestoreScene.DEADLINE,
-                () -> Optional.ofNullable(look().lastSuccess())
+                ClusterRestoreFixture.DEADLINE,
+                () -> Optional.ofNullable(check().lastSuccess())
                         .filter(run -> run.scheduledTime().isAfter(end))
                         .isPresent(),
-                () -> "; it is " + look());
+                () -> "; it is " + check());
 
-        EtcdBackupScheduleStatus status = look();
+        EtcdBackupScheduleStatus status = check();
         long minutes = begin.truncatedTo(ChronoUnit.MINUTES).until(status.lastScheduleTime(), ChronoUnit.MINUTES);
         List<EtcdBackup> there = backups();
         long missed = Optional.ofNullable(status.missedRuns()).orElse(0L);
@@ -166,7 +166,7 @@ class ScheduleEnduranceTest {
         return client.resources(EtcdBackup.class).inNamespace(namespace).list().getItems();
     }
 
-    private EtcdBackupScheduleStatus look() {
+    private EtcdBackupScheduleStatus check() {
         rememberWhatIsComplete();
         return requireNonNull(schedule().getStatus());
     }
@@ -182,10 +182,11 @@ class ScheduleEnduranceTest {
     }
 
     private void until(Instant moment) {
-        Await.patiently("the time to be " + moment, Duration.ofMinutes(MINUTES).plus(RestoreScene.DEADLINE), () -> {
-            rememberWhatIsComplete();
-            return !Instant.now().isBefore(moment);
-        });
+        Await.pollSlowly(
+                "the time to be " + moment, Duration.ofMinutes(MINUTES).plus(ClusterRestoreFixture.DEADLINE), () -> {
+                    rememberWhatIsComplete();
+                    return !Instant.now().isBefore(moment);
+                });
     }
 
     private String endpoint() {
@@ -198,7 +199,7 @@ class ScheduleEnduranceTest {
     }
 
     /** A documentation address is unreachable, like a store that is down. */
-    private void reach(String endpoint) {
+    private void setEndpoint(String endpoint) {
         client.resources(EtcdBackupDestination.class)
                 .withName(namespace)
                 .patch(

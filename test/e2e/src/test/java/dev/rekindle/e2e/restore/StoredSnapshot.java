@@ -14,7 +14,7 @@ import dev.rekindle.backup.etcd.Endpoint;
 import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.backup.member.MemberDiscovery;
 import dev.rekindle.controller.destination.OpenDestination;
-import dev.rekindle.controller.etcd.PodMember;
+import dev.rekindle.controller.etcd.PodMemberResolver;
 import dev.rekindle.controller.kube.PrivateFiles;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.e2e.pods.BackupStore;
@@ -51,7 +51,7 @@ record StoredSnapshot(String destination, String key, long revision) {
         try (OpenDestination open = controller.destinations().open(namespace, namespace);
                 PrivateFiles files = controller.files()) {
             // One certificate names all members, so any pod's settings work for all.
-            PodMember.Way way = controller.way(pod(admin, namespace, name + "-0"), files);
+            PodMemberResolver.MemberAccess way = controller.access(pod(admin, namespace, name + "-0"), files);
             List<Endpoint> endpoints = IntStream.range(0, members)
                     .mapToObj(ordinal -> new Endpoint(
                             way.endpoint().scheme(),

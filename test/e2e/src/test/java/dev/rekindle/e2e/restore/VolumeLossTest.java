@@ -1,8 +1,8 @@
 package dev.rekindle.e2e.restore;
 
-import static dev.rekindle.e2e.restore.RestoreScene.DEADLINE;
-import static dev.rekindle.e2e.restore.RestoreScene.KEYS;
-import static dev.rekindle.e2e.restore.RestoreScene.MEMBERS;
+import static dev.rekindle.e2e.restore.ClusterRestoreFixture.DEADLINE;
+import static dev.rekindle.e2e.restore.ClusterRestoreFixture.KEYS;
+import static dev.rekindle.e2e.restore.ClusterRestoreFixture.MEMBERS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.restore.EtcdRestoreStatus;
@@ -50,7 +50,7 @@ class VolumeLossTest {
 
     private final KubernetesClient client;
     private final String namespace;
-    private RestoreScene scene;
+    private ClusterRestoreFixture fixture;
 
     VolumeLossTest(KubernetesClient client, TestNamespace namespace) {
         this.client = client;
@@ -60,12 +60,12 @@ class VolumeLossTest {
     @BeforeEach
     void install(@TempDir Path work) {
         PeerResources.install(client);
-        scene = RestoreScene.start(client, namespace, work);
+        fixture = ClusterRestoreFixture.start(client, namespace, work);
     }
 
     @AfterEach
     void stop() {
-        scene.close();
+        fixture.close();
     }
 
     @Test
@@ -97,9 +97,9 @@ class VolumeLossTest {
     private void loseAndRestore(EtcdPods etcd, String volume, RestoreTarget target) throws Exception {
         etcd.awaitVoters(MEMBERS);
         etcd.write(KEYS);
-        StoredSnapshot snapshot = scene.snapshot(etcd.name());
+        StoredSnapshot snapshot = fixture.snapshot(etcd.name());
         for (int loss = 0; loss < LOSSES; loss++) {
-            EtcdRestoreStatus status = scene.restore(snapshot, target, ExistingData.ARCHIVE);
+            EtcdRestoreStatus status = fixture.restore(snapshot, target, ExistingData.ARCHIVE);
             assertThat(status.phase()).as("%s", status).isEqualTo(RestorePhase.COMPLETED);
             String later = "after-" + loss;
             etcd.member(1).await("to take a key", api -> api.put(later, "written after the restore"), revision -> true);
@@ -110,7 +110,7 @@ class VolumeLossTest {
                     .withName(volume)
                     .delete();
             etcd.losePod(0);
-            Await.patiently(
+            Await.pollSlowly(
                     "an empty volume in the place of the lost one",
                     DEADLINE,
                     () -> !volumeUid(volume).isEmpty() && !volumeUid(volume).equals(uid));
@@ -123,7 +123,7 @@ class VolumeLossTest {
     /** A member without a quorum returns nothing here. Any response must be correct. */
     private static void watch(EtcdPods etcd, String later) {
         Instant end = Instant.now().plus(WATCHED);
-        Await.patiently("the time of watching to be over", WATCHED.multipliedBy(10), () -> {
+        Await.pollSlowly("the time of watching to be over", WATCHED.multipliedBy(10), () -> {
             for (int ordinal = 0; ordinal < MEMBERS; ordinal++) {
                 int member = ordinal;
                 asked(etcd, ordinal, later)
@@ -141,7 +141,7 @@ class VolumeLossTest {
 
     private static Optional<Long> asked(EtcdPods etcd, int ordinal, String later) {
         try {
-            return Optional.of(etcd.member(ordinal).ask(api -> api.count(later, 0)));
+            return Optional.of(etcd.member(ordinal).call(api -> api.count(later, 0)));
         } catch (EtcdApiException | KubernetesClientException | IOException e) {
             return Optional.empty();
         }

@@ -52,7 +52,7 @@ class VolumeTest {
 
     private final KubernetesClient client;
     private final String namespace;
-    private RestoreScene scene;
+    private ClusterRestoreFixture scene;
     private InstalledController installed;
 
     VolumeTest(KubernetesClient client, TestNamespace namespace) {
@@ -62,7 +62,7 @@ class VolumeTest {
 
     @BeforeEach
     void install(@TempDir Path work) {
-        scene = RestoreScene.start(client, namespace, work);
+        scene = ClusterRestoreFixture.start(client, namespace, work);
         // Only pods can reach Service addresses, so the controller must run as a pod.
         scene.controller().close();
         installed = InstalledController.start(client, namespace);
@@ -96,9 +96,9 @@ class VolumeTest {
         Instant begin = Instant.now();
         apply(yaml);
         installed.awaitReady(destination);
-        tell("served", begin);
+        printElapsed("served", begin);
         EtcdPods etcd = layout.start(client, namespace, scratch);
-        etcd.write(RestoreScene.KEYS);
+        etcd.write(ClusterRestoreFixture.KEYS);
 
         StoredObjectReport stored = backUp("nightly", destination);
         PlainEtcd.remove(client, namespace);
@@ -106,7 +106,7 @@ class VolumeTest {
             set.getSpec().setReplicas(0);
             return set;
         });
-        scene.ask(
+        scene.createRestore(
                 new RestoreSource(
                         null,
                         null,
@@ -126,13 +126,13 @@ class VolumeTest {
                         null,
                         null),
                 ExistingData.REFUSE);
-        scene.awaitPodsToBeMissed();
+        scene.awaitWaitingForPods();
         client.apps()
                 .statefulSets()
                 .inNamespace(namespace)
                 .withName(PlainEtcd.NAME)
                 .scale(MEMBERS);
-        EtcdRestoreStatus status = scene.end();
+        EtcdRestoreStatus status = scene.awaitEnd();
 
         scene.assertRestored(etcd, status);
         assertThat(pods(namespace))
@@ -146,7 +146,7 @@ class VolumeTest {
         for (HasMetadata one : load(yaml)) {
             client.resource(one).delete();
         }
-        Await.patiently(
+        Await.pollSlowly(
                 "the pod that served the volume to go with its destination",
                 PATIENCE,
                 () -> pods(SYSTEM).stream()
@@ -164,8 +164,8 @@ class VolumeTest {
                   destination: {name: %s}
                   execution: Job
                 """.formatted(name, namespace, destination));
-        EtcdBackupStatus status = installed.end(name);
-        tell("backed up by a Job", begin);
+        EtcdBackupStatus status = installed.awaitEnd(name);
+        printElapsed("backed up by a Job", begin);
         assertThat(status.phase()).as("%s", status).isEqualTo(BackupPhase.COMPLETED);
         return Objects.requireNonNull(status.object());
     }
@@ -184,7 +184,7 @@ class VolumeTest {
                     volumeMounts: [{name: made, mountPath: /made}]
                   volumes: [{name: made, hostPath: {path: %s, type: DirectoryOrCreate}}]
                 """.formatted(namespace, directory));
-        Await.patiently(
+        Await.pollSlowly(
                 "the directory to be made",
                 PATIENCE,
                 () -> "Succeeded"
@@ -214,7 +214,7 @@ class VolumeTest {
         return rest.substring(0, rest.indexOf("```"));
     }
 
-    private static void tell(String what, Instant begin) {
+    private static void printElapsed(String what, Instant begin) {
         System.out.println(
                 what + " after " + Duration.between(begin, Instant.now()).toMillis() + " ms");
     }

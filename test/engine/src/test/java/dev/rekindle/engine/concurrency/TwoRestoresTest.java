@@ -3,8 +3,8 @@ package dev.rekindle.engine.concurrency;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.engine.LocalizeCall;
-import dev.rekindle.engine.LocalizeEnd;
-import dev.rekindle.engine.Origin;
+import dev.rekindle.engine.LocalizeResult;
+import dev.rekindle.engine.SourceSnapshot;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.ClusterPlan;
 import dev.rekindle.testing.Command;
@@ -32,7 +32,7 @@ class TwoRestoresTest {
     private static final Duration DEADLINE = Duration.ofSeconds(90);
 
     private final ClusterPlan plan = ClusterPlan.loopback(1);
-    private final Origin origin = Origin.of(SnapshotShape.LARGE_VALUES.of(EtcdVersion.V3_6));
+    private final SourceSnapshot origin = SourceSnapshot.of(SnapshotShape.LARGE_VALUES.of(EtcdVersion.V3_6));
 
     @TempDir
     private Path work;
@@ -40,7 +40,7 @@ class TwoRestoresTest {
     private Path dataDir;
 
     @BeforeEach
-    void place() throws IOException {
+    void setUp() throws IOException {
         work = work.toRealPath();
         dataDir = work.resolve("data");
     }
@@ -77,11 +77,11 @@ class TwoRestoresTest {
                         DEADLINE,
                         () -> second.output().contains("another restore is running here"),
                         second::output);
-                letGoOn(first);
+                resume(first);
                 var secondResult = second.await(DEADLINE);
 
-                assertThat(end(first)).isEqualTo(new LocalizeEnd(0, "Restored"));
-                assertThat(LocalizeEnd.of(secondResult)).isEqualTo(new LocalizeEnd(0, "AlreadyDone"));
+                assertThat(end(first)).isEqualTo(new LocalizeResult(0, "Restored"));
+                assertThat(LocalizeResult.of(secondResult)).isEqualTo(new LocalizeResult(0, "AlreadyDone"));
             }
         }
         assertOneWholeMember();
@@ -92,7 +92,7 @@ class TwoRestoresTest {
         try (var first = localize("one", "Refuse").start();
                 var second = localize("one", "Refuse").start()) {
             assertThat(List.of(end(first), end(second)))
-                    .containsExactlyInAnyOrder(new LocalizeEnd(0, "Restored"), new LocalizeEnd(0, "AlreadyDone"));
+                    .containsExactlyInAnyOrder(new LocalizeResult(0, "Restored"), new LocalizeResult(0, "AlreadyDone"));
         }
         assertOneWholeMember();
     }
@@ -102,13 +102,14 @@ class TwoRestoresTest {
         try (var first = localize("one", "Refuse").start();
                 var second = localize("two", "Refuse").start()) {
             assertThat(List.of(end(first), end(second)))
-                    .containsExactlyInAnyOrder(new LocalizeEnd(0, "Restored"), new LocalizeEnd(30, "TargetNotEmpty"));
+                    .containsExactlyInAnyOrder(
+                            new LocalizeResult(0, "Restored"), new LocalizeResult(30, "TargetNotEmpty"));
         }
         assertOneWholeMember();
     }
 
     /** Resumes the traced process, which is strace's child. */
-    private static void letGoOn(RunningCommand traced) {
+    private static void resume(RunningCommand traced) {
         traced.process()
                 .children()
                 .forEach(child -> Command.of(Path.of("kill"), "-CONT", Long.toString(child.pid()))
@@ -131,8 +132,8 @@ class TwoRestoresTest {
         return new LocalizeCall(ticket, token, log, etcd, LocalizeCall.NativeAccess.ALLOWED).command();
     }
 
-    private static LocalizeEnd end(RunningCommand running) {
-        return LocalizeEnd.of(running.await(DEADLINE));
+    private static LocalizeResult end(RunningCommand running) {
+        return LocalizeResult.of(running.await(DEADLINE));
     }
 
     private void assertOneWholeMember() throws IOException {

@@ -33,7 +33,7 @@ class ConformanceTest {
             Set.of(SnapshotShape.DELETES_AND_COMPACTIONS, SnapshotShape.SEVEN_MEMBERS);
 
     /** The shapes that differ between etcd versions, in the meta bucket or the history. */
-    private static final List<SnapshotShape> TELLING = List.of(
+    private static final List<SnapshotShape> VERSION_DEPENDENT = List.of(
             SnapshotShape.MANY_KEYS,
             SnapshotShape.DELETES_AND_COMPACTIONS,
             SnapshotShape.AUTH,
@@ -46,7 +46,7 @@ class ConformanceTest {
     @ParameterizedTest
     @MethodSource("sampledSnapshots")
     void matchesEtcdOnSample(PreparedSnapshot snapshot, @TempDir Path work) throws Exception {
-        var findings = new Findings(snapshot);
+        var findings = new ConformanceResults(snapshot);
 
         compareAlone(snapshot, work, findings);
         if (BOOTED_AS_CLUSTERS.contains(snapshot.shape())) {
@@ -60,7 +60,7 @@ class ConformanceTest {
     @ParameterizedTest
     @MethodSource("everySnapshot")
     void matchesEtcdOnEverySnapshot(PreparedSnapshot snapshot, @TempDir Path work) throws Exception {
-        var findings = new Findings(snapshot);
+        var findings = new ConformanceResults(snapshot);
 
         compareAlone(snapshot, work, findings);
         compareClusters(snapshot, work, findings);
@@ -83,30 +83,31 @@ class ConformanceTest {
         return Stream.concat(
                 Arrays.stream(SnapshotShape.values()).map(shape -> shape.of(NEWEST)),
                 Sample.oneIn(older.size()).of(older).stream()
-                        .flatMap(version -> TELLING.stream().map(shape -> shape.of(version))));
+                        .flatMap(version -> VERSION_DEPENDENT.stream().map(shape -> shape.of(version))));
     }
 
-    private static void compareAlone(PreparedSnapshot snapshot, Path work, Findings findings) throws Exception {
-        new SaidAlike(snapshot).compare(findings);
-        new RestoredAlike(snapshot, work).compare(findings);
-        findings.compare(Aspect.ONE_MEMBER, "works", () -> liveAlone(snapshot, work));
+    private static void compareAlone(PreparedSnapshot snapshot, Path work, ConformanceResults findings)
+            throws Exception {
+        new StatusComparison(snapshot).compare(findings);
+        new RestoredFilesComparison(snapshot, work).compare(findings);
+        findings.compare(Aspect.ONE_MEMBER, "works", () -> bootSingleMember(snapshot, work));
     }
 
-    private static void compareClusters(PreparedSnapshot snapshot, Path work, Findings findings) {
+    private static void compareClusters(PreparedSnapshot snapshot, Path work, ConformanceResults findings) {
         var peer = new Restorer.Peer(snapshot.version());
         findings.compare(
                 Aspect.THREE_MEMBERS,
                 "live",
-                () -> liveTogether(snapshot, work.resolve("three"), List.of(REKINDLE, REKINDLE, REKINDLE)));
+                () -> bootCluster(snapshot, work.resolve("three"), List.of(REKINDLE, REKINDLE, REKINDLE)));
         if (snapshot.expected().alarms().isEmpty()) {
             findings.compare(
                     Aspect.MIXED,
                     "live",
-                    () -> liveTogether(snapshot, work.resolve("mixed"), List.of(peer, REKINDLE, REKINDLE)));
+                    () -> bootCluster(snapshot, work.resolve("mixed"), List.of(peer, REKINDLE, REKINDLE)));
         }
     }
 
-    private static void liveAlone(PreparedSnapshot snapshot, Path work) throws Exception {
+    private static void bootSingleMember(PreparedSnapshot snapshot, Path work) throws Exception {
         try (var plan = ClusterPlan.loopback(1)) {
             var member = plan.members().getFirst();
             var dataDir = work.resolve("alone");
@@ -116,12 +117,12 @@ class ConformanceTest {
                     .cluster(plan)
                     .dataDir(dataDir)
                     .start()) {
-                new Booted(snapshot).assertLives(etcd, work);
+                new BootAssertions(snapshot).assertWorks(etcd, work);
             }
         }
     }
 
-    private static void liveTogether(PreparedSnapshot snapshot, Path root, List<Restorer> restorers) throws Exception {
+    private static void bootCluster(PreparedSnapshot snapshot, Path root, List<Restorer> restorers) throws Exception {
         var plan = ClusterPlan.loopback(restorers.size());
         for (int i = 0; i < restorers.size(); i++) {
             var member = plan.members().get(i);
@@ -131,7 +132,7 @@ class ConformanceTest {
         String checks = snapshot.shape() == SnapshotShape.MANY_LEASES ? "" : "all";
         try (var cluster =
                 EtcdCluster.start(snapshot.version(), plan, root, etcd -> etcd.environment("ETCD_VERIFY", checks))) {
-            new Booted(snapshot).assertLives(cluster);
+            new BootAssertions(snapshot).assertWorks(cluster);
         }
     }
 }

@@ -1,6 +1,6 @@
 package dev.rekindle.engine.conformance;
 
-import dev.rekindle.engine.Rekindled;
+import dev.rekindle.engine.InProcessRestore;
 import dev.rekindle.testing.ClusterPlan;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Etcdutl;
@@ -17,7 +17,7 @@ sealed interface Restorer {
         @Override
         public void restore(PreparedSnapshot snapshot, Path dataDir, ClusterPlan cluster, MemberPlan member)
                 throws Exception {
-            Rekindled.member(snapshot.file(), dataDir, cluster, member);
+            InProcessRestore.member(snapshot.file(), dataDir, cluster, member);
         }
     }
 

@@ -16,13 +16,13 @@ final class CrashReport {
     private CrashReport() {}
 
     /** Adds a sweep's line, replacing that of an earlier run of the same sweep. */
-    static void add(Tally tally) throws IOException {
+    static void add(SweepSummary tally) throws IOException {
         var rows = Files.createDirectories(TARGET.resolve("crash-report"));
         var name = "%s, %s, %s"
                 .formatted(tally.faults(), tally.situation(), tally.subject())
                 .replaceAll("[^A-Za-z0-9.]+", "-");
         Files.writeString(rows.resolve(name + ".row"), tally.row() + "\n");
-        var table = new StringBuilder(Tally.HEADER);
+        var table = new StringBuilder(SweepSummary.HEADER);
         for (var row : sorted(rows)) {
             table.append(Files.readString(row));
         }

@@ -2,8 +2,8 @@ package dev.rekindle.engine.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rekindle.engine.LocalizeEnd;
-import dev.rekindle.engine.Origin;
+import dev.rekindle.engine.LocalizeResult;
+import dev.rekindle.engine.SourceSnapshot;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Sample;
 import java.io.IOException;
@@ -30,20 +30,20 @@ class DiskErrorsTest {
     @TempDir
     private Path work;
 
-    private Origin origin;
-    private Subject restoreLocalize;
+    private SourceSnapshot origin;
+    private RestoreProgram restoreLocalize;
 
     @BeforeEach
     void prepare() throws IOException {
-        origin = FreshSnapshot.make(EtcdVersion.V3_6, work);
-        restoreLocalize = RestoreLocalizeSubject.restoring(origin.snapshot(), work.resolve("ticket"));
+        origin = FreshSnapshot.create(EtcdVersion.V3_6, work);
+        restoreLocalize = RestoreLocalizeProgram.restoring(origin.snapshot(), work.resolve("ticket"));
     }
 
     @ParameterizedTest
     @EnumSource(names = {"ENOSPC", "EIO", "EROFS"})
     void reportsErrorAndRecoversAtSampledCalls(Fault fault) throws IOException {
-        try (var scene = scene(Situation.EMPTY)) {
-            assertKept(scene, fault, Sample.oneIn(8, FAULTS.indexOf(fault)));
+        try (var fixture = fixture(InitialVolume.EMPTY)) {
+            assertInvariants(fixture, fault, Sample.oneIn(8, FAULTS.indexOf(fault)));
         }
     }
 
@@ -51,8 +51,8 @@ class DiskErrorsTest {
     @ParameterizedTest
     @EnumSource(names = {"ENOSPC", "EIO", "EROFS"})
     void reportsErrorAndRecoversAtEveryCall(Fault fault) throws IOException {
-        try (var scene = scene(Situation.EMPTY)) {
-            assertKept(scene, fault, Sample.ALL);
+        try (var fixture = fixture(InitialVolume.EMPTY)) {
+            assertInvariants(fixture, fault, Sample.ALL);
         }
     }
 
@@ -60,44 +60,44 @@ class DiskErrorsTest {
     @ParameterizedTest
     @EnumSource(names = {"ENOSPC", "EIO", "EROFS"})
     void reportsErrorAndKeepsOldData(Fault fault) throws IOException {
-        try (var scene = scene(Situation.holding(OldMember.make(EtcdVersion.V3_6, work.resolve("old"))))) {
-            assertKept(scene, fault, Sample.ALL);
+        try (var fixture = fixture(InitialVolume.holding(OldMember.create(EtcdVersion.V3_6, work.resolve("old"))))) {
+            assertInvariants(fixture, fault, Sample.ALL);
         }
     }
 
     /** The kernel writes as much as fits and then fails, which produces a real short write. */
     @Test
     void recoversFromShortWrites() throws IOException {
-        try (var scene = scene(Situation.EMPTY)) {
-            var volume = new FullVolume(scene);
+        try (var fixture = fixture(InitialVolume.EMPTY)) {
+            var volume = new FullVolume(fixture);
             var limits = volume.fileSizes().stream()
                     .flatMapToLong(size -> LongStream.of(1, size / 2, size - 1))
                     .distinct()
                     .sorted();
 
-            var tally = tally(scene, "files limited in length", volume.withFilesUpTo(limits));
+            var summary = summary(fixture, "files limited in length", volume.withFilesUpTo(limits));
 
-            Promises.assertKept(tally, scene.situation());
-            assertReason(tally.outcomes(), "NoSpace");
+            CrashInvariants.assertHold(summary, fixture.initialVolume());
+            assertReason(summary.outcomes(), "NoSpace");
         }
     }
 
     @Test
     void reportsFullVolumeAndRecovers() throws IOException {
-        try (var scene = scene(Situation.EMPTY)) {
-            var volume = new FullVolume(scene);
+        try (var fixture = fixture(InitialVolume.EMPTY)) {
+            var volume = new FullVolume(fixture);
             long needed =
                     volume.fileSizes().stream().mapToLong(size -> size + PAGE).sum();
 
-            var tally = tally(
-                    scene,
+            var summary = summary(
+                    fixture,
                     "full tmpfs",
                     volume.withFreeBytes(LongStream.rangeClosed(1, 10).map(i -> needed * i / 10)));
 
-            Promises.assertKept(tally, scene.situation());
+            CrashInvariants.assertHold(summary, fixture.initialVolume());
             assertReason(
-                    tally.outcomes().stream()
-                            .filter(run -> run.disturbed().exit() != 0)
+                    summary.outcomes().stream()
+                            .filter(run -> run.faulted().exit() != 0)
                             .toList(),
                     "NoSpace");
         }
@@ -105,27 +105,27 @@ class DiskErrorsTest {
 
     @Test
     void reportsReadOnlyVolumeAndRecovers() throws IOException {
-        try (var scene = scene(Situation.EMPTY)) {
-            var tally = tally(scene, "read-only mount", List.of(new FullVolume(scene).readOnly()));
+        try (var fixture = fixture(InitialVolume.EMPTY)) {
+            var summary = summary(fixture, "read-only mount", List.of(new FullVolume(fixture).readOnly()));
 
-            Promises.assertKept(tally, scene.situation());
-            assertReason(tally.outcomes(), "ReadOnlyVolume");
+            CrashInvariants.assertHold(summary, fixture.initialVolume());
+            assertReason(summary.outcomes(), "ReadOnlyVolume");
         }
     }
 
-    private static void assertKept(Scene scene, Fault fault, Sample sample) throws IOException {
-        var tally = tally(scene, fault + " at a change, " + sample, Sweep.fail(scene, fault, sample));
+    private static void assertInvariants(CrashFixture fixture, Fault fault, Sample sample) throws IOException {
+        var summary = summary(fixture, fault + " at a change, " + sample, FaultSweep.fail(fixture, fault, sample));
 
-        Promises.assertKept(tally, scene.situation());
-        var failed = tally.outcomes().stream()
-                .filter(run -> run.disturbed().exit() != 0)
+        CrashInvariants.assertHold(summary, fixture.initialVolume());
+        var failed = summary.outcomes().stream()
+                .filter(run -> run.faulted().exit() != 0)
                 .toList();
         assertReason(failed, REASONS.getOrDefault(fault, ""));
-        assertThat(tally.outcomes().stream()
-                        .filter(run -> run.where().contains("sync #")
-                                && run.disturbed().exit() == 0)
+        assertThat(summary.outcomes().stream()
                         .filter(run ->
-                                tidyingUp(scene).noneMatch(point -> run.where().endsWith(point.toString())))
+                                run.where().contains("sync #") && run.faulted().exit() == 0)
+                        .filter(run -> cleanupCalls(fixture)
+                                .noneMatch(point -> run.where().endsWith(point.toString())))
                         .toList())
                 .as("runs that ignored a failed fsync")
                 .isEmpty();
@@ -135,27 +135,29 @@ class DiskErrorsTest {
      * Returns the calls from the lock's release onwards. The member is durable by then, so they only affect an empty
      * directory.
      */
-    private static Stream<Point> tidyingUp(Scene scene) {
-        return scene.points().stream()
+    private static Stream<FaultPoint> cleanupCalls(CrashFixture fixture) {
+        return fixture.points().stream()
                 .dropWhile(point ->
                         !point.syscall().startsWith("unlink") || !point.path().endsWith("lock"));
     }
 
-    private static void assertReason(List<Outcome> failed, String reason) {
+    private static void assertReason(List<FaultOutcome> failed, String reason) {
         assertThat(failed).as("runs that failed").isNotEmpty();
         assertThat(failed.stream()
-                        .filter(run -> !LocalizeEnd.of(run.disturbed()).equals(new LocalizeEnd(ENVIRONMENT, reason)))
-                        .map(run -> run + "\n" + run.disturbed().out())
+                        .filter(run ->
+                                !LocalizeResult.of(run.faulted()).equals(new LocalizeResult(ENVIRONMENT, reason)))
+                        .map(run -> run + "\n" + run.faulted().out())
                         .toList())
                 .as("runs that failed for another reason than " + reason)
                 .isEmpty();
     }
 
-    private Scene scene(Situation situation) throws IOException {
-        return Scene.of(restoreLocalize, situation, new BootProof(origin));
+    private CrashFixture fixture(InitialVolume situation) throws IOException {
+        return CrashFixture.of(restoreLocalize, situation, new BootCheck(origin));
     }
 
-    private static Tally tally(Scene scene, String faults, List<Outcome> outcomes) throws IOException {
-        return scene.tally(faults, outcomes.size(), outcomes);
+    private static SweepSummary summary(CrashFixture fixture, String faults, List<FaultOutcome> outcomes)
+            throws IOException {
+        return fixture.summary(faults, outcomes.size(), outcomes);
     }
 }

@@ -30,7 +30,7 @@ public enum Fault {
     }
 
     /** Returns strace's expression for this fault; see "Syscall tampering" in strace(1). */
-    String at(Point point) {
+    String at(FaultPoint point) {
         return "inject=%s:%s:when=%d%s".formatted(point.syscall(), injection, point.ordinal(), duration.suffix);
     }
 
@@ -42,7 +42,7 @@ public enum Fault {
     /**
      * Returns whether a real disk can fail this way at this call. A full disk still allows deletions and mode changes.
      */
-    boolean canHappenAt(Point point) {
+    boolean canHappenAt(FaultPoint point) {
         return this != ENOSPC || ALLOCATING.stream().anyMatch(point.syscall()::contains);
     }
 

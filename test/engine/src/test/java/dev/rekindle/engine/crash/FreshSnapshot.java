@@ -1,6 +1,6 @@
 package dev.rekindle.engine.crash;
 
-import dev.rekindle.engine.Origin;
+import dev.rekindle.engine.SourceSnapshot;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import java.io.IOException;
@@ -16,12 +16,12 @@ final class FreshSnapshot {
      * Creates a small snapshot that exercises every restore step and is fast enough for
      * hundreds of runs. Creates {@code directory} if needed.
      */
-    static Origin make(EtcdVersion version, Path directory) throws IOException {
-        return make(version, directory, 300, 10);
+    static SourceSnapshot create(EtcdVersion version, Path directory) throws IOException {
+        return create(version, directory, 300, 10);
     }
 
     /** Creates a snapshot with the given key count and value size. */
-    static Origin make(EtcdVersion version, Path directory, int keys, int valueSize) throws IOException {
+    static SourceSnapshot create(EtcdVersion version, Path directory, int keys, int valueSize) throws IOException {
         Files.createDirectories(directory);
         var random = new Random(keys);
         try (var etcd = EtcdProcess.of(version).start()) {
@@ -31,7 +31,7 @@ final class FreshSnapshot {
                 etcd.api().put("key-" + i, value.toString());
             }
             etcd.api().delete("key-0");
-            return Origin.capture(etcd, directory.resolve("snapshot.db"));
+            return SourceSnapshot.capture(etcd, directory.resolve("snapshot.db"));
         }
     }
 }

@@ -13,44 +13,44 @@ import java.util.stream.LongStream;
 final class FullVolume {
     private static final long PLENTY = 256L << 20;
 
-    private final Scene scene;
+    private final CrashFixture fixture;
 
-    FullVolume(Scene scene) {
-        this.scene = scene;
+    FullVolume(CrashFixture fixture) {
+        this.fixture = fixture;
     }
 
     /**
      * Runs one restore per amount of free space. tmpfs allocates whole pages and does a short write when they run out.
      */
-    List<Outcome> withFreeBytes(LongStream amounts) throws IOException {
-        return Sweep.all(amounts.mapToObj(free -> (Callable<Outcome>) () -> full(free)));
+    List<FaultOutcome> withFreeBytes(LongStream amounts) throws IOException {
+        return FaultSweep.all(amounts.mapToObj(free -> (Callable<FaultOutcome>) () -> full(free)));
     }
 
     /** Runs one restore per file size limit. At the limit the kernel does a short write and then fails with EFBIG. */
-    List<Outcome> withFilesUpTo(LongStream limits) throws IOException {
-        return Sweep.all(limits.mapToObj(limit -> (Callable<Outcome>) () -> {
-            var box = scene.fresh();
+    List<FaultOutcome> withFilesUpTo(LongStream limits) throws IOException {
+        return FaultSweep.all(limits.mapToObj(limit -> (Callable<FaultOutcome>) () -> {
+            var box = fixture.newSandbox();
             // Pipe the output, because the limit would also apply to an output file.
             var limited =
                     List.of("bash", "-c", "set -o pipefail; prlimit --fsize=" + limit + " -- \"$@\" | cat", "bash");
-            var run = scene.subject().restoreInto(box).under(limited).run();
-            return scene.recover("files up to %d bytes".formatted(limit), run, box);
+            var run = fixture.program().restoreInto(box).under(limited).run();
+            return fixture.recover("files up to %d bytes".formatted(limit), run, box);
         }));
     }
 
     /** Restores to a read-only mount. */
-    Outcome readOnly() throws IOException {
-        var box = scene.fresh();
+    FaultOutcome readOnly() throws IOException {
+        var box = fixture.newSandbox();
         try (var mount = PrivateMount.readOnly(box.root())) {
-            var run = mount.inside(scene.subject().restoreInto(box)).run();
-            return scene.recover("read-only volume", run, box);
+            var run = mount.inside(fixture.program().restoreInto(box)).run();
+            return fixture.recover("read-only volume", run, box);
         }
     }
 
     /** Returns the file sizes of a restored member. */
     List<Long> fileSizes() throws IOException {
-        var box = scene.fresh();
-        scene.subject().restoreInto(box).run().orFail();
+        var box = fixture.newSandbox();
+        fixture.program().restoreInto(box).run().orFail();
         var sizes = new ArrayList<Long>();
         try (var files = Files.walk(box.member())) {
             for (var file : files.filter(Files::isRegularFile).toList()) {
@@ -61,25 +61,25 @@ final class FullVolume {
         return sizes;
     }
 
-    private Outcome full(long free) throws IOException {
-        var template = scene.fresh();
+    private FaultOutcome full(long free) throws IOException {
+        var template = fixture.newSandbox();
         var volume = Files.createDirectory(template.root().resolve("volume"));
-        var inside = new Box(volume.resolve("box"));
+        var inside = new Sandbox(volume.resolve("box"));
         try (var mount = PrivateMount.tmpfs(volume, PLENTY)) {
-            var outside = new Box(Files.createDirectory(mount.view().resolve("box")));
-            scene.situation().prepare(outside);
+            var outside = new Sandbox(Files.createDirectory(mount.view().resolve("box")));
+            fixture.initialVolume().prepare(outside);
             mount.leaveFree(free);
-            var run = mount.inside(scene.subject().restoreInto(inside)).run();
-            var left = scene.judge().look(outside);
+            var run = mount.inside(fixture.program().restoreInto(inside)).run();
+            var left = fixture.inspector().inspect(outside);
             mount.grow(PLENTY);
             CommandResult again =
-                    mount.inside(scene.subject().restoreInto(inside)).run();
-            return new Outcome(
+                    mount.inside(fixture.program().restoreInto(inside)).run();
+            return new FaultOutcome(
                     "%d bytes free".formatted(free),
                     run,
                     left,
                     again,
-                    scene.judge().look(outside));
+                    fixture.inspector().inspect(outside));
         } finally {
             Tree.delete(template.root());
         }

@@ -2,7 +2,7 @@ package dev.rekindle.engine.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rekindle.engine.Origin;
+import dev.rekindle.engine.SourceSnapshot;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Sample;
 import java.io.IOException;
@@ -19,75 +19,78 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 class KillAtEveryChangeTest {
     private static final int SAMPLED = 8;
-    private static final int ASTRAY = 3;
+    private static final int MAX_MISSED_POINTS = 3;
 
     @TempDir
     private Path work;
 
-    private Origin origin;
-    private RestoreLocalizeSubject restoreLocalize;
+    private SourceSnapshot origin;
+    private RestoreLocalizeProgram restoreLocalize;
 
     @BeforeEach
     void prepare() throws IOException {
-        origin = FreshSnapshot.make(EtcdVersion.V3_6, work);
-        restoreLocalize = RestoreLocalizeSubject.restoring(origin.snapshot(), work.resolve("ticket"));
+        origin = FreshSnapshot.create(EtcdVersion.V3_6, work);
+        restoreLocalize = RestoreLocalizeProgram.restoring(origin.snapshot(), work.resolve("ticket"));
     }
 
     @Test
     void isAtomicOnEmptyVolume() throws IOException {
-        sweep(restoreLocalize, Situation.EMPTY, Sample.oneIn(8));
+        sweep(restoreLocalize, InitialVolume.EMPTY, Sample.oneIn(8));
     }
 
     @Test
     void isAtomicOverOldData() throws IOException {
-        sweep(restoreLocalize, survived(), Sample.oneIn(8, 1));
+        sweep(restoreLocalize, withOldData(), Sample.oneIn(8, 1));
     }
 
     /** Without an atomic swap there is no member between the two renames. The next run completes the restore. */
     @Test
     void recoversWithoutAtomicSwap() throws IOException {
-        sweep(restoreLocalize.withoutExchange(), survived(), Sample.oneIn(8, 2));
+        sweep(restoreLocalize.withoutExchange(), withOldData(), Sample.oneIn(8, 2));
     }
 
     @Tag("soak")
     @Test
     void recoversFromKillAtEveryChange() throws IOException {
-        sweep(restoreLocalize, Situation.EMPTY, Sample.ALL);
-        sweep(restoreLocalize, survived(), Sample.ALL);
-        sweep(restoreLocalize.withoutExchange(), survived(), Sample.ALL);
+        sweep(restoreLocalize, InitialVolume.EMPTY, Sample.ALL);
+        sweep(restoreLocalize, withOldData(), Sample.ALL);
+        sweep(restoreLocalize.withoutExchange(), withOldData(), Sample.ALL);
     }
 
     /**
      * strace counts calls per thread, so a kill may hit a different point than intended. A full sweep still reaches
      * every point, but a sample may miss a few.
      */
-    private void sweep(Subject subject, Situation situation, Sample sample) throws IOException {
-        try (var scene = Scene.of(subject, situation, new BootProof(origin))) {
-            var points = sample.of(scene.points());
-            var tally = scene.tally("SIGKILL before a change, " + sample, points.size(), Sweep.kill(scene, sample));
+    private void sweep(RestoreProgram subject, InitialVolume situation, Sample sample) throws IOException {
+        try (var fixture = CrashFixture.of(subject, situation, new BootCheck(origin))) {
+            var points = sample.of(fixture.points());
+            var summary = fixture.summary(
+                    "SIGKILL before a change, " + sample, points.size(), FaultSweep.kill(fixture, sample));
 
-            Promises.assertKept(tally, situation);
-            assertThat(tally.outcomes())
+            CrashInvariants.assertHold(summary, situation);
+            assertThat(summary.outcomes())
                     .as("points that were reached, of " + points)
-                    .hasSizeGreaterThanOrEqualTo(points.size() - (sample.equals(Sample.ALL) ? 0 : ASTRAY));
+                    .hasSizeGreaterThanOrEqualTo(points.size() - (sample.equals(Sample.ALL) ? 0 : MAX_MISSED_POINTS));
         }
     }
 
-    private Situation survived() throws IOException {
-        return Situation.holding(OldMember.make(EtcdVersion.V3_6, work.resolve("old")));
+    private InitialVolume withOldData() throws IOException {
+        return InitialVolume.holding(OldMember.create(EtcdVersion.V3_6, work.resolve("old")));
     }
 
     /** Shows that this suite detects a non-atomic restore. */
     @Test
     void detectsPartialRestoreByEtcdutl() throws IOException {
-        try (var scene = peer(origin)) {
-            var outcomes = Sweep.sample(scene, SAMPLED);
-            var tally = scene.tally("SIGKILL before every " + SAMPLED + "th change", outcomes.size(), outcomes);
+        try (var fixture = peer(origin)) {
+            var outcomes = FaultSweep.sample(fixture, SAMPLED);
+            var summary = fixture.summary("SIGKILL before every " + SAMPLED + "th change", outcomes.size(), outcomes);
 
-            assertThat(tally.left(Visible.PARTIAL))
+            assertThat(summary.left(VisibleData.PARTIAL))
                     .as("partial members at the final path")
                     .isPositive();
-            assertThat(tally.wedges()).as("restores that need manual cleanup").isPositive();
+            assertThat(summary.stuckRuns())
+                    .as("restores that need manual cleanup")
+                    .isPositive();
         }
     }
 
@@ -95,13 +98,13 @@ class KillAtEveryChangeTest {
     @Tag("soak")
     @Test
     void findsUnrecoverableEtcdutlStates() throws IOException {
-        var tally = sweepEtcdutl(origin);
+        var summary = sweepEtcdutl(origin);
 
-        assertThat(tally.left(Visible.PARTIAL))
+        assertThat(summary.left(VisibleData.PARTIAL))
                 .as("partial members at the final path")
                 .isPositive();
-        assertThat(tally.wedges()).as("restores that need manual cleanup").isPositive();
-        assertThat(tally.partial(Boot.HANGS))
+        assertThat(summary.stuckRuns()).as("restores that need manual cleanup").isPositive();
+        assertThat(summary.partial(BootResult.HANGS))
                 .as("partial members on which etcd hangs")
                 .isPositive();
     }
@@ -110,19 +113,22 @@ class KillAtEveryChangeTest {
     @ParameterizedTest
     @EnumSource(names = "V3_6", mode = EnumSource.Mode.EXCLUDE)
     void findsUnrecoverableEtcdutlStates(EtcdVersion version) throws IOException {
-        var tally = sweepEtcdutl(FreshSnapshot.make(version, work.resolve("of " + version)));
+        var summary = sweepEtcdutl(FreshSnapshot.create(version, work.resolve("of " + version)));
 
-        assertThat(tally.wedges()).as("restores that need manual cleanup").isPositive();
+        assertThat(summary.stuckRuns()).as("restores that need manual cleanup").isPositive();
     }
 
-    private static Tally sweepEtcdutl(Origin origin) throws IOException {
-        try (var scene = peer(origin)) {
-            return scene.tally(
-                    "SIGKILL before a change, " + Sample.ALL, scene.points().size(), Sweep.kill(scene, Sample.ALL));
+    private static SweepSummary sweepEtcdutl(SourceSnapshot origin) throws IOException {
+        try (var fixture = peer(origin)) {
+            return fixture.summary(
+                    "SIGKILL before a change, " + Sample.ALL,
+                    fixture.points().size(),
+                    FaultSweep.kill(fixture, Sample.ALL));
         }
     }
 
-    private static Scene peer(Origin origin) throws IOException {
-        return Scene.of(new EtcdutlSubject(origin.version(), origin), Situation.EMPTY, new BootProof(origin));
+    private static CrashFixture peer(SourceSnapshot origin) throws IOException {
+        return CrashFixture.of(
+                new EtcdutlProgram(origin.version(), origin), InitialVolume.EMPTY, new BootCheck(origin));
     }
 }

@@ -2,7 +2,7 @@ package dev.rekindle.engine.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rekindle.engine.Origin;
+import dev.rekindle.engine.SourceSnapshot;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Sample;
 import java.io.IOException;
@@ -23,17 +23,17 @@ class KillAtRandomInstantsTest {
     @TempDir
     private Path work;
 
-    private Origin origin;
+    private SourceSnapshot origin;
 
     /** Large enough that most of the time goes into reading and writing it. */
     @BeforeAll
     void takeALargeSnapshot(@TempDir Path directory) throws IOException {
-        origin = FreshSnapshot.make(EtcdVersion.V3_6, directory, 8, MEBIBYTE);
+        origin = FreshSnapshot.create(EtcdVersion.V3_6, directory, 8, MEBIBYTE);
     }
 
     @Test
     void recoversFromRandomKill() throws IOException {
-        kill(Situation.EMPTY, 15, 1, Sample.oneIn(5));
+        kill(InitialVolume.EMPTY, 15, 1, Sample.oneIn(5));
     }
 
     @Test
@@ -45,7 +45,7 @@ class KillAtRandomInstantsTest {
     @Test
     void recoversFromHundredsOfKills() throws IOException {
         var oldData = oldData();
-        assertSpread(kill(Situation.EMPTY, 250, 1, Sample.ALL));
+        assertSpread(kill(InitialVolume.EMPTY, 250, 1, Sample.ALL));
         assertSpread(kill(oldData, 250, 1, Sample.ALL));
         assertSpread(kill(oldData, 15, 2, Sample.ALL));
         assertSpread(kill(oldData, 200, 3, Sample.ALL));
@@ -55,35 +55,39 @@ class KillAtRandomInstantsTest {
     @Tag("soak")
     @Test
     void detectsStuckEtcdutlRestores() throws IOException {
-        try (var scene =
-                Scene.of(new EtcdutlSubject(EtcdVersion.V3_6, origin), Situation.EMPTY, new BootProof(origin))) {
-            var tally = sweep(scene, 15, 1, Sample.ALL);
+        try (var fixture = CrashFixture.of(
+                new EtcdutlProgram(EtcdVersion.V3_6, origin), InitialVolume.EMPTY, new BootCheck(origin))) {
+            var summary = sweep(fixture, 15, 1, Sample.ALL);
 
-            assertThat(tally.wedges()).as("restores that need manual cleanup").isPositive();
+            assertThat(summary.stuckRuns())
+                    .as("restores that need manual cleanup")
+                    .isPositive();
         }
     }
 
-    private Situation oldData() throws IOException {
-        return Situation.holding(OldMember.make(EtcdVersion.V3_6, work.resolve("old")));
+    private InitialVolume oldData() throws IOException {
+        return InitialVolume.holding(OldMember.create(EtcdVersion.V3_6, work.resolve("old")));
     }
 
-    private Tally kill(Situation situation, int restores, int kills, Sample sample) throws IOException {
-        var subject = RestoreLocalizeSubject.restoring(origin.snapshot(), work.resolve("ticket"));
-        try (var scene = Scene.of(subject, situation, new BootProof(origin))) {
-            var tally = sweep(scene, restores, kills, sample);
+    private SweepSummary kill(InitialVolume situation, int restores, int kills, Sample sample) throws IOException {
+        var subject = RestoreLocalizeProgram.restoring(origin.snapshot(), work.resolve("ticket"));
+        try (var fixture = CrashFixture.of(subject, situation, new BootCheck(origin))) {
+            var summary = sweep(fixture, restores, kills, sample);
 
-            Promises.assertKept(tally, situation);
-            return tally;
+            CrashInvariants.assertHold(summary, situation);
+            return summary;
         }
     }
 
-    private static void assertSpread(Tally tally) {
-        assertThat(tally.distinctStates()).as("distinct states, seed %d", SEED).isGreaterThan(3);
+    private static void assertSpread(SweepSummary summary) {
+        assertThat(summary.distinctStates())
+                .as("distinct states, seed %d", SEED)
+                .isGreaterThan(3);
     }
 
-    private static Tally sweep(Scene scene, int restores, int kills, Sample sample) throws IOException {
+    private static SweepSummary sweep(CrashFixture fixture, int restores, int kills, Sample sample) throws IOException {
         var faults = kills == 1 ? "SIGKILL at a random instant" : kills + " SIGKILLs in a row";
-        var outcomes = new RandomKills(scene, SEED).run(restores, kills, sample);
-        return scene.tally(faults, outcomes.size(), outcomes);
+        var outcomes = new RandomKills(fixture, SEED).run(restores, kills, sample);
+        return fixture.summary(faults, outcomes.size(), outcomes);
     }
 }

@@ -14,7 +14,7 @@ final class OldMember {
     private OldMember() {}
 
     /** @param dataDir must not exist */
-    static Path make(EtcdVersion version, Path dataDir) throws IOException {
+    static Path create(EtcdVersion version, Path dataDir) throws IOException {
         try (var etcd = EtcdProcess.of(version).dataDir(dataDir).start()) {
             etcd.api().put("from", "before the disaster");
             etcd.stop();

@@ -28,40 +28,40 @@ final class RandomKills {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
     private static final int KILLED = 128 + 9;
 
-    private final Scene scene;
+    private final CrashFixture fixture;
     private final SplittableRandom random;
-    private final Duration usual;
+    private final Duration baseline;
     private final AtomicInteger late = new AtomicInteger();
 
     /** Measures a fault-free run. The same seed picks the same fractions of its duration. */
-    RandomKills(Scene scene, long seed) throws IOException {
-        this.scene = scene;
+    RandomKills(CrashFixture fixture, long seed) throws IOException {
+        this.fixture = fixture;
         this.random = new SplittableRandom(seed);
-        this.usual = measure(scene);
+        this.baseline = measure(fixture);
     }
 
     /**
      * Kills each sampled restore {@code kills} times in a row, then reruns it. Durations vary, so a few runs may finish
      * before the kill; more than a few fail the test.
      */
-    List<Outcome> run(int restores, int kills, Sample sample) throws IOException {
+    List<FaultOutcome> run(int restores, int kills, Sample sample) throws IOException {
         var instants = new ArrayList<List<Duration>>();
         for (int i = 0; i < restores; i++) {
-            instants.add(random.longs(kills, 0, usual.toNanos())
+            instants.add(random.longs(kills, 0, baseline.toNanos())
                     .mapToObj(Duration::ofNanos)
                     .toList());
         }
         var taken = sample.of(instants);
-        var outcomes = Sweep.all(taken.stream().map(each -> (Callable<Outcome>) () -> disturb(each)));
+        var outcomes = FaultSweep.all(taken.stream().map(each -> (Callable<FaultOutcome>) () -> killAndRecover(each)));
         assertThat(late)
                 .as("runs that had ended before their kill, of %d", taken.size())
                 .hasValueLessThanOrEqualTo(2 + taken.size() / 10);
         return outcomes;
     }
 
-    private Outcome disturb(List<Duration> instants) throws IOException {
-        var box = scene.fresh();
-        var command = scene.subject().restoreInto(box);
+    private FaultOutcome killAndRecover(List<Duration> instants) throws IOException {
+        var box = fixture.newSandbox();
+        var command = fixture.program().restoreInto(box);
         var ended = new ArrayList<CommandResult>();
         for (var instant : instants) {
             ended.add(killAfter(command, box, instant));
@@ -69,15 +69,15 @@ final class RandomKills {
         if (ended.getFirst().exit() != KILLED) {
             late.incrementAndGet();
         }
-        return scene.recover("killed " + instants + " of work after its first change", ended.getLast(), box);
+        return fixture.recover("killed " + instants + " of work after its first change", ended.getLast(), box);
     }
 
-    private static CommandResult killAfter(Command command, Box box, Duration instant) throws IOException {
+    private static CommandResult killAfter(Command command, Sandbox box, Duration instant) throws IOException {
         var before = state(box);
         try (var running = command.start()) {
             awaitChange(running, box, before);
-            var end = work(running).plus(instant);
-            while (!hasEnded(running) && work(running).compareTo(end) < 0) {
+            var end = cpuTime(running).plus(instant);
+            while (!hasEnded(running) && cpuTime(running).compareTo(end) < 0) {
                 // not yet
             }
             running.process().destroyForcibly();
@@ -86,15 +86,15 @@ final class RandomKills {
     }
 
     /** Measures the CPU time of a fault-free run after its first change. */
-    private static Duration measure(Scene scene) throws IOException {
-        var box = scene.fresh();
+    private static Duration measure(CrashFixture fixture) throws IOException {
+        var box = fixture.newSandbox();
         var before = state(box);
-        try (var running = scene.subject().restoreInto(box).start()) {
+        try (var running = fixture.program().restoreInto(box).start()) {
             awaitChange(running, box, before);
-            var begin = work(running);
+            var begin = cpuTime(running);
             var last = begin;
             while (!hasEnded(running)) {
-                var now = work(running);
+                var now = cpuTime(running);
                 last = now.isZero() ? last : now;
             }
             running.await(DEADLINE).orFail();
@@ -105,7 +105,7 @@ final class RandomKills {
     }
 
     /** Returns the run's CPU time, or zero after it exits. */
-    private static Duration work(RunningCommand running) {
+    private static Duration cpuTime(RunningCommand running) {
         return running.process().info().totalCpuDuration().orElse(Duration.ZERO);
     }
 
@@ -119,7 +119,7 @@ final class RandomKills {
         }
     }
 
-    private static void awaitChange(RunningCommand running, Box box, Set<String> before) {
+    private static void awaitChange(RunningCommand running, Sandbox box, Set<String> before) {
         Await.until(
                 "the first change in " + box,
                 DEADLINE,
@@ -127,7 +127,7 @@ final class RandomKills {
                 running::output);
     }
 
-    private static boolean changed(Box box, Set<String> before) {
+    private static boolean changed(Sandbox box, Set<String> before) {
         try {
             return !state(box).equals(before);
         } catch (IOException e) {
@@ -136,7 +136,7 @@ final class RandomKills {
     }
 
     /** Lists all paths with their modification times, because a run may recreate a path from an earlier run. */
-    private static Set<String> state(Box box) throws IOException {
+    private static Set<String> state(Sandbox box) throws IOException {
         try (var paths = Files.walk(box.root())) {
             return paths.map(path -> path + " " + path.toFile().lastModified()).collect(Collectors.toSet());
         } catch (UncheckedIOException e) {

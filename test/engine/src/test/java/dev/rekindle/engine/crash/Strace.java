@@ -35,7 +35,7 @@ final class Strace {
     private Strace() {}
 
     /** The result and system calls of a traced run. */
-    record Traced(CommandResult ending, Census census) {}
+    record Traced(CommandResult result, SyscallTrace trace) {}
 
     /** Fails with an explanation if strace is not usable. */
     static void require() {
@@ -54,12 +54,12 @@ final class Strace {
     }
 
     /** Runs without a fault. */
-    static Traced watch(Command command, Box box) throws IOException {
+    static Traced trace(Command command, Sandbox box) throws IOException {
         return run(command, box, List.of("--seccomp-bpf", "-e", "trace=" + CHANGING_CALLS));
     }
 
     /** Runs with a fault at one point. */
-    static Traced disturb(Command command, Box box, Point point, Fault fault) throws IOException {
+    static Traced inject(Command command, Sandbox box, FaultPoint point, Fault fault) throws IOException {
         var options = new ArrayList<>(List.of(
                 "-P", box.root().resolve(point.path()).toString(),
                 "-e", "trace=" + point.syscall(),
@@ -70,14 +70,14 @@ final class Strace {
         return run(command, box, options);
     }
 
-    private static Traced run(Command command, Box box, List<String> options) throws IOException {
+    private static Traced run(Command command, Sandbox box, List<String> options) throws IOException {
         var logs = Files.createTempDirectory("rekindle-strace");
         var strace = new ArrayList<>(QUIET);
         strace.addAll(options);
         strace.addAll(List.of("-o", logs.resolve("thread").toString(), "--"));
         try {
             var ending = command.under(strace).run();
-            return new Traced(ending, Census.read(logs, box));
+            return new Traced(ending, SyscallTrace.read(logs, box));
         } finally {
             Tree.delete(logs);
         }

@@ -23,7 +23,7 @@ record TracedCall(String seconds, String syscall, Path path, Effect effect, bool
     }
 
     /** Parses a line of {@code strace -ttt -y}; empty for a line without a path in the box. */
-    static Optional<TracedCall> parse(String line, Box box) {
+    static Optional<TracedCall> parse(String line, Sandbox box) {
         var matcher = LINE.matcher(line);
         if (!matcher.matches()) {
             return Optional.empty();
@@ -35,7 +35,7 @@ record TracedCall(String seconds, String syscall, Path path, Effect effect, bool
                         new TracedCall(matcher.group(1), syscall, path, effect(syscall, rest), !rest.endsWith("= ?")));
     }
 
-    private static Optional<Path> firstPathInside(Box box, String arguments) {
+    private static Optional<Path> firstPathInside(Sandbox box, String arguments) {
         var matcher = PATH_ARGUMENT.matcher(arguments);
         while (matcher.find()) {
             var path = Path.of(matcher.group(1) == null ? matcher.group(2) : matcher.group(1));

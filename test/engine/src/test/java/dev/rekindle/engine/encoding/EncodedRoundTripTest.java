@@ -19,7 +19,7 @@ import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.backup.manifest.ManifestJson;
 import dev.rekindle.engine.LocalizeCall;
 import dev.rekindle.engine.LocalizeCall.NativeAccess;
-import dev.rekindle.engine.Origin;
+import dev.rekindle.engine.SourceSnapshot;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.file.FileStore;
 import dev.rekindle.testing.ClusterPlan;
@@ -101,7 +101,7 @@ class EncodedRoundTripTest {
                     .cluster(plan)
                     .dataDir(dataDir)
                     .start()) {
-                new Origin(VERSION, store, expected).assertHeldBy(etcd);
+                new SourceSnapshot(VERSION, store, expected).assertHeldBy(etcd);
             }
         }
     }

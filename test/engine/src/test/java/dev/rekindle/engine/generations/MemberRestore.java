@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.backup.SavedSnapshot;
 import dev.rekindle.cli.snapshot.RestoreSource;
-import dev.rekindle.engine.Rekindled;
+import dev.rekindle.engine.InProcessRestore;
 import dev.rekindle.localize.ExistingData;
 import dev.rekindle.localize.Ownership;
 import dev.rekindle.localize.Progress;
@@ -68,12 +68,12 @@ final class MemberRestore {
     }
 
     private void byRekindle(EtcdProcess etcd) throws Exception {
-        var options = new Rekindled.Options(
+        var options = new InProcessRestore.Options(
                 plan.token(),
                 method.isInPlace() ? ExistingData.ARCHIVE : ExistingData.REFUSE,
                 method.bump(),
                 RestoreSource.expectations(backup.backup().manifest()));
-        Rekindled.member(backup.file(), etcd.dataDir(), plan, etcd.plan(), options);
+        InProcessRestore.member(backup.file(), etcd.dataDir(), plan, etcd.plan(), options);
     }
 
     private void byEtcdutl(EtcdProcess etcd, Path dataDir) {

@@ -11,7 +11,7 @@ import dev.rekindle.backup.etcd.ConnectionOptions;
 import dev.rekindle.backup.etcd.Endpoint;
 import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.cli.snapshot.RestoreSource;
-import dev.rekindle.engine.Rekindled;
+import dev.rekindle.engine.InProcessRestore;
 import dev.rekindle.localize.Expectations;
 import dev.rekindle.testing.ClusterPlan;
 import dev.rekindle.testing.EtcdBuilder;
@@ -34,7 +34,7 @@ import java.util.Optional;
 /** An etcd that can be repeatedly filled, backed up and restored. */
 final class RestoredEtcd implements AutoCloseable {
     private static final String AFTER_THE_BACKUP = "written after the backup";
-    private static final ConnectionOptions PATIENT =
+    private static final ConnectionOptions LONG_TIMEOUTS =
             ConnectionOptions.DEFAULTS.withTimeouts(Duration.ofSeconds(30), Duration.ofMinutes(1));
 
     private final Path directory;
@@ -64,7 +64,7 @@ final class RestoredEtcd implements AutoCloseable {
     /** Writes, backs up, restores, and compares every member with the backup. */
     void next(RestoreMethod method) throws Exception {
         generation++;
-        live();
+        writeAndCompact();
         ExpectedKeyspace backedUp = ExpectedKeyspace.observe(first());
         SavedSnapshot backup = backUp(backedUp);
         first().api().put(AFTER_THE_BACKUP, "x");
@@ -90,7 +90,7 @@ final class RestoredEtcd implements AutoCloseable {
      */
     void moveTo(EtcdVersion version, int members) throws Exception {
         generation++;
-        live();
+        writeAndCompact();
         ExpectedKeyspace backedUp = ExpectedKeyspace.observe(first());
         SavedSnapshot backup = backUp(backedUp);
         cluster.close();
@@ -99,10 +99,10 @@ final class RestoredEtcd implements AutoCloseable {
         ClusterPlan plan = ClusterPlan.loopback(members).withToken("restore-" + generation);
         for (MemberPlan member : plan.members()) {
             Expectations recorded = RestoreSource.expectations(backup.backup().manifest());
-            Rekindled.member(backup.file(), root.resolve(member.name()), plan, member, recorded);
+            InProcessRestore.member(backup.file(), root.resolve(member.name()), plan, member, recorded);
         }
 
-        cluster = EtcdCluster.start(version, plan, root, RestoredEtcd::asUsersRunIt);
+        cluster = EtcdCluster.start(version, plan, root, RestoredEtcd::withProductionSettings);
         for (EtcdProcess etcd : cluster.members()) {
             assertThat(etcd.api().members().list())
                     .extracting(EtcdMember::name)
@@ -112,7 +112,7 @@ final class RestoredEtcd implements AutoCloseable {
         assertHeld(backedUp, Optional.empty(), 0);
     }
 
-    private static EtcdBuilder asUsersRunIt(EtcdBuilder etcd) {
+    private static EtcdBuilder withProductionSettings(EtcdBuilder etcd) {
         return etcd.environment("ETCD_VERIFY", "").flags("--unsafe-no-fsync=false");
     }
 
@@ -128,11 +128,11 @@ final class RestoredEtcd implements AutoCloseable {
         }
         assertThat(first().api().revision()).isEqualTo(expected.revision() + bump);
         first().api().delete(AFTER_THE_BACKUP);
-        workload.continueIn(first()).assertHeldBy(first().api());
+        workload.continueIn(first()).assertMatches(first().api());
     }
 
     /** Writes and compacts, alternately before and after this generation's first revision. */
-    private void live() {
+    private void writeAndCompact() {
         long began = workload.revision();
         workload.run(80, Compactions.NONE);
         workload.compact(generation % 2 == 0 ? began - 5 : began + 20);
@@ -146,7 +146,7 @@ final class RestoredEtcd implements AutoCloseable {
         SavedSnapshot saved = new SnapshotSave(BackupListener.SILENT, InstantSource.system())
                 .run(new SnapshotSaveRequest(
                         endpoints,
-                        PATIENT,
+                        LONG_TIMEOUTS,
                         directory.resolve("backup-" + generation + ".db"),
                         BackupOptions.DEFAULTS,
                         "test"));

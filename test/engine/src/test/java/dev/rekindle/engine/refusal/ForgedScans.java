@@ -16,7 +16,7 @@ import java.util.SplittableRandom;
 /** Scans forged snapshots in a process with a small heap, which fails on a large allocation or a leak. */
 final class ForgedScans {
     private static final long ROWS_BUDGET = 1L << 20;
-    private static final int MOST_ACCEPTED = 20;
+    private static final int MAX_SAVED = 20;
 
     private ForgedScans() {}
 
@@ -48,7 +48,7 @@ final class ForgedScans {
             long started = processorTime();
             boolean isAccepted = isAccepted(forged);
             slowest = Math.max(slowest, processorTime() - started);
-            if (isAccepted && accepted++ < MOST_ACCEPTED) {
+            if (isAccepted && accepted++ < MAX_SAVED) {
                 Forgery.write(forged, directory.resolve(i + ".db"));
             }
         }

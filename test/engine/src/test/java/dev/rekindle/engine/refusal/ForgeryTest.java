@@ -3,7 +3,7 @@ package dev.rekindle.engine.refusal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import dev.rekindle.engine.Rekindled;
+import dev.rekindle.engine.InProcessRestore;
 import dev.rekindle.localize.Expectations;
 import dev.rekindle.localize.failure.Failure;
 import dev.rekindle.localize.failure.Reason;
@@ -148,7 +148,7 @@ class ForgeryTest {
 
     private void restore(Path snapshot, Expectations expectations) throws Exception {
         try (var plan = ClusterPlan.loopback(1)) {
-            Rekindled.member(
+            InProcessRestore.member(
                     snapshot, work.resolve("data"), plan, plan.members().getFirst(), expectations);
         }
     }

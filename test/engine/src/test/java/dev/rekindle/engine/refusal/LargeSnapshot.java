@@ -17,7 +17,7 @@ final class LargeSnapshot {
     private static final long SEED = 42;
     private static final int TRANSACTIONS = 400;
     private static final int PER_TRANSACTION = 100;
-    private static final int LARGEST_VALUE = 4_400;
+    private static final int MAX_VALUE_BYTES = 4_400;
 
     private LargeSnapshot() {}
 
@@ -30,21 +30,21 @@ final class LargeSnapshot {
         var file = directory.resolve("large-1.db");
         if (!Files.exists(file)) {
             var made = Files.createTempDirectory(directory, ".making-").resolve("snapshot.db");
-            make(made);
+            create(made);
             Files.move(made, file, StandardCopyOption.ATOMIC_MOVE);
             Files.delete(made.getParent());
         }
         return file;
     }
 
-    private static void make(Path file) {
+    private static void create(Path file) {
         var random = new Random(SEED);
         try (var etcd =
                 EtcdProcess.of(EtcdVersion.V3_6).environment("ETCD_VERIFY", "").start()) {
             for (int i = 0; i < TRANSACTIONS; i++) {
                 var puts = new ArrayList<TxnOperation>();
                 for (int j = 0; j < PER_TRANSACTION; j++) {
-                    var value = new byte[random.nextInt(LARGEST_VALUE)];
+                    var value = new byte[random.nextInt(MAX_VALUE_BYTES)];
                     random.nextBytes(value);
                     puts.add(new TxnOperation.Put(Bytes.of("/registry/%04d/%03d".formatted(i, j)), Bytes.of(value), 0));
                 }

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests that a restore clears and reports the old cluster's downgrade state and alarms. */
 class OldClusterStateTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     @TempDir
     private Path work;
@@ -45,14 +45,14 @@ class OldClusterStateTest {
         }
 
         try (var plan = ClusterPlan.loopback(1)) {
-            String said = restore(snapshot, plan);
+            String message = restore(snapshot, plan);
             try (var etcd = boot(version, plan)) {
                 awaitClusterVersion(etcd, from);
                 assertThat(etcd.api().put("after", "1")).isEqualTo(revision + 1);
                 etcd.restart();
                 awaitClusterVersion(etcd, from);
             }
-            assertThat(said)
+            assertThat(message)
                     .contains("restored at revision " + revision
                             + "; the snapshot was taken while etcd was being downgraded from " + from + " to " + to
                             + "; the restored etcd starts without that downgrade");
@@ -73,13 +73,13 @@ class OldClusterStateTest {
         }
 
         try (var plan = ClusterPlan.loopback(1)) {
-            String said = restore(snapshot, plan);
+            String message = restore(snapshot, plan);
             try (var etcd = boot(version, plan)) {
-                etcd.api().leases().revoke(etcd.api().leases().grant(PATIENCE));
+                etcd.api().leases().revoke(etcd.api().leases().grant(TIMEOUT));
                 etcd.api().put("after", "1");
                 assertThat(etcd.api().maintenance().alarms()).isEmpty();
             }
-            assertThat(said).contains("cleared the alarms that were active when the snapshot was taken: NOSPACE");
+            assertThat(message).contains("cleared the alarms that were active when the snapshot was taken: NOSPACE");
         }
     }
 
@@ -113,7 +113,7 @@ class OldClusterStateTest {
 
     private static void awaitClusterVersion(EtcdProcess etcd, String minor) {
         Await.until(
-                "cluster version " + minor, PATIENCE, () -> clusterVersion(etcd).startsWith(minor + "."));
+                "cluster version " + minor, TIMEOUT, () -> clusterVersion(etcd).startsWith(minor + "."));
     }
 
     private static String clusterVersion(EtcdProcess etcd) {

@@ -2,8 +2,8 @@ package dev.rekindle.engine.roundtrip;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rekindle.engine.Origin;
-import dev.rekindle.engine.Rekindled;
+import dev.rekindle.engine.InProcessRestore;
+import dev.rekindle.engine.SourceSnapshot;
 import dev.rekindle.testing.ClusterPlan;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
@@ -55,25 +55,25 @@ class RoundTripTest {
     private static void roundTrip(long seed, Path work) throws Exception {
         var versions = List.of(EtcdVersion.values());
         var version = versions.get(Math.floorMod(seed, versions.size()));
-        Workload life;
-        Origin origin;
+        Workload workload;
+        SourceSnapshot origin;
         try (var etcd = EtcdProcess.of(version).dataDir(work.resolve("source")).start()) {
             var operations = (int) new SplittableRandom(seed).nextLong(OPERATIONS);
-            life = Workload.on(etcd.api(), seed).run(1 + operations, Workload.Compactions.SOME);
-            origin = Origin.capture(etcd, work.resolve("snapshot.db"));
+            workload = Workload.on(etcd.api(), seed).run(1 + operations, Workload.Compactions.SOME);
+            origin = SourceSnapshot.capture(etcd, work.resolve("snapshot.db"));
         }
 
         try (var plan = ClusterPlan.loopback(1)) {
             var member = plan.members().getFirst();
             var dataDir = work.resolve("restored");
-            Rekindled.member(origin.snapshot(), dataDir, plan, member);
+            InProcessRestore.member(origin.snapshot(), dataDir, plan, member);
             try (var etcd = EtcdProcess.of(version)
                     .plan(member)
                     .cluster(plan)
                     .dataDir(dataDir)
                     .start()) {
                 origin.assertHeldBy(etcd);
-                life.assertHeldBy(etcd.api());
+                workload.assertMatches(etcd.api());
                 assertThat(etcd.api().leases().ids())
                         .containsExactlyInAnyOrderElementsOf(origin.expected().leases());
             }

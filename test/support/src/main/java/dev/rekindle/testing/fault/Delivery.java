@@ -9,10 +9,10 @@ public sealed interface Delivery {
     record Whole() implements Delivery {}
 
     /** No response. */
-    record Silent(Ending ending) implements Delivery {}
+    record Silent(ConnectionEnd ending) implements Delivery {}
 
     /** The headers, which announce the whole body, and only this many body bytes. */
-    record Cut(long bodyBytes, Ending ending) implements Delivery {}
+    record Cut(long bodyBytes, ConnectionEnd ending) implements Delivery {}
 
     /** The whole response in chunks, with a pause before each. */
     record Trickle(int bytes, Duration pause) implements Delivery {}

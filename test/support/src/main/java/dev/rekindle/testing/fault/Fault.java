@@ -31,18 +31,18 @@ public record Fault(
 
     public Fault {
         changes = List.copyOf(changes);
-        if (backend == Backend.NOT_ASKED && instead.isEmpty() && !(delivery instanceof Delivery.Silent)) {
+        if (backend == Backend.NOT_CALLED && instead.isEmpty() && !(delivery instanceof Delivery.Silent)) {
             throw new IllegalArgumentException("a backend that is not asked gives no answer to deliver");
         }
-        if (backend == Backend.ASKED && readsBody < Long.MAX_VALUE) {
+        if (backend == Backend.CALLED && readsBody < Long.MAX_VALUE) {
             throw new IllegalArgumentException("a request that is not read whole cannot be forwarded");
         }
     }
 
     /** Whether the backend executes the request. */
     public enum Backend {
-        ASKED,
-        NOT_ASKED
+        CALLED,
+        NOT_CALLED
     }
 
     /** A named modification of a response. */
@@ -55,32 +55,32 @@ public record Fault(
 
     /** Sends this response without calling the backend. */
     public static Fault reply(HttpReply answer) {
-        return new Fault(Backend.NOT_ASKED, Optional.of(answer), List.of(), WHOLE, Long.MAX_VALUE);
+        return new Fault(Backend.NOT_CALLED, Optional.of(answer), List.of(), WHOLE, Long.MAX_VALUE);
     }
 
     /** Starts from the backend's response, to modify or truncate it. */
     public static Fault real() {
-        return new Fault(Backend.ASKED, Optional.empty(), List.of(), WHOLE, Long.MAX_VALUE);
+        return new Fault(Backend.CALLED, Optional.empty(), List.of(), WHOLE, Long.MAX_VALUE);
     }
 
     /** Sends RST without calling the backend. */
     public static Fault reset() {
-        return silent(Ending.RESET);
+        return silent(ConnectionEnd.RESET);
     }
 
     /** Sends FIN without calling the backend. */
     public static Fault close() {
-        return silent(Ending.CLOSE);
+        return silent(ConnectionEnd.CLOSE);
     }
 
     /** Hangs without calling the backend. */
     public static Fault stall() {
-        return silent(Ending.STALL);
+        return silent(ConnectionEnd.STALL);
     }
 
     /** Lets the backend execute the request before the fault. */
     public Fault afterForwarding() {
-        return new Fault(Backend.ASKED, instead, changes, delivery, readsBody);
+        return new Fault(Backend.CALLED, instead, changes, delivery, readsBody);
     }
 
     /** Injects the fault after this many bytes of the request body. 0 simulates a server that rejects the headers. */
@@ -129,7 +129,7 @@ public record Fault(
     }
 
     /** Truncates the body. */
-    public Fault cutAt(long bodyBytes, Ending ending) {
+    public Fault cutAt(long bodyBytes, ConnectionEnd ending) {
         return new Fault(backend, instead, changes, new Delivery.Cut(bodyBytes, ending), readsBody);
     }
 
@@ -152,7 +152,7 @@ public record Fault(
         return new Fault(backend, instead, more, delivery, readsBody);
     }
 
-    private static Fault silent(Ending ending) {
-        return new Fault(Backend.NOT_ASKED, Optional.empty(), List.of(), new Delivery.Silent(ending), Long.MAX_VALUE);
+    private static Fault silent(ConnectionEnd ending) {
+        return new Fault(Backend.NOT_CALLED, Optional.empty(), List.of(), new Delivery.Silent(ending), Long.MAX_VALUE);
     }
 }

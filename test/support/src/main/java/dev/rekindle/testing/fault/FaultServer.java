@@ -42,14 +42,14 @@ public final class FaultServer implements AutoCloseable {
     private final URI backend;
     private final ServerSocket listener;
     private final Forwarder forwarder;
-    private final Script script = new Script();
+    private final FaultRules script = new FaultRules();
     private volatile Function<RecordedRequest, Optional<Fault>> otherwise = _ -> Optional.empty();
     private final List<RecordedRequest> requests = new ArrayList<>();
     private final AtomicLong connections = new AtomicLong();
     private final List<Socket> sockets = new ArrayList<>();
     private final CountDownLatch closed = new CountDownLatch(1);
     /** One party for the open server and one for each request in flight at the backend. */
-    private final Phaser inHand = new Phaser(1);
+    private final Phaser inFlight = new Phaser(1);
 
     private FaultServer(URI backend, ServerSocket listener) {
         this.backend = backend;
@@ -58,7 +58,7 @@ public final class FaultServer implements AutoCloseable {
     }
 
     /** Starts a proxy for a plain HTTP server. */
-    public static FaultServer before(URI backend) {
+    public static FaultServer inFrontOf(URI backend) {
         try {
             var server = new FaultServer(backend, new ServerSocket(0, BACKLOG, InetAddress.getLoopbackAddress()));
             Thread.ofVirtual().name("fault-server").start(server::accept);
@@ -99,11 +99,11 @@ public final class FaultServer implements AutoCloseable {
 
     /** Counts the matching requests. */
     public long count(RequestMatch kind) {
-        return requests().stream().filter(kind::isOfKind).count();
+        return requests().stream().filter(kind::matchesPattern).count();
     }
 
     /** Counts the faults that the current rules have injected. Zero means that the test exercised nothing. */
-    public long struck() {
+    public long injectedFaults() {
         return script.struck();
     }
 
@@ -125,7 +125,7 @@ public final class FaultServer implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        inHand.awaitAdvance(inHand.arriveAndDeregister());
+        inFlight.awaitAdvance(inFlight.arriveAndDeregister());
     }
 
     /** Such as {@code faults on http://127.0.0.1:40123 before http://127.0.0.1:20815}. */
@@ -175,14 +175,14 @@ public final class FaultServer implements AutoCloseable {
 
     /** Deals with one request; returns whether another may follow on the connection. */
     private boolean answer(HttpConnection client, Head head) throws IOException, InterruptedException {
-        if (inHand.register() < 0) {
+        if (inFlight.register() < 0) {
             return false; // closed
         }
         Handled handled;
         try {
             handled = handle(client, head);
         } finally {
-            inHand.arriveAndDeregister();
+            inFlight.arriveAndDeregister();
         }
         if (handled.fault().isPresent()) {
             strike(client, handled.fault().get(), head, handled.real());
@@ -194,7 +194,7 @@ public final class FaultServer implements AutoCloseable {
 
     private Handled handle(HttpConnection client, Head head) throws IOException {
         RecordedRequest request = RecordedRequest.of(head, new byte[0]);
-        Optional<Fault> fault = script.turnOf(request).or(() -> otherwise.apply(request));
+        Optional<Fault> fault = script.nextFault(request).or(() -> otherwise.apply(request));
         long readsBody = fault.map(Fault::readsBody).orElse(Long.MAX_VALUE);
         if (readsBody > 0 && head.header("Expect").isPresent()) {
             client.write("HTTP/1.1 100 Continue\r\n\r\n");
@@ -203,7 +203,7 @@ public final class FaultServer implements AutoCloseable {
         synchronized (requests) {
             requests.add(RecordedRequest.of(head, body));
         }
-        boolean asked = fault.map(Fault::backend).orElse(Backend.ASKED) == Backend.ASKED;
+        boolean asked = fault.map(Fault::backend).orElse(Backend.CALLED) == Backend.CALLED;
         return new Handled(fault, asked ? Optional.of(forwarder.forward(head, body)) : Optional.empty());
     }
 
@@ -222,8 +222,8 @@ public final class FaultServer implements AutoCloseable {
                 client.write(reply);
                 client.finish();
             }
-            case Delivery.Silent(Ending ending) -> end(client, ending);
-            case Delivery.Cut(long bodyBytes, Ending ending) -> {
+            case Delivery.Silent(ConnectionEnd ending) -> end(client, ending);
+            case Delivery.Cut(long bodyBytes, ConnectionEnd ending) -> {
                 client.write(reply.head());
                 byte[] whole = reply.body().toArray();
                 client.write(Arrays.copyOf(whole, Math.toIntExact(Math.min(bodyBytes, whole.length))));
@@ -248,7 +248,7 @@ public final class FaultServer implements AutoCloseable {
         client.finish();
     }
 
-    private void end(HttpConnection client, Ending ending) throws IOException, InterruptedException {
+    private void end(HttpConnection client, ConnectionEnd ending) throws IOException, InterruptedException {
         switch (ending) {
             case CLOSE -> client.finish();
             case RESET -> client.reset();

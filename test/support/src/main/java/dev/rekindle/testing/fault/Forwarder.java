@@ -14,7 +14,7 @@ import java.util.Set;
 /** Forwards each request to the backend on a new connection. */
 final class Forwarder {
     /** Hop-by-hop headers (RFC 9110, 7.6.1), and Expect, which the proxy handles itself. */
-    private static final Set<String> ONE_CONNECTION = Set.of(
+    private static final Set<String> HOP_BY_HOP = Set.of(
             "connection",
             "keep-alive",
             "upgrade",
@@ -90,6 +90,6 @@ final class Forwarder {
     }
 
     private static boolean isForOneConnection(HttpHeader header) {
-        return ONE_CONNECTION.contains(header.name().toLowerCase(Locale.ROOT));
+        return HOP_BY_HOP.contains(header.name().toLowerCase(Locale.ROOT));
     }
 }

@@ -16,7 +16,7 @@ import java.util.Optional;
  * Reads and writes HTTP/1.1 messages (RFC 9112) on one socket. Bodies are held in memory. Only closing is thread-safe.
  */
 final class HttpConnection implements AutoCloseable {
-    private static final int LONGEST_LINE = 64 * 1024;
+    private static final int MAX_LINE_LENGTH = 64 * 1024;
     private static final int HEXADECIMAL = 16;
 
     private final Socket socket;
@@ -175,8 +175,8 @@ final class HttpConnection implements AutoCloseable {
                 throw new EOFException("a line breaks off");
             }
             line.write(b);
-            if (line.size() > LONGEST_LINE) {
-                throw new IOException("a line of more than " + LONGEST_LINE + " bytes");
+            if (line.size() > MAX_LINE_LENGTH) {
+                throw new IOException("a line of more than " + MAX_LINE_LENGTH + " bytes");
             }
         }
         return Optional.of(line.toString(StandardCharsets.ISO_8859_1).stripTrailing());

@@ -55,7 +55,7 @@ public record RequestMatch(Pattern method, Pattern path, Pattern query, Pattern 
     }
 
     /** Returns whether the patterns match, regardless of the count. */
-    public boolean isOfKind(RecordedRequest request) {
+    public boolean matchesPattern(RecordedRequest request) {
         return method.matcher(request.method()).matches()
                 && path.matcher(request.path()).matches()
                 && query.matcher(request.query()).find()

@@ -6,9 +6,9 @@ package dev.rekindle.testing.fault;
  * @param direction whose bytes are counted
  * @param afterBytes how many of them still get through
  * @param action what happens before the next one
- * @param reach to which connections
+ * @param scope to which connections
  */
-public record TcpFault(Direction direction, long afterBytes, Action action, Reach reach) {
+public record TcpFault(Direction direction, long afterBytes, Action action, Scope scope) {
 
     public enum Direction {
         /** Requests. */
@@ -29,7 +29,7 @@ public record TcpFault(Direction direction, long afterBytes, Action action, Reac
     }
 
     /** Which connections are affected. */
-    public enum Reach {
+    public enum Scope {
         /** Bytes are counted across connections. Only the connection that exceeds the count fails. */
         ONCE,
         /** Bytes are counted across connections. After the count, every connection fails at its next byte. */
@@ -40,25 +40,25 @@ public record TcpFault(Direction direction, long afterBytes, Action action, Reac
 
     /** Once, by FIN. */
     public static TcpFault close(Direction direction, long afterBytes) {
-        return new TcpFault(direction, afterBytes, Action.CLOSE, Reach.ONCE);
+        return new TcpFault(direction, afterBytes, Action.CLOSE, Scope.ONCE);
     }
 
     /** Once, by RST. */
     public static TcpFault reset(Direction direction, long afterBytes) {
-        return new TcpFault(direction, afterBytes, Action.RESET, Reach.ONCE);
+        return new TcpFault(direction, afterBytes, Action.RESET, Scope.ONCE);
     }
 
     /** Once; the connection stays. */
     public static TcpFault freeze(Direction direction, long afterBytes) {
-        return new TcpFault(direction, afterBytes, Action.FREEZE, Reach.ONCE);
+        return new TcpFault(direction, afterBytes, Action.FREEZE, Scope.ONCE);
     }
 
     /** Once, in this direction alone. */
     public static TcpFault halfClose(Direction direction, long afterBytes) {
-        return new TcpFault(direction, afterBytes, Action.HALF_CLOSE, Reach.ONCE);
+        return new TcpFault(direction, afterBytes, Action.HALF_CLOSE, Scope.ONCE);
     }
 
-    public TcpFault reaching(Reach other) {
+    public TcpFault withScope(Scope other) {
         return new TcpFault(direction, afterBytes, action, other);
     }
 }

@@ -33,8 +33,8 @@ public final class TcpFaultProxy implements AutoCloseable {
     private final ServerSocket listener;
     private final int target;
     private final AtomicReference<TcpTrigger> trigger = new AtomicReference<>(new TcpTrigger(NONE));
-    private final TcpLane toServer = new TcpLane();
-    private final TcpLane toClient = new TcpLane();
+    private final TcpTraffic toServer = new TcpTraffic();
+    private final TcpTraffic toClient = new TcpTraffic();
     private final AtomicLong connections = new AtomicLong();
     private final List<TcpLink> links = new CopyOnWriteArrayList<>();
     private final CountDownLatch closed = new CountDownLatch(1);
@@ -45,7 +45,7 @@ public final class TcpFaultProxy implements AutoCloseable {
     }
 
     /** Starts a proxy for a loopback port. It injects nothing until it is armed. */
-    public static TcpFaultProxy before(int target) {
+    public static TcpFaultProxy inFrontOf(int target) {
         try {
             var proxy = new TcpFaultProxy(new ServerSocket(0, BACKLOG, InetAddress.getLoopbackAddress()), target);
             Thread.ofVirtual().name("tcp-fault-proxy").start(proxy::accept);
@@ -91,7 +91,7 @@ public final class TcpFaultProxy implements AutoCloseable {
     }
 
     /** Counts how often the current fault was injected. Zero means that the test exercised nothing. */
-    public long struck() {
+    public long injectedFaults() {
         return trigger.get().struck();
     }
 
@@ -126,7 +126,7 @@ public final class TcpFaultProxy implements AutoCloseable {
         return trigger.get();
     }
 
-    TcpLane lane(Direction direction) {
+    TcpTraffic lane(Direction direction) {
         return switch (direction) {
             case TO_SERVER -> toServer;
             case TO_CLIENT -> toClient;

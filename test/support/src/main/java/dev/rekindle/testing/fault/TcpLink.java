@@ -57,7 +57,7 @@ final class TcpLink {
                 if (!closing) {
                     throw e;
                 }
-                swallow(from);
+                drain(from);
             }
             if (directionsLeft.decrementAndGet() == 0) {
                 close();
@@ -71,9 +71,9 @@ final class TcpLink {
 
     private void pump(Direction direction, Socket from, Socket to) throws IOException, InterruptedException {
         byte[] buffer = new byte[BUFFER];
-        TcpLane lane = proxy.lane(direction);
+        TcpTraffic lane = proxy.lane(direction);
         while (true) {
-            int read = from.getInputStream().read(buffer, 0, lane.piece(BUFFER));
+            int read = from.getInputStream().read(buffer, 0, lane.chunkSize(BUFFER));
             if (frozen) {
                 proxy.closed().await();
                 return;
@@ -100,11 +100,11 @@ final class TcpLink {
                 closing = true;
                 to.shutdownOutput();
                 from.shutdownOutput();
-                swallow(from);
+                drain(from);
             }
             case HALF_CLOSE -> {
                 to.shutdownOutput();
-                swallow(from);
+                drain(from);
             }
             case RESET -> reset();
             case FREEZE -> proxy.closed().await();
@@ -112,7 +112,7 @@ final class TcpLink {
     }
 
     /** Drains the socket, because closing it with unread bytes would send RST. */
-    private static void swallow(Socket from) throws IOException {
+    private static void drain(Socket from) throws IOException {
         from.getInputStream().transferTo(OutputStream.nullOutputStream());
     }
 

@@ -29,7 +29,7 @@ final class TcpTrigger {
         if (direction != fault.direction()) {
             return bytes;
         }
-        int admitted = switch (fault.reach()) {
+        int admitted = switch (fault.scope()) {
             case ONCE -> struck > 0 ? bytes : admitOfAll(bytes);
             case FROM_THEN_ON -> admitOfAll(bytes);
             case EACH_CONNECTION -> admitOfEach(link, bytes);

@@ -18,12 +18,12 @@ final class FakeApi {
 
     private final FakeGcs.Access access;
     private final InstantSource clock;
-    private final FakeSignIn signIn;
+    private final FakeTokenService signIn;
     private final String origin;
     private final Map<String, FakeBucket> buckets = new ConcurrentHashMap<>();
     private final FakeUploads uploads = new FakeUploads();
 
-    FakeApi(FakeGcs.Access access, InstantSource clock, FakeSignIn signIn, String origin) {
+    FakeApi(FakeGcs.Access access, InstantSource clock, FakeTokenService signIn, String origin) {
         this.access = access;
         this.clock = clock;
         this.signIn = signIn;
@@ -51,7 +51,7 @@ final class FakeApi {
      *
      * @param sessionBytes the received bytes, if it belongs to an upload
      */
-    GcsAnswer answer(GcsRequest request, byte[] sessionBytes) throws IOException {
+    FakeResponse answer(GcsRequest request, byte[] sessionBytes) throws IOException {
         GcsCall call = request.call();
         if (call == GcsCall.TOKEN) {
             return signIn.token(request);
@@ -59,7 +59,7 @@ final class FakeApi {
         if (call == GcsCall.EXCHANGE) {
             return signIn.exchange(request);
         }
-        Optional<GcsAnswer> refusal = refusal(request);
+        Optional<FakeResponse> refusal = refusal(request);
         if (refusal.isPresent()) {
             return refusal.get();
         }
@@ -69,26 +69,26 @@ final class FakeApi {
             case CANCEL -> uploads.cancel(id);
             case BEGIN, SIMPLE, HEAD, MEDIA, DELETE, LIST, BUCKET -> inBucket(call, request);
             case OTHER, TOKEN, EXCHANGE ->
-                GcsAnswer.error(501, "notImplemented", request.method() + " " + request.path());
+                FakeResponse.error(501, "notImplemented", request.method() + " " + request.path());
         };
     }
 
-    private Optional<GcsAnswer> refusal(GcsRequest request) {
+    private Optional<FakeResponse> refusal(GcsRequest request) {
         if (request.query().containsKey("X-Goog-Signature")) {
             return SignedUrl.refusal(request, signIn, clock.instant());
         }
-        return access == FakeGcs.Access.ANYBODY || signIn.admits(request)
+        return access == FakeGcs.Access.ANYBODY || signIn.authorizes(request)
                 ? Optional.empty()
-                : Optional.of(GcsAnswer.error(401, "authError", "Invalid Credentials"));
+                : Optional.of(FakeResponse.error(401, "authError", "Invalid Credentials"));
     }
 
-    private GcsAnswer inBucket(GcsCall call, GcsRequest request) throws IOException {
+    private FakeResponse inBucket(GcsCall call, GcsRequest request) throws IOException {
         List<String> segments = request.segments();
         boolean xml = request.query().containsKey("X-Goog-Signature");
         String name = xml ? segments.getFirst() : segments.get(segments.indexOf("b") + 1);
         FakeBucket bucket = buckets.get(name);
         if (bucket == null) {
-            return GcsAnswer.error(404, "notFound", "The specified bucket does not exist.");
+            return FakeResponse.error(404, "notFound", "The specified bucket does not exist.");
         }
         String object = xml ? String.join("/", segments.subList(1, segments.size())) : segments.getLast();
         return switch (call) {
@@ -99,21 +99,21 @@ final class FakeApi {
             case DELETE -> bucket.delete(object, request.query());
             case HEAD ->
                 bucket.find(object, request.query())
-                        .map(found -> GcsAnswer.json(200, found.json()))
-                        .orElseGet(() -> GcsAnswer.noSuchObject(name, object));
+                        .map(found -> FakeResponse.json(200, found.json()))
+                        .orElseGet(() -> FakeResponse.noSuchObject(name, object));
             case MEDIA ->
                 bucket.find(object, request.query())
                         .map(found -> media(found, request.header("Range")))
-                        .orElseGet(() -> GcsAnswer.noSuchObject(name, object));
+                        .orElseGet(() -> FakeResponse.noSuchObject(name, object));
             case CHUNK, LAST_CHUNK, QUERY, CANCEL, TOKEN, EXCHANGE, OTHER ->
                 throw new IllegalStateException(call.name());
         };
     }
 
-    private static GcsAnswer media(FakeObject object, String range) {
+    private static FakeResponse media(FakeObject object, String range) {
         byte[] bytes = object.bytes();
         Matcher part = PART.matcher(range);
-        GcsAnswer whole = new GcsAnswer(200, Map.of(), bytes)
+        FakeResponse whole = new FakeResponse(200, Map.of(), bytes)
                 .with("Content-Type", object.contentType())
                 .with("x-goog-generation", String.valueOf(object.generation()))
                 .with("x-goog-hash", "crc32c=" + object.crc32c());
@@ -122,22 +122,22 @@ final class FakeApi {
         }
         long from = Long.parseLong(part.group(1));
         if (from >= bytes.length) {
-            return GcsAnswer.error(416, "requestedRangeNotSatisfiable", "Request range not satisfiable");
+            return FakeResponse.error(416, "requestedRangeNotSatisfiable", "Request range not satisfiable");
         }
         long to =
                 part.group(2).isEmpty() ? bytes.length - 1 : Math.min(Long.parseLong(part.group(2)), bytes.length - 1);
-        return new GcsAnswer(206, whole.headers(), Arrays.copyOfRange(bytes, (int) from, (int) to + 1))
+        return new FakeResponse(206, whole.headers(), Arrays.copyOfRange(bytes, (int) from, (int) to + 1))
                 .with("Content-Range", "bytes " + from + "-" + to + "/" + bytes.length);
     }
 
-    private static GcsAnswer simple(FakeBucket bucket, GcsRequest request) throws IOException {
+    private static FakeResponse simple(FakeBucket bucket, GcsRequest request) throws IOException {
         Multipart parts = "multipart".equals(request.query().get("uploadType"))
                 ? Multipart.parse(request.header("Content-Type"), request.bytes())
                 : new Multipart("{}".getBytes(StandardCharsets.UTF_8), request.bytes());
-        JsonNode description = GcsAnswer.JSON.readTree(parts.description());
+        JsonNode description = FakeResponse.JSON.readTree(parts.description());
         String sum = description.path("crc32c").asText("");
         if (!sum.isEmpty() && !sum.equals(FakeObject.crc32c(parts.media()))) {
-            return GcsAnswer.error(400, "invalid", "Provided CRC32C doesn't match calculated CRC32C");
+            return FakeResponse.error(400, "invalid", "Provided CRC32C doesn't match calculated CRC32C");
         }
         String name =
                 request.query().getOrDefault("name", description.path("name").asText());
@@ -147,7 +147,7 @@ final class FakeApi {
                         "application/octet-stream",
                         FakeUploads.metadata(description),
                         request.query())
-                .map(made -> GcsAnswer.json(200, made.json()))
-                .orElseGet(GcsAnswer::preconditionFailed);
+                .map(made -> FakeResponse.json(200, made.json()))
+                .orElseGet(FakeResponse::preconditionFailed);
     }
 }

@@ -35,10 +35,10 @@ final class FakeBucket {
         heedless = true;
     }
 
-    synchronized GcsAnswer describe() {
+    synchronized FakeResponse describe() {
         var json = new TreeMap<String, Object>(Map.of("kind", "storage#bucket", "name", name, "id", name));
         json.putAll(settings);
-        return GcsAnswer.json(200, json);
+        return FakeResponse.json(200, json);
     }
 
     synchronized Optional<FakeObject> find(String object, Map<String, String> query) {
@@ -73,18 +73,18 @@ final class FakeBucket {
         return Optional.of(made);
     }
 
-    synchronized GcsAnswer delete(String object, Map<String, String> query) {
+    synchronized FakeResponse delete(String object, Map<String, String> query) {
         if (find(object, query).isEmpty()) {
-            return GcsAnswer.noSuchObject(name, object);
+            return FakeResponse.noSuchObject(name, object);
         }
         if (!holds(object, query)) {
-            return GcsAnswer.preconditionFailed();
+            return FakeResponse.preconditionFailed();
         }
         objects.remove(utf8(object));
-        return GcsAnswer.empty(204);
+        return FakeResponse.empty(204);
     }
 
-    synchronized GcsAnswer list(Map<String, String> query) {
+    synchronized FakeResponse list(Map<String, String> query) {
         String prefix = query.getOrDefault("prefix", "");
         int size = Math.min(Integer.parseInt(query.getOrDefault("maxResults", "" + LARGEST_PAGE)), LARGEST_PAGE);
         byte[] after = Base64.getUrlDecoder().decode(query.getOrDefault("pageToken", ""));
@@ -102,7 +102,7 @@ final class FakeBucket {
             items.add(object.json());
         }
         page.put("items", items);
-        return GcsAnswer.json(200, page);
+        return FakeResponse.json(200, page);
     }
 
     synchronized List<FakeObject> all() {

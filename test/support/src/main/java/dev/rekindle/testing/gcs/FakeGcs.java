@@ -4,7 +4,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
-import dev.rekindle.testing.TestAuthority.PemPair;
+import dev.rekindle.testing.TestCa.PemPair;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -41,7 +41,7 @@ public final class FakeGcs implements AutoCloseable {
     private final URI endpoint;
     private final ExecutorService threads =
             Executors.newCachedThreadPool(Thread.ofPlatform().daemon().factory());
-    private final FakeSignIn signIn = new FakeSignIn();
+    private final FakeTokenService signIn = new FakeTokenService();
     private final FakeApi api;
     private final FaultPlan faults = new FaultPlan();
     private final AtomicLong bytesSent = new AtomicLong();
@@ -153,17 +153,17 @@ public final class FakeGcs implements AutoCloseable {
     }
 
     /** Counts how often this fault was injected. */
-    public int struck(GcsCall call, GcsFault fault) {
+    public int injectedFaults(GcsCall call, GcsFault fault) {
         return faults.struck(call, fault);
     }
 
     /** Removes all faults. */
-    public void heal() {
+    public void clearFaults() {
         faults.clear();
     }
 
     /** Returns how many requests of a kind there were. */
-    public int seen(GcsCall call) {
+    public int requestCount(GcsCall call) {
         return faults.seen(call);
     }
 
@@ -212,19 +212,19 @@ public final class FakeGcs implements AutoCloseable {
                 return;
             }
             switch (fault.get()) {
-                case GcsFault.Answers(int status, String body, Map<String, String> more) -> {
+                case GcsFault.Responds(int status, String body, Map<String, String> more) -> {
                     request.body().readAllBytes();
                     send(
                             exchange,
-                            new GcsAnswer(status, more, body.getBytes(StandardCharsets.UTF_8)),
+                            new FakeResponse(status, more, body.getBytes(StandardCharsets.UTF_8)),
                             Integer.MAX_VALUE);
                 }
-                case GcsFault.Breaks() -> {}
-                case GcsFault.LosesTheAnswer() -> api.answer(request, request.bytesIfSession());
-                case GcsFault.CutsTheRequest(int bytes) -> api.answer(request, request.bytes(bytes));
-                case GcsFault.CutsTheAnswer(int bytes) ->
+                case GcsFault.Disconnects() -> {}
+                case GcsFault.DropsResponse() -> api.answer(request, request.bytesIfSession());
+                case GcsFault.TruncatesRequest(int bytes) -> api.answer(request, request.bytes(bytes));
+                case GcsFault.TruncatesResponse(int bytes) ->
                     send(exchange, api.answer(request, request.bytesIfSession()), bytes);
-                case GcsFault.TellsAnotherChecksum() ->
+                case GcsFault.ReportsWrongChecksum() ->
                     send(exchange, otherChecksum(api.answer(request, request.bytesIfSession())), Integer.MAX_VALUE);
                 case GcsFault.FlipsABit() ->
                     send(exchange, flipped(api.answer(request, request.bytesIfSession())), Integer.MAX_VALUE);
@@ -232,7 +232,7 @@ public final class FakeGcs implements AutoCloseable {
         }
     }
 
-    private void send(HttpExchange exchange, GcsAnswer answer, int most) throws IOException {
+    private void send(HttpExchange exchange, FakeResponse answer, int most) throws IOException {
         answer.headers().forEach(exchange.getResponseHeaders()::set);
         byte[] body = answer.body();
         exchange.sendResponseHeaders(answer.status(), body.length == 0 ? -1 : body.length);
@@ -245,13 +245,13 @@ public final class FakeGcs implements AutoCloseable {
         }
     }
 
-    private static GcsAnswer otherChecksum(GcsAnswer answer) {
+    private static FakeResponse otherChecksum(FakeResponse answer) {
         String text = new String(answer.body(), StandardCharsets.UTF_8);
         return answer.withBody(text.replaceAll("\"crc32c\":\"[^\"]*\"", "\"crc32c\":\"AAAAAA==\"")
                 .getBytes(StandardCharsets.UTF_8));
     }
 
-    private static GcsAnswer flipped(GcsAnswer answer) {
+    private static FakeResponse flipped(FakeResponse answer) {
         byte[] bytes = answer.body().clone();
         bytes[bytes.length / 2] ^= 1;
         return answer.withBody(bytes);

@@ -58,45 +58,47 @@ final class FakeUploads {
      * Starts an upload. Preconditions are checked on completion, as observed in the real service (google-cloud-java
      * #201).
      */
-    GcsAnswer begin(FakeBucket bucket, GcsRequest request, String origin) throws IOException {
+    FakeResponse begin(FakeBucket bucket, GcsRequest request, String origin) throws IOException {
         byte[] body = request.bytes();
-        JsonNode description = GcsAnswer.JSON.readTree(body.length == 0 ? "{}".getBytes(StandardCharsets.UTF_8) : body);
+        JsonNode description =
+                FakeResponse.JSON.readTree(body.length == 0 ? "{}".getBytes(StandardCharsets.UTF_8) : body);
         String name =
                 request.query().getOrDefault("name", description.path("name").asText());
         String id = UUID.randomUUID().toString();
         sessions.put(id, new Session(bucket, name, description, request.query()));
-        return GcsAnswer.empty(200).with("Location", origin + request.path() + "?uploadType=resumable&upload_id=" + id);
+        return FakeResponse.empty(200)
+                .with("Location", origin + request.path() + "?uploadType=resumable&upload_id=" + id);
     }
 
-    GcsAnswer cancel(String id) {
+    FakeResponse cancel(String id) {
         Session session = sessions.get(id);
         if (session == null) {
-            return GcsAnswer.empty(404);
+            return FakeResponse.empty(404);
         }
         synchronized (session) {
             boolean late = session.done.isPresent() || !sessions.remove(id, session);
-            return GcsAnswer.empty(late ? 404 : 499);
+            return FakeResponse.empty(late ? 404 : 499);
         }
     }
 
     /** Stores the received bytes, or reports the committed range. */
-    GcsAnswer put(String id, GcsRequest request, byte[] body) {
+    FakeResponse put(String id, GcsRequest request, byte[] body) {
         Session session = sessions.get(id);
         Matcher range = RANGE.matcher(request.header("Content-Range"));
         if (session == null) {
-            return GcsAnswer.error(404, "notFound", "no such upload");
+            return FakeResponse.error(404, "notFound", "no such upload");
         }
         if (!range.matches()) {
-            return GcsAnswer.error(400, "badRequest", "Content-Range is missing or malformed");
+            return FakeResponse.error(400, "badRequest", "Content-Range is missing or malformed");
         }
         synchronized (session) {
             if (!sessions.containsKey(id)) {
-                return GcsAnswer.error(404, "notFound", "no such upload");
+                return FakeResponse.error(404, "notFound", "no such upload");
             }
             if (session.done.isPresent()) {
-                return GcsAnswer.json(200, session.done.get().json());
+                return FakeResponse.json(200, session.done.get().json());
             }
-            GcsAnswer answer = take(session, range, body, request);
+            FakeResponse answer = take(session, range, body, request);
             if (answer.status() == 400 || answer.status() == 412) {
                 sessions.remove(id);
             }
@@ -104,16 +106,16 @@ final class FakeUploads {
         }
     }
 
-    private static GcsAnswer take(Session session, Matcher range, byte[] body, GcsRequest request) {
+    private static FakeResponse take(Session session, Matcher range, byte[] body, GcsRequest request) {
         boolean last = !range.group(3).equals("*");
         if (range.group(1) != null) {
             long from = Long.parseLong(range.group(1));
             long length = Long.parseLong(range.group(2)) - from + 1;
             if (from != session.held.size()) {
-                return GcsAnswer.error(503, "backendError", "Content-Range does not begin where the upload stands");
+                return FakeResponse.error(503, "backendError", "Content-Range does not begin where the upload stands");
             }
             if (!last && length % QUANTUM != 0) {
-                return GcsAnswer.error(400, "badRequest", "a chunk is a multiple of 262144 bytes");
+                return FakeResponse.error(400, "badRequest", "a chunk is a multiple of 262144 bytes");
             }
             boolean whole = body.length == length;
             session.held.write(body, 0, whole ? body.length : body.length - body.length % QUANTUM);
@@ -124,22 +126,24 @@ final class FakeUploads {
         return finish(session, request);
     }
 
-    private static GcsAnswer goesOn(Session session) {
-        GcsAnswer answer = GcsAnswer.empty(308);
+    private static FakeResponse goesOn(Session session) {
+        FakeResponse answer = FakeResponse.empty(308);
         return session.held.size() == 0 ? answer : answer.with("Range", "bytes=0-" + (session.held.size() - 1));
     }
 
-    private static GcsAnswer finish(Session session, GcsRequest request) {
+    private static FakeResponse finish(Session session, GcsRequest request) {
         byte[] bytes = session.held.toByteArray();
         Matcher sum = SUM.matcher(request.header("x-goog-hash"));
         if (sum.find() && !sum.group(1).equals(FakeObject.crc32c(bytes))) {
-            return GcsAnswer.error(
+            return FakeResponse.error(
                     400,
                     "invalid",
                     "Provided CRC32C \"" + sum.group(1) + "\" doesn't match calculated CRC32C \""
                             + FakeObject.crc32c(bytes) + "\".");
         }
         session.done = session.bucket.put(session.name, bytes, session.contentType, session.metadata, session.query);
-        return session.done.map(made -> GcsAnswer.json(200, made.json())).orElseGet(GcsAnswer::preconditionFailed);
+        return session.done
+                .map(made -> FakeResponse.json(200, made.json()))
+                .orElseGet(FakeResponse::preconditionFailed);
     }
 }

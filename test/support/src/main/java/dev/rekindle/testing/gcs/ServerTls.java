@@ -1,6 +1,6 @@
 package dev.rekindle.testing.gcs;
 
-import dev.rekindle.testing.TestAuthority.PemPair;
+import dev.rekindle.testing.TestCa.PemPair;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

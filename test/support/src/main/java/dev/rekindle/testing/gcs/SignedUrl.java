@@ -23,22 +23,22 @@ final class SignedUrl {
     private SignedUrl() {}
 
     /** Returns the error response; empty if the signature is valid. */
-    static Optional<GcsAnswer> refusal(GcsRequest request, FakeSignIn accounts, Instant now) {
+    static Optional<FakeResponse> refusal(GcsRequest request, FakeTokenService accounts, Instant now) {
         var query = new TreeMap<>(request.query());
         String signature = query.remove("X-Goog-Signature");
         String date = query.getOrDefault("X-Goog-Date", "");
         String[] credential = query.getOrDefault("X-Goog-Credential", "").split("/", 2);
         Optional<PublicKey> key = accounts.key(credential[0]);
         if (key.isEmpty() || credential.length < 2 || !"GOOG4-RSA-SHA256".equals(query.get("X-Goog-Algorithm"))) {
-            return Optional.of(GcsAnswer.error(403, "forbidden", "unknown account or algorithm"));
+            return Optional.of(FakeResponse.error(403, "forbidden", "unknown account or algorithm"));
         }
         String text = "GOOG4-RSA-SHA256\n" + date + "\n" + credential[1] + "\n" + sha256(canonical(request, query));
-        if (!FakeSignIn.verifies(key.get(), text, HexFormat.of().parseHex(signature))) {
-            return Optional.of(GcsAnswer.error(403, "forbidden", "SignatureDoesNotMatch"));
+        if (!FakeTokenService.verifies(key.get(), text, HexFormat.of().parseHex(signature))) {
+            return Optional.of(FakeResponse.error(403, "forbidden", "SignatureDoesNotMatch"));
         }
         Duration life = Duration.ofSeconds(Long.parseLong(query.getOrDefault("X-Goog-Expires", "0")));
         return now.isAfter(Instant.from(TIME.parse(date)).plus(life))
-                ? Optional.of(GcsAnswer.error(400, "expired", "ExpiredToken"))
+                ? Optional.of(FakeResponse.error(400, "expired", "ExpiredToken"))
                 : Optional.empty();
     }
 

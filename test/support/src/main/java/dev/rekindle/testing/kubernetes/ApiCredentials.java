@@ -1,10 +1,10 @@
 package dev.rekindle.testing.kubernetes;
 
 import dev.rekindle.testing.TemporaryDirectory;
-import dev.rekindle.testing.TestAuthority;
-import dev.rekindle.testing.TestAuthority.PemPair;
-import dev.rekindle.testing.TestAuthority.Subject;
-import dev.rekindle.testing.TestAuthority.Validity;
+import dev.rekindle.testing.TestCa;
+import dev.rekindle.testing.TestCa.PemPair;
+import dev.rekindle.testing.TestCa.Subject;
+import dev.rekindle.testing.TestCa.Validity;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** A test cluster's CA and certificates, as PEM files that are deleted on close. */
 final class ApiCredentials implements AutoCloseable {
     private final TemporaryDirectory directory = TemporaryDirectory.create("kubernetes-pki");
-    private final TestAuthority issuer = TestAuthority.create("kubernetes-ca");
+    private final TestCa issuer = TestCa.create("kubernetes-ca");
     private final Path authority = issuer.write(directory.path());
     private final PemPair server = issuer.issue(directory.path(), "kube-apiserver", Validity.now());
     private final PemPair serviceAccounts = issuer.issue(directory.path(), "service-accounts", Validity.now());

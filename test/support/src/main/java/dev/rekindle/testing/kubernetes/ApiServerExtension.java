@@ -51,7 +51,7 @@ public final class ApiServerExtension implements ParameterResolver, AfterEachCal
     private static ApiServerKind kind(ExtensionContext context) {
         return wanted(context)
                 .map(wanted -> new ApiServerKind(wanted.audit(), wanted.mutation()))
-                .orElse(ApiServerKind.USUAL);
+                .orElse(ApiServerKind.DEFAULT);
     }
 
     /** Finds the annotation. A nested class inherits that of its enclosing class. */

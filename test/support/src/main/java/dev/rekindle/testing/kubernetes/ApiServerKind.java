@@ -4,7 +4,7 @@ import java.util.List;
 
 /** The settings that require a separate API server. */
 record ApiServerKind(ApiServer.Audit audit, ApiServer.Mutation mutation) {
-    static final ApiServerKind USUAL = new ApiServerKind(ApiServer.Audit.NONE, ApiServer.Mutation.ENFORCED);
+    static final ApiServerKind DEFAULT = new ApiServerKind(ApiServer.Audit.NONE, ApiServer.Mutation.ENFORCED);
 
     /** Returns the flags of kube-apiserver. A release without mutating policies has no flags for them. */
     List<String> flags(KubernetesRelease release) {

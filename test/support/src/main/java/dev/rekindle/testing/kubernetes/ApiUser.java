@@ -1,6 +1,6 @@
 package dev.rekindle.testing.kubernetes;
 
-import dev.rekindle.testing.TestAuthority.PemPair;
+import dev.rekindle.testing.TestCa.PemPair;
 import java.util.List;
 
 /**

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 /** Which kube-apiserver the tests run against. */
 enum KubernetesRelease {
     /** The release that all tests run against. */
-    USUAL("kube-api"),
+    DEFAULT("kube-api"),
     /** The oldest release that {@code config/before-1.36} supports. It has no mutating policies. */
     OLDEST("kube-api-1.30");
 
@@ -22,14 +22,15 @@ enum KubernetesRelease {
         this.tool = tool;
     }
 
-    static KubernetesRelease wanted() {
-        String tool = System.getProperty(PROPERTY, USUAL.tool);
+    static KubernetesRelease selected() {
+        String tool = System.getProperty(PROPERTY, DEFAULT.tool);
         for (KubernetesRelease release : values()) {
             if (release.tool.equals(tool)) {
                 return release;
             }
         }
-        throw new IllegalArgumentException(PROPERTY + " is " + tool + "; known are " + USUAL.tool + ", " + OLDEST.tool);
+        throw new IllegalArgumentException(
+                PROPERTY + " is " + tool + "; known are " + DEFAULT.tool + ", " + OLDEST.tool);
     }
 
     Path apiServer() {

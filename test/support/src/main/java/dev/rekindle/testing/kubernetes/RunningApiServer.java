@@ -45,7 +45,7 @@ public final class RunningApiServer implements AutoCloseable {
             };
             Command command = command(etcdUrl, credentials, home)
                     .with(log.map(AuditLog::flags).orElse(List.of()))
-                    .with(kind.flags(KubernetesRelease.wanted()))
+                    .with(kind.flags(KubernetesRelease.selected()))
                     .with(List.of("--enable-admission-plugins=NodeRestriction"
                             + (log.isPresent() ? ",OwnerReferencesPermissionEnforcement" : "")));
             return new RunningApiServer(credentials, home, log, ServerProcess.launch(home, command));
@@ -135,7 +135,7 @@ public final class RunningApiServer implements AutoCloseable {
 
     /** Configures the server as in a real cluster, except that it publishes no endpoint. */
     private static Command command(String etcdUrl, ApiCredentials credentials, ServerHome home) {
-        return Command.of(KubernetesRelease.wanted().apiServer())
+        return Command.of(KubernetesRelease.selected().apiServer())
                 .with(List.of(
                         "--etcd-servers=" + etcdUrl,
                         "--bind-address=127.0.0.1",

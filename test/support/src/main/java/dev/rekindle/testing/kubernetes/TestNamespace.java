@@ -15,7 +15,7 @@ public record TestNamespace(String name) {
     /** The label on every test namespace. Its value is the simple name of the test class. */
     public static final String LABEL = "rekindle.dev/test";
 
-    private static final int LONGEST_STEM = 50;
+    private static final int MAX_STEM_LENGTH = 50;
     private static final int SUFFIX_SPACE = 36 * 36 * 36 * 36 * 36;
 
     /** Creates a new one for a test. */
@@ -37,7 +37,7 @@ public record TestNamespace(String name) {
         String stem = test.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9-]", "");
         String suffix = Integer.toString(
                 ThreadLocalRandom.current().nextInt(SUFFIX_SPACE / 36, SUFFIX_SPACE), Character.MAX_RADIX);
-        return stem.substring(0, Math.min(LONGEST_STEM, stem.length())) + "-" + suffix;
+        return stem.substring(0, Math.min(MAX_STEM_LENGTH, stem.length())) + "-" + suffix;
     }
 
     @Override

@@ -56,7 +56,7 @@ public final class Minio {
     }
 
     /** Returns one-hour credentials without any permissions. */
-    public static SessionKeys keysForNothing(S3Server minio) {
+    public static SessionKeys keysWithoutPermissions(S3Server minio) {
         String policy = """
                 {"Version": "2012-10-17", "Statement": [{"Effect": "Deny", "Action": ["s3:*"], "Resource": ["arn:aws:s3:::*"]}]}""";
         return assumeRole(minio, "DurationSeconds=3600&Policy=" + URLEncoder.encode(policy, StandardCharsets.UTF_8));
@@ -72,7 +72,7 @@ public final class Minio {
                 .header("content-type", "application/x-www-form-urlencoded")
                 .body("Action=AssumeRole&Version=2011-06-15&" + parameters);
         try (S3Requests tokens = S3Requests.toTokenService(minio.access())) {
-            return SessionKeys.parse(new String(tokens.must(request).body(), StandardCharsets.UTF_8));
+            return SessionKeys.parse(new String(tokens.sendOrFail(request).body(), StandardCharsets.UTF_8));
         }
     }
 

@@ -33,13 +33,16 @@ public final class ObjectStoreExtension implements ParameterResolver, AfterEachC
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
         ObjectStore store = parameter.findAnnotation(ObjectStore.class).orElseThrow();
         return context.getStore(STORE)
-                .computeIfAbsent(context.getUniqueId(), test -> new Places(new ConcurrentLinkedQueue<>()), Places.class)
+                .computeIfAbsent(
+                        context.getUniqueId(),
+                        test -> new Allocations(new ConcurrentLinkedQueue<>()),
+                        Allocations.class)
                 .add(store.value().place(store.options()));
     }
 
     @Override
     public void afterEach(ExtensionContext context) {
-        Places places = context.getStore(STORE).get(context.getUniqueId(), Places.class);
+        Allocations places = context.getStore(STORE).get(context.getUniqueId(), Allocations.class);
         if (places != null && context.getExecutionException().isPresent()) {
             places.all()
                     .forEach(place -> System.err.println(context.getDisplayName() + " failed; the store at last:\n"
@@ -53,15 +56,15 @@ public final class ObjectStoreExtension implements ParameterResolver, AfterEachC
     }
 
     /** The resources of one test or class. JUnit closes them with their store. */
-    record Places(Queue<StoreServer.Place> all) implements AutoCloseable {
-        Object add(StoreServer.Place place) {
+    record Allocations(Queue<StoreServer.Allocation> all) implements AutoCloseable {
+        Object add(StoreServer.Allocation place) {
             all.add(place);
             return place.value();
         }
 
         @Override
         public void close() {
-            all.forEach(StoreServer.Place::close);
+            all.forEach(StoreServer.Allocation::close);
         }
     }
 }

@@ -46,14 +46,14 @@ public enum S3Profile {
 
     /** Starts it in front of the shared MinIO. The caller closes it. */
     public FaultServer start() {
-        return FaultServer.before(Minio.shared().endpoint()).otherwise(this::answer);
+        return FaultServer.inFrontOf(Minio.shared().endpoint()).otherwise(this::answer);
     }
 
     private Optional<Fault> answer(RecordedRequest request) {
-        boolean completes = S3Call.COMPLETE_UPLOAD.match().isOfKind(request);
+        boolean completes = S3Call.COMPLETE_UPLOAD.match().matchesPattern(request);
         if (has(request, CONDITION) && (this == GARAGE || (this == CEPH && completes))) {
             // The header is signed and cannot be removed. It has no effect on an unused key.
-            Minio.shared().requests().must(S3Request.of("DELETE", request.path()));
+            Minio.shared().requests().sendOrFail(S3Request.of("DELETE", request.path()));
         }
         return switch (this) {
             case AWS -> Optional.empty();

@@ -87,7 +87,7 @@ public final class S3Requests implements AutoCloseable {
     }
 
     /** Signs and sends a request. Throws an {@link AssertionError} with the response unless it succeeds. */
-    public HttpResponse<byte[]> must(S3Request request) {
+    public HttpResponse<byte[]> sendOrFail(S3Request request) {
         try {
             HttpResponse<byte[]> response = send(request);
             if (response.statusCode() >= FIRST_FAILURE) {
@@ -116,25 +116,25 @@ public final class S3Requests implements AutoCloseable {
     public void createBucket(String name, BucketOption... options) {
         List<BucketOption> wanted = List.of(options);
         S3Request create = S3Request.of("PUT", "/" + name);
-        must(
+        sendOrFail(
                 wanted.contains(BucketOption.OBJECT_LOCK) || wanted.contains(BucketOption.LOCKED_FOR_A_DAY)
                         ? create.header("x-amz-bucket-object-lock-enabled", "true")
                         : create);
         if (wanted.contains(BucketOption.VERSIONING)) {
-            must(S3Request.of("PUT", "/" + name).query("versioning", "").body(VERSIONING_ENABLED));
+            sendOrFail(S3Request.of("PUT", "/" + name).query("versioning", "").body(VERSIONING_ENABLED));
         }
         if (wanted.contains(BucketOption.LOCKED_FOR_A_DAY)) {
-            must(S3Request.of("PUT", "/" + name).query("object-lock", "").body(LOCKED_FOR_A_DAY));
+            sendOrFail(S3Request.of("PUT", "/" + name).query("object-lock", "").body(LOCKED_FOR_A_DAY));
         }
     }
 
     /** Creates or replaces an object. */
     public void put(String bucket, String key, byte[] content) {
-        must(S3Request.of("PUT", "/" + bucket + "/" + key).body(content));
+        sendOrFail(S3Request.of("PUT", "/" + bucket + "/" + key).body(content));
     }
 
     public byte[] get(String bucket, String key) {
-        return must(S3Request.of("GET", "/" + bucket + "/" + key)).body();
+        return sendOrFail(S3Request.of("GET", "/" + bucket + "/" + key)).body();
     }
 
     /** Presigns a URL for one object version, without contacting the server. */
@@ -193,7 +193,7 @@ public final class S3Requests implements AutoCloseable {
 
     /** Sends a request that must succeed and parses the response. */
     public Element xml(S3Request request) {
-        return parse(must(request).body()).getDocumentElement();
+        return parse(sendOrFail(request).body()).getDocumentElement();
     }
 
     @Override

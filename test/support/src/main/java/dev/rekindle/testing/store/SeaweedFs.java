@@ -30,7 +30,7 @@ public final class SeaweedFs {
     public static RunningS3Server start() {
         ServerHome home = ServerHome.reserve("seaweedfs", 2 * SERVICES.size());
         S3Access access = new S3Access(home.http(), "us-east-1", "seaweed-owner", "seaweed-owner-secret");
-        ServerHome known = home.withFilesElsewhere(sockets(home));
+        ServerHome known = home.withExternalFiles(sockets(home));
         S3Requests requests = S3Requests.to(access);
         return RunningS3Server.start(
                 known, command(access, known), requests, features(), () -> requests.serves() && stores(requests));

@@ -28,7 +28,7 @@ public enum StoreServer {
         return type;
     }
 
-    Place place(BucketOption... options) {
+    Allocation place(BucketOption... options) {
         return switch (this) {
             case MINIO -> s3(Minio.shared(), options);
             case VERSITYGW -> s3(VersityGw.shared(), options);
@@ -43,27 +43,27 @@ public enum StoreServer {
      *
      * @param value the object to inject
      */
-    record Place(Object value, Runnable end, Supplier<String> log) implements AutoCloseable {
+    record Allocation(Object value, Runnable end, Supplier<String> log) implements AutoCloseable {
         @Override
         public void close() {
             end.run();
         }
     }
 
-    private static Place s3(S3Server server, BucketOption... options) {
+    private static Allocation s3(S3Server server, BucketOption... options) {
         var bucket = new S3Bucket(server, "test-" + UUID.randomUUID());
         server.createBucket(bucket.name(), options);
-        return new Place(bucket, () -> {}, server::log);
+        return new Allocation(bucket, () -> {}, server::log);
     }
 
-    private static Place gcs(GcsServer server, BucketOption... options) {
+    private static Allocation gcs(GcsServer server, BucketOption... options) {
         var bucket = new GcsBucket(server, "test-" + UUID.randomUUID());
         server.createBucket(bucket.name(), options);
-        return new Place(bucket, () -> {}, server::log);
+        return new Allocation(bucket, () -> {}, server::log);
     }
 
-    private static Place directory() {
+    private static Allocation directory() {
         TemporaryDirectory directory = TemporaryDirectory.create("store");
-        return new Place(directory.path(), directory::close, () -> "");
+        return new Allocation(directory.path(), directory::close, () -> "");
     }
 }

@@ -30,7 +30,7 @@ class FaultServerTest {
     private static final Duration DEADLINE = Duration.ofMinutes(1);
 
     private final EchoServer backend = EchoServer.start();
-    private final FaultServer faults = FaultServer.before(backend.url());
+    private final FaultServer faults = FaultServer.inFrontOf(backend.url());
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
@@ -110,7 +110,7 @@ class FaultServerTest {
         assertThat(response.body()).contains("<Code>SlowDown</Code>");
         assertThat(response.headers().firstValue("Retry-After")).contains("1");
         assertThat(backend.asked()).isEmpty();
-        assertThat(faults.struck()).isEqualTo(1);
+        assertThat(faults.injectedFaults()).isEqualTo(1);
     }
 
     @Test
@@ -131,7 +131,7 @@ class FaultServerTest {
         assertThatThrownBy(() -> put("/a", "x")).isInstanceOf(IOException.class);
         assertThatThrownBy(() -> put("/a", "x")).isInstanceOf(IOException.class);
         assertThat(backend.asked()).isEmpty();
-        assertThat(faults.struck()).isEqualTo(2);
+        assertThat(faults.injectedFaults()).isEqualTo(2);
     }
 
     @Test
@@ -146,7 +146,7 @@ class FaultServerTest {
 
     @ParameterizedTest
     @EnumSource(names = {"CLOSE", "RESET"})
-    void truncatesBody(Ending ending) throws Exception {
+    void truncatesBody(ConnectionEnd ending) throws Exception {
         faults.script(ALL, Fault.real().cutAt(3, ending));
 
         // The client sometimes sees the reset before the headers that preceded it.
@@ -162,12 +162,12 @@ class FaultServerTest {
 
     @Test
     void stallsBeforeAndDuringResponse() {
-        faults.script(ALL.nth(1), Fault.stall()).script(ALL.nth(2), Fault.real().cutAt(3, Ending.STALL));
+        faults.script(ALL.nth(1), Fault.stall()).script(ALL.nth(2), Fault.real().cutAt(3, ConnectionEnd.STALL));
         HttpRequest put = to("/a").PUT(body("hello")).build();
 
         // The request timeout cannot be used: before JDK 26 it ends when the response headers arrive.
         var before = client.sendAsync(put, BodyHandlers.ofString());
-        Await.until("the first to stall", DEADLINE, () -> faults.struck() == 1);
+        Await.until("the first to stall", DEADLINE, () -> faults.injectedFaults() == 1);
         assertThatThrownBy(() -> before.get(200, TimeUnit.MILLISECONDS)).isInstanceOf(TimeoutException.class);
         assertThat(backend.asked()).isEmpty();
         var within = client.sendAsync(put, BodyHandlers.ofString());
@@ -234,7 +234,7 @@ class FaultServerTest {
                         put("/b/key", "").statusCode(),
                         put("/b/key", "").statusCode()))
                 .containsExactly(200, 200, 500, 200, 200, 429, 429);
-        assertThat(faults.struck()).isEqualTo(3);
+        assertThat(faults.injectedFaults()).isEqualTo(3);
         assertThat(faults.count(RequestMatch.any().query("partNumber"))).isEqualTo(4);
 
         faults.clearScript();
@@ -287,7 +287,7 @@ class FaultServerTest {
     @Test
     void reportsUnavailableBackend() throws Exception {
         try (LoopbackPort nobody = LoopbackPort.reserve();
-                FaultServer before = FaultServer.before(URI.create("http://" + nobody))) {
+                FaultServer before = FaultServer.inFrontOf(URI.create("http://" + nobody))) {
             HttpResponse<String> response = client.send(
                     HttpRequest.newBuilder(before.url()).PUT(body("x")).build(), BodyHandlers.ofString());
 
@@ -298,7 +298,8 @@ class FaultServerTest {
 
     @Test
     void rejectsInvalidScript() {
-        assertThatThrownBy(() -> Fault.reset().cutAt(1, Ending.CLOSE)).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> Fault.reset().cutAt(1, ConnectionEnd.CLOSE))
+                .isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> Fault.real().afterBodyBytes(1)).isInstanceOf(IllegalArgumentException.class);
     }
 

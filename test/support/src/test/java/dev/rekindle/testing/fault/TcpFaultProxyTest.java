@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.LoopbackPort;
 import dev.rekindle.testing.fault.TcpFault.Direction;
-import dev.rekindle.testing.fault.TcpFault.Reach;
+import dev.rekindle.testing.fault.TcpFault.Scope;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -29,7 +29,7 @@ class TcpFaultProxyTest {
 
     private final AtomicLong received = new AtomicLong();
     private final ServerSocket echo = listen();
-    private final TcpFaultProxy proxy = TcpFaultProxy.before(echo.getLocalPort());
+    private final TcpFaultProxy proxy = TcpFaultProxy.inFrontOf(echo.getLocalPort());
 
     @AfterEach
     void stop() throws IOException {
@@ -49,7 +49,7 @@ class TcpFaultProxyTest {
         assertThat(proxy.passed(Direction.TO_SERVER)).isEqualTo(sent.length);
         assertThat(proxy.passed(Direction.TO_CLIENT)).isEqualTo(sent.length);
         assertThat(proxy.connections()).isEqualTo(1);
-        assertThat(proxy.struck()).isZero();
+        assertThat(proxy.injectedFaults()).isZero();
     }
 
     @Test
@@ -72,7 +72,7 @@ class TcpFaultProxyTest {
 
             assertThat(client.getInputStream().readAllBytes()).hasSize((int) at);
         }
-        assertThat(proxy.struck()).isEqualTo(1);
+        assertThat(proxy.injectedFaults()).isEqualTo(1);
         assertThat(proxy.passed(Direction.TO_CLIENT)).isEqualTo(at);
     }
 
@@ -170,17 +170,17 @@ class TcpFaultProxyTest {
         assertThat(echoed(10)).isEqualTo(10);
         assertThat(echoed(10)).isEqualTo(5);
         assertThat(echoed(10)).isEqualTo(10);
-        assertThat(proxy.struck()).isEqualTo(1);
+        assertThat(proxy.injectedFaults()).isEqualTo(1);
     }
 
     @Test
     void injectsFaultIntoAllLaterConnections() throws Exception {
-        proxy.arm(TcpFault.close(Direction.TO_CLIENT, 15).reaching(Reach.FROM_THEN_ON));
+        proxy.arm(TcpFault.close(Direction.TO_CLIENT, 15).withScope(Scope.FROM_THEN_ON));
 
         assertThat(echoed(10)).isEqualTo(10);
         assertThat(echoed(10)).isEqualTo(5);
         assertThat(echoed(10)).isZero();
-        assertThat(proxy.struck()).isEqualTo(2);
+        assertThat(proxy.injectedFaults()).isEqualTo(2);
 
         proxy.disarm();
         assertThat(echoed(10)).isEqualTo(10);
@@ -188,7 +188,7 @@ class TcpFaultProxyTest {
 
     @Test
     void countsBytesPerConnection() throws Exception {
-        proxy.arm(TcpFault.close(Direction.TO_CLIENT, 7).reaching(Reach.EACH_CONNECTION));
+        proxy.arm(TcpFault.close(Direction.TO_CLIENT, 7).withScope(Scope.EACH_CONNECTION));
 
         assertThat(echoed(5)).isEqualTo(5);
         assertThat(echoed(10)).isEqualTo(7);
@@ -209,7 +209,7 @@ class TcpFaultProxyTest {
     void appearsDownIfTargetIsDown() throws Exception {
         // A closed listener may accept one more connection, so use a port that never had one.
         try (LoopbackPort nobody = LoopbackPort.reserve();
-                TcpFaultProxy before = TcpFaultProxy.before(nobody.number());
+                TcpFaultProxy before = TcpFaultProxy.inFrontOf(nobody.number());
                 Socket client = new Socket(InetAddress.getLoopbackAddress(), before.port())) {
             assertThatThrownBy(() -> client.getInputStream().readAllBytes()).isInstanceOf(SocketException.class);
         }

@@ -65,7 +65,7 @@ class FakeGcsServerTest {
     @Test
     void uploadsInASessionThroughAFaultServer() throws Exception {
         server.createBucket(bucket);
-        try (FaultServer faults = FaultServer.before(server.endpoint());
+        try (FaultServer faults = FaultServer.inFrontOf(server.endpoint());
                 GcsRequests through = GcsRequests.to(faults.url())) {
             faults.script(GcsCall.UPLOAD_CHUNK.match().nth(1), Fault.reply(HttpReply.gcsError(503, "backendError")));
 

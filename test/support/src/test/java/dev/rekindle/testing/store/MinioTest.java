@@ -53,7 +53,7 @@ class MinioTest extends S3ServerContract {
     void issuesKeysWithoutPermissions() throws Exception {
         S3Server minio = Minio.shared();
         minio.createBucket("nothing");
-        SessionKeys keys = Minio.keysForNothing(minio);
+        SessionKeys keys = Minio.keysWithoutPermissions(minio);
 
         try (S3Requests nobody = S3Requests.to(minio.access().as(keys.accessKey(), keys.secretKey()))) {
             S3Request list = S3Request.of("GET", "/nothing").header("x-amz-security-token", keys.token());

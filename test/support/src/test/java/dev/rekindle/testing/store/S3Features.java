@@ -39,7 +39,7 @@ final class S3Features {
 
     private boolean keepsWhatIsOverwritten() throws IOException {
         S3Request create = S3Request.of("PUT", "/" + bucket);
-        requests.must(create);
+        requests.sendOrFail(create);
         int enabled = requests.send(create.query("versioning", "").body(S3Requests.VERSIONING_ENABLED))
                 .statusCode();
         requests.put(bucket, "a", bytes("old"));
@@ -132,7 +132,7 @@ final class S3Features {
         var tags = new StringBuilder();
         int number = 1;
         for (byte[] content : new byte[][] {first, last}) {
-            HttpResponse<byte[]> part = requests.must(S3Request.of("PUT", "/" + bucket + "/" + key)
+            HttpResponse<byte[]> part = requests.sendOrFail(S3Request.of("PUT", "/" + bucket + "/" + key)
                     .query("partNumber", String.valueOf(number))
                     .query("uploadId", upload)
                     .header("x-amz-checksum-crc32c", crc32c(content))
@@ -156,7 +156,7 @@ final class S3Features {
     }
 
     private HttpResponse<byte[]> part(String upload, int number, byte[] content) {
-        return requests.must(S3Request.of("PUT", "/" + bucket + "/a")
+        return requests.sendOrFail(S3Request.of("PUT", "/" + bucket + "/a")
                 .query("partNumber", String.valueOf(number))
                 .query("uploadId", upload)
                 .body(content));

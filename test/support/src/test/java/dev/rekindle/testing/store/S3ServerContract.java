@@ -84,8 +84,8 @@ abstract class S3ServerContract {
 
         requests.put(bucket, "a", "old".getBytes(UTF_8));
         requests.put(bucket, "a", "new".getBytes(UTF_8));
-        requests.must(S3Request.of("DELETE", "/" + bucket + "/a"));
-        requests.must(S3Request.of("POST", "/" + bucket + "/open").query("uploads", ""));
+        requests.sendOrFail(S3Request.of("DELETE", "/" + bucket + "/a"));
+        requests.sendOrFail(S3Request.of("POST", "/" + bucket + "/open").query("uploads", ""));
 
         assertThat(requests.versions(bucket))
                 .extracting(S3Requests.Version::deleteMarker)
@@ -133,7 +133,7 @@ abstract class S3ServerContract {
     @MethodSource("servers")
     void acceptsSignaturesThroughAFaultServer(S3Server server) throws IOException {
         server.createBucket(bucket);
-        try (FaultServer faults = FaultServer.before(server.endpoint());
+        try (FaultServer faults = FaultServer.inFrontOf(server.endpoint());
                 S3Requests through = S3Requests.to(server.access().at(faults.url()))) {
             faults.script(S3Call.PUT_OBJECT.match().nth(2), Fault.reset().afterForwarding());
 

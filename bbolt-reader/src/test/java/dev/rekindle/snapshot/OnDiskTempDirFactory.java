@@ -1,0 +1,16 @@
+package dev.rekindle.snapshot;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.extension.AnnotatedElementContext;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.io.TempDirFactory;
+
+/** Creates temporary directories under {@code target/}, because the system's may be in memory. */
+final class OnDiskTempDirFactory implements TempDirFactory {
+    @Override
+    public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext extension) throws IOException {
+        return Files.createTempDirectory(Files.createDirectories(Path.of("target")), "test-");
+    }
+}

@@ -1,0 +1,194 @@
+package dev.rekindle.cli.keep;
+
+import dev.rekindle.backup.BackupEvent;
+import dev.rekindle.backup.BackupPipeline;
+import dev.rekindle.backup.BackupResult;
+import dev.rekindle.backup.catalogue.CatalogueEntry;
+import dev.rekindle.backup.catalogue.CatalogueReader;
+import dev.rekindle.backup.timetable.Timetable;
+import dev.rekindle.cli.console.Console;
+import dev.rekindle.cli.console.OutputClosedException;
+import dev.rekindle.cli.failure.CommandFailedException;
+import dev.rekindle.cli.failure.ErrorReport;
+import dev.rekindle.cli.failure.ErrorReports;
+import dev.rekindle.cli.store.BackupOptionsMixin;
+import dev.rekindle.cli.store.StoreArgument;
+import dev.rekindle.localize.failure.ExitCode;
+import dev.rekindle.objectstore.ObjectPrefix;
+import dev.rekindle.objectstore.ObjectStore;
+import dev.rekindle.objectstore.url.StoreUrl;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+
+/**
+ * Takes scheduled backups until its thread is interrupted. The due time is derived from the newest backup in the store,
+ * so a restart needs no local state. Failures are logged and retried.
+ */
+final class BackupLoop {
+    private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(5);
+    private static final Duration MAX_BACKOFF = Duration.ofMinutes(10);
+
+    /** Limits each sleep, because the clock may be adjusted or the machine suspended. */
+    private static final Duration MAX_SLEEP = Duration.ofSeconds(30);
+
+    /** The loop's configuration. */
+    record Task(
+            KeepSource source,
+            StoreUrl url,
+            BackupOptionsMixin backupOptions,
+            Timetable timetable,
+            FreeSpaceCheck freeSpace,
+            PruneJob pruneJob,
+            Optional<MetricsFile> metrics) {}
+
+    private final Task task;
+    private final Console console;
+    private final InstantSource clock;
+    private final KeepLog log;
+    private final Instant startedAt;
+
+    BackupLoop(Task task, Console console, InstantSource clock) {
+        this.task = task;
+        this.console = console;
+        this.clock = clock;
+        this.log = new KeepLog(console, clock);
+        this.startedAt = clock.instant();
+    }
+
+    /**
+     * Runs until an exception is thrown.
+     *
+     * @throws Exception if the thread is interrupted, the options are invalid or stdout is closed
+     */
+    void run() throws Exception {
+        int failures = 0;
+        while (true) {
+            try {
+                awaitSlot(failures == 0);
+                backUp();
+                failures = 0;
+            } catch (OutputClosedException e) {
+                throw e;
+            } catch (Exception e) {
+                ErrorReport error = ErrorReports.of(e);
+                if (error.isInterruption() || error.exitCode() == ExitCode.USAGE) {
+                    throw e;
+                }
+                Instant retryAt = clock.instant().plus(backoff(failures));
+                log.failed(error, retryAt);
+                sleepUntil(retryAt);
+                failures++;
+            }
+        }
+    }
+
+    private static Duration backoff(int failures) {
+        Duration doubled = INITIAL_BACKOFF.multipliedBy(1L << Math.min(failures, 10));
+        return doubled.compareTo(MAX_BACKOFF) < 0 ? doubled : MAX_BACKOFF;
+    }
+
+    /** Waits until the next backup should start. Retries are not staggered again. */
+    private void awaitSlot(boolean first) throws Exception {
+        Instant start;
+        do {
+            start = start(first);
+            if (start.isAfter(clock.instant())) {
+                log.waiting(start);
+            }
+        } while (!sleepUntil(start));
+    }
+
+    private Instant start(boolean first) throws Exception {
+        Optional<CatalogueEntry> newest = newest();
+        var schedule =
+                new StaggeredSchedule(task.timetable(), task.source().inspect().slot());
+        Instant now = clock.instant();
+        // Without any backup, one has been due since startup. Failures do not move that time.
+        Instant due = newest.map(entry -> schedule.due(entry.time())).orElse(startedAt.isAfter(now) ? now : startedAt);
+        writeMetrics(due, newest);
+        return first ? schedule.start(due, now) : due;
+    }
+
+    /** Returns the newest verified backup, ignoring those that a wrong clock dated in the future. */
+    private Optional<CatalogueEntry> newest() throws CommandFailedException, IOException {
+        try (ObjectStore store = StoreArgument.openDirectory(task.url(), console)) {
+            Instant now = clock.instant();
+            return new CatalogueReader(store, Optional.empty())
+                    .read(ObjectPrefix.ROOT).entries().stream()
+                            .filter(entry -> entry.verified() && !entry.time().isAfter(now))
+                            .findFirst();
+        }
+    }
+
+    private void writeMetrics(Instant due, Optional<CatalogueEntry> newest) throws IOException {
+        if (task.metrics().isPresent()) {
+            try {
+                task.metrics()
+                        .get()
+                        .write(due, newest.flatMap(entry -> entry.state().readManifest()));
+            } catch (IOException e) {
+                log.metricsFailed(ErrorReports.of(e));
+            }
+        }
+    }
+
+    private void backUp() throws Exception {
+        long databaseSize = task.source().inspect().databaseSize();
+        try (ObjectStore store = StoreArgument.openDirectory(task.url(), console)) {
+            if (!task.freeSpace().hasSpaceFor(databaseSize)) {
+                log.retentionDone(task.pruneJob().run(store));
+            }
+            if (!task.freeSpace().hasSpaceFor(databaseSize)) {
+                throw task.freeSpace().shortage(databaseSize).asException();
+            }
+            KeepSource source = task.source();
+            BackupResult result = new BackupPipeline(store, task.backupOptions().signer(), this::onEvent, clock)
+                    .run(task.backupOptions().request(source.endpoints(), source.connection(), clock.instant()));
+            log.backedUp(task.url().resolve("").toString(), result);
+            prune(store);
+        }
+    }
+
+    private void onEvent(BackupEvent event) {
+        if (event instanceof BackupEvent.Retrying(var member, String reason)) {
+            console.note("note: " + member.member().label() + ": " + reason + "; trying another member");
+        }
+    }
+
+    /** Runs retention. A failure here does not fail the backup. */
+    private void prune(ObjectStore store) throws IOException {
+        try {
+            log.retentionDone(task.pruneJob().run(store));
+            task.pruneJob().sweep(store);
+        } catch (OutputClosedException e) {
+            throw e;
+        } catch (IOException e) {
+            ErrorReport error = ErrorReports.of(e);
+            if (error.isInterruption()) {
+                throw e;
+            }
+            log.retentionFailed(error);
+        }
+    }
+
+    /**
+     * Sleeps until the given time. Returns false if the clock moved backwards, because the time must then be
+     * recomputed.
+     */
+    private boolean sleepUntil(Instant time) throws InterruptedException {
+        Instant now = clock.instant();
+        while (now.isBefore(time)) {
+            Duration left = Duration.between(now, time);
+            Thread.sleep(left.compareTo(MAX_SLEEP) < 0 ? left : MAX_SLEEP);
+            Instant before = now;
+            now = clock.instant();
+            if (now.isBefore(before)) {
+                return false;
+            }
+        }
+        return true;
+    }
+}

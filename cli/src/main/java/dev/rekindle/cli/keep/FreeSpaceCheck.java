@@ -1,0 +1,44 @@
+package dev.rekindle.cli.keep;
+
+import dev.rekindle.cli.console.ByteSize;
+import dev.rekindle.cli.failure.ErrorReport;
+import dev.rekindle.localize.failure.ExitCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * Reserves free space on the backup volume. etcd often shares it, and stops accepting writes when it is full.
+ *
+ * @param minimum the bytes to keep free
+ */
+record FreeSpaceCheck(Volume volume, long minimum) {
+    /** Always passes. */
+    static final FreeSpaceCheck DISABLED = new FreeSpaceCheck(() -> Long.MAX_VALUE, 0);
+
+    interface Volume {
+        /** Returns the usable space in bytes. */
+        long free() throws IOException;
+    }
+
+    /** Creates a check for the volume of a directory. */
+    static FreeSpaceCheck of(Path directory, long minimum) {
+        return new FreeSpaceCheck(() -> Files.getFileStore(directory).getUsableSpace(), minimum);
+    }
+
+    /** Returns whether a backup of this size leaves enough space. */
+    boolean hasSpaceFor(long bytes) throws IOException {
+        return volume.free() - bytes >= minimum;
+    }
+
+    /** Creates the error for insufficient space. */
+    ErrorReport shortage(long bytes) throws IOException {
+        return new ErrorReport(
+                ExitCode.ENVIRONMENT,
+                "NoRoom",
+                "backup not started: writing " + ByteSize.of(bytes) + " would leave less free space than --min-free",
+                ByteSize.of(bytes + minimum) + " free",
+                ByteSize.of(volume.free()),
+                "keep fewer backups or use a larger volume; the newest backup is always kept");
+    }
+}

@@ -1,0 +1,61 @@
+package dev.rekindle.cli.snapshot;
+
+import dev.rekindle.cli.console.Console;
+import dev.rekindle.cli.failure.ErrorReport;
+import dev.rekindle.cli.failure.ErrorReports;
+import dev.rekindle.objectstore.text.UserInput;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads an etcd password from a file or stdin, the environment, or a prompt, in that order. The password is never
+ * printed.
+ */
+record PasswordSource(@Nullable String file, String user) {
+    private static final String VARIABLE = "ETCDCTL_PASSWORD";
+    private static final String STDIN = "-";
+    private static final int MAX_BYTES = 4096;
+
+    String require(Console console) throws Exception {
+        return read(console)
+                .orElseThrow(() -> ErrorReport.usage(
+                                "no password for etcd user " + user + ", and no terminal for a prompt",
+                                "pass --password-file, or set " + VARIABLE)
+                        .asException());
+    }
+
+    /** Returns the password, or empty if none is set and there is no terminal. */
+    Optional<String> read(Console console) throws Exception {
+        if (file != null) {
+            return Optional.of(fromFile(file, console));
+        }
+        // An env file may leave a trailing line ending.
+        Optional<String> variable =
+                Optional.ofNullable(console.environment().get(VARIABLE)).map(UserInput::withoutLineEnd);
+        return variable.isPresent() ? variable : console.promptPassword("Password for etcd user " + user);
+    }
+
+    private static String fromFile(String name, Console console) throws Exception {
+        if (name.equals(STDIN)) {
+            return firstLine(console.in());
+        }
+        try (InputStream in = Files.newInputStream(Path.of(name))) {
+            return firstLine(in);
+        } catch (IOException e) {
+            throw ErrorReports.ofFile(name, e).asException();
+        }
+    }
+
+    private static String firstLine(InputStream in) throws IOException {
+        return UserInput.decode(in.readNBytes(MAX_BYTES)).lines().findFirst().orElse("");
+    }
+
+    @Override
+    public String toString() {
+        return "Password[of " + user + "]";
+    }
+}

@@ -1,0 +1,103 @@
+package dev.rekindle.cli.snapshot;
+
+import dev.rekindle.cli.console.Console;
+import dev.rekindle.cli.console.Subcommand;
+import dev.rekindle.cli.failure.ErrorReport;
+import dev.rekindle.localize.Expectations;
+import dev.rekindle.localize.source.SnapshotSource;
+import dev.rekindle.objectstore.url.StoreUrl;
+import dev.rekindle.snapshot.TrailerPolicy;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/**
+ * {@code rekindle snapshot restore}.
+ *
+ * <p>Each run gets a new token, so repeating the command fails on the existing data, as with etcdutl. Reporting success
+ * would be misleading, because etcd may have written to it for weeks. {@code --restore-id} makes the command
+ * idempotent.
+ */
+@Command(
+        name = "restore",
+        header = "Restores a member's data directory from a snapshot.",
+        description = {
+            "Flags and defaults match etcdutl. The snapshot is verified while it is read."
+                    + " The data appears in the data directory atomically, after it is fully verified and synced."
+                    + " If a run is interrupted, the next run recovers from it.",
+            "",
+            "For a multi-member cluster, run it once per member with the same snapshot, --initial-cluster and"
+                    + " --initial-cluster-token. Use a new token for every restore, so that surviving members of the old cluster cannot"
+                    + " talk to the new one."
+        },
+        footer = {
+            "  rekindle snapshot restore backup.db --data-dir restored.etcd",
+            "  rekindle snapshot restore backup.db --data-dir m1.etcd --name m1 \\",
+            "      --initial-cluster m1=http://10.0.0.1:2380,m2=http://10.0.0.2:2380 \\",
+            "      --initial-advertise-peer-urls http://10.0.0.1:2380 --initial-cluster-token after-the-fire",
+            "  rekindle snapshot restore backup.db --data-dir bumped.etcd \\",
+            "      --bump-revision 1000000000 --mark-compacted",
+            "  rekindle snapshot restore http://backups.example/backup.db --data-dir fetched.etcd \\",
+            "      --existing-data archive"
+        })
+final class SnapshotRestoreCommand implements Subcommand {
+    @Parameters(
+            paramLabel = "FILE|URL",
+            description = "The snapshot: a file, or an http or https URL, such as a presigned one.")
+    private String source = "";
+
+    @Mixin
+    private final RestoreFlags flags = new RestoreFlags();
+
+    @Option(
+            names = "--skip-hash-check",
+            description =
+                    "Accept a file whose SHA-256 is missing or wrong, such as a copied db file. Its structure is still verified.")
+    private boolean skipHashCheck;
+
+    @Option(
+            names = "--manifest",
+            paramLabel = "FILE",
+            description = "The manifest that the snapshot must match (default: the one next to the file, if any).")
+    private @Nullable Path manifest;
+
+    @Mixin
+    private final IncrementsOption increments = new IncrementsOption();
+
+    @Override
+    public InterruptBehavior interruptBehavior() {
+        return InterruptBehavior.CLEAN_UP;
+    }
+
+    @Override
+    public void run(Console console) throws Exception {
+        if (StoreUrl.isStoreUrl(source)) {
+            throw ErrorReport.usage(
+                            "this command accepts a file or an http or https URL, not a store URL",
+                            "use rekindle restore --from for a backup in a store, with the same flags")
+                    .asException();
+        }
+        SnapshotSource from = RestoreSource.of(source);
+        if (!RestoreSource.isUrl(source)) {
+            Path file = Path.of(source);
+            LocalSnapshot.requireNoDirectory(file, "rekindle restore --latest");
+            increments.requireNone(String.valueOf(file.getFileName()), beside(file));
+        }
+        Optional<LocalManifest> choice = RestoreSource.isUrl(source)
+                ? LocalManifest.named(manifest)
+                : LocalManifest.of(Path.of(source), manifest);
+        Expectations expectations =
+                choice.isPresent() ? RestoreSource.expectations(choice.get().manifest()) : Expectations.NONE;
+        flags.restore(console, from, expectations, skipHashCheck ? TrailerPolicy.IGNORED : TrailerPolicy.REQUIRED);
+    }
+
+    private static List<String> beside(Path file) {
+        String[] names = file.toAbsolutePath().resolveSibling(".").toFile().list();
+        return names == null ? List.of() : List.of(names);
+    }
+}

@@ -1,0 +1,140 @@
+package dev.rekindle.cli.snapshot;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import dev.rekindle.backup.BackupOptions;
+import dev.rekindle.backup.BackupOptions.Comparison;
+import dev.rekindle.backup.SavedSnapshot;
+import dev.rekindle.backup.SnapshotSave;
+import dev.rekindle.backup.SnapshotSaveRequest;
+import dev.rekindle.backup.etcd.Endpoint;
+import dev.rekindle.backup.etcd.StreamLimits;
+import dev.rekindle.backup.manifest.Manifest;
+import dev.rekindle.bbolt.SnapshotCorruptException;
+import dev.rekindle.cli.console.CommandOutput;
+import dev.rekindle.cli.console.Console;
+import dev.rekindle.cli.console.Subcommand;
+import dev.rekindle.cli.console.TextOutput;
+import dev.rekindle.cli.console.ToolVersion;
+import dev.rekindle.cli.failure.CommandFailedException;
+import dev.rekindle.cli.failure.CommandHints;
+import dev.rekindle.cli.failure.ErrorReport;
+import dev.rekindle.cli.failure.ErrorReports;
+import dev.rekindle.objectstore.ObjectKey;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code rekindle snapshot save}. */
+@Command(
+        name = "save",
+        header = "Takes a snapshot of a live etcd.",
+        description = {
+            "Prefers a healthy follower among the endpoints, and never uses a learner or a lagging member. The"
+                    + " snapshot is verified while it streams and compared with every member's HashKV. FILE is created"
+                    + " atomically, then FILE.manifest.json. Existing files are never overwritten."
+        },
+        footer = {
+            "  rekindle snapshot save --endpoints http://127.0.0.1:2379 new.db",
+            "  rekindle snapshot save --endpoints https://10.0.0.1:2379,https://10.0.0.2:2379 \\",
+            "      --cacert ca.crt --cert client.crt --key client.key new.db",
+            "  rekindle snapshot save --endpoints http://10.0.0.9:2379 --user root \\",
+            "      --password-file password.txt new.db"
+        })
+final class SnapshotSaveCommand implements Subcommand {
+    /** The name prefix that the file store reserves. */
+    private static final String RESERVED = ".rekindle-";
+
+    @Parameters(paramLabel = "FILE", description = "The file to write; must not exist.")
+    private Path file = Path.of("");
+
+    @Mixin
+    private final EtcdOptions etcd = new EtcdOptions();
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "TIME",
+            converter = TimeConverter.class,
+            description = "Timeout for the snapshot stream, such as 90s, 10m or 2h (default: 1h).")
+    private Duration timeout = StreamLimits.DEFAULTS.deadline();
+
+    @Option(
+            names = "--no-compare",
+            description = "Skip the HashKV comparison, which makes every member read its whole database.")
+    private boolean notCompared;
+
+    @Mixin
+    private final WithoutQuorumOption survivor = new WithoutQuorumOption();
+
+    @Override
+    public InterruptBehavior interruptBehavior() {
+        return InterruptBehavior.CLEAN_UP;
+    }
+
+    @Override
+    public void run(Console console) throws Exception {
+        requireName();
+        CommandHints.requireNoDirectory(file);
+        var limits =
+                new StreamLimits(timeout, StreamLimits.DEFAULTS.noProgress(), StreamLimits.DEFAULTS.messagesAhead());
+        List<Endpoint> endpoints = etcd.endpoints(console);
+        BackupOptions options = survivor.applied(
+                BackupOptions.DEFAULTS
+                        .withStream(limits)
+                        .withComparison(notCompared ? Comparison.SKIP : Comparison.COMPARE),
+                endpoints);
+        var request = new SnapshotSaveRequest(endpoints, etcd.connection(console), file, options, ToolVersion.text());
+        SavedSnapshot saved;
+        try (var progress = new SaveProgress(console, String.valueOf(file.getFileName()))) {
+            saved = new SnapshotSave(progress, InstantSource.system()).run(request);
+        } catch (SnapshotCorruptException e) {
+            throw ErrorReports.ofSnapshot("the snapshot from etcd", e).asException();
+        }
+        console.result(new SaveOutput(saved));
+    }
+
+    private void requireName() throws CommandFailedException {
+        Path name = file.getFileName();
+        if (name == null || name.toString().isEmpty()) {
+            throw ErrorReport.usage("FILE has no file name", "specify the file to write")
+                    .asException();
+        }
+        if (name.toString().startsWith(RESERVED)) {
+            throw ErrorReport.usage(
+                            "names that start with " + RESERVED + " are reserved for uploads", "choose another name")
+                    .asException();
+        }
+        try {
+            var _ = new ObjectKey(name.toString());
+        } catch (IllegalArgumentException e) {
+            throw ErrorReport.usage("FILE is not a valid name: " + e.getMessage(), "choose another name")
+                    .asException();
+        }
+    }
+
+    /** The result of {@code snapshot save}. */
+    record SaveOutput(SavedSnapshot saved) implements CommandOutput {
+        @Override
+        public void writeText(TextOutput out) throws IOException {
+            Manifest manifest = saved.backup().manifest();
+            out.line("saved: " + saved.file());
+            ManifestPrinter.print(manifest, out);
+            out.line("  manifest  " + saved.manifestFile());
+        }
+
+        @Override
+        public void writeJson(JsonGenerator json) throws IOException {
+            Manifest manifest = saved.backup().manifest();
+            json.writeStartObject();
+            json.writeStringField("file", saved.file().toString());
+            json.writeStringField("manifest", saved.manifestFile().toString());
+            ManifestPrinter.write(manifest, json);
+            json.writeEndObject();
+        }
+    }
+}

@@ -1,0 +1,31 @@
+package dev.rekindle.cli.store;
+
+/** The result of {@code verify} for one backup. */
+record BackupVerdict(String key, Validity validity, String detail) {
+    boolean valid() {
+        return validity == Validity.VALID;
+    }
+
+    /** Whether the backup is restorable, as far as it was checked. */
+    enum Validity {
+        VALID("sound"),
+        INVALID("NOT SOUND"),
+        /** Not signed by a trusted key. The content was not read. */
+        NOT_TRUSTED("NOT TRUSTED"),
+        /** Encrypted, and none of the given keys decrypts it. */
+        NO_DECRYPTION_KEY("NOT PROVED"),
+        /** Another tool's snapshot, which only {@code --deep} can verify. */
+        NOT_READ("no manifest");
+
+        private final String text;
+
+        Validity(String text) {
+            this.text = text;
+        }
+
+        @Override
+        public String toString() {
+            return text;
+        }
+    }
+}

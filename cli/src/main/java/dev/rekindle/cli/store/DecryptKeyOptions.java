@@ -1,0 +1,38 @@
+package dev.rekindle.cli.store;
+
+import dev.rekindle.backup.encoding.DataKey;
+import dev.rekindle.backup.encoding.KeyCheck;
+import dev.rekindle.backup.encoding.PrivateKeys;
+import dev.rekindle.backup.manifest.Manifest;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** The {@code --decrypt-key} option. */
+public final class DecryptKeyOptions {
+    @Option(
+            names = "--decrypt-key",
+            paramLabel = "FILE",
+            description = "Decrypt: the private key of a recipient (the other half of a --recipient). Can be repeated.")
+    private List<Path> files = List.of();
+
+    /** Returns whether any key was specified. */
+    public boolean given() {
+        return !files.isEmpty();
+    }
+
+    /**
+     * Unwraps and checks the backup's data key before anything is written. Returns empty if the backup is not
+     * encrypted.
+     */
+    public Optional<DataKey> dataKey(Manifest manifest) throws IOException {
+        List<PrivateKeys> keys = new ArrayList<>();
+        for (Path file : files) {
+            keys.add(PrivateKeys.read(file));
+        }
+        return KeyCheck.dataKey(manifest, keys);
+    }
+}

@@ -1,0 +1,182 @@
+package dev.rekindle.cli.store;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import dev.rekindle.backup.catalogue.Catalogue;
+import dev.rekindle.backup.catalogue.Catalogue.Summary;
+import dev.rekindle.backup.catalogue.CatalogueEntry;
+import dev.rekindle.backup.catalogue.CatalogueReader;
+import dev.rekindle.backup.catalogue.OtherTool;
+import dev.rekindle.backup.manifest.Manifest;
+import dev.rekindle.backup.manifest.SignatureCheck;
+import dev.rekindle.cli.console.ByteSize;
+import dev.rekindle.cli.console.CommandOutput;
+import dev.rekindle.cli.console.Console;
+import dev.rekindle.cli.console.Subcommand;
+import dev.rekindle.cli.console.Table;
+import dev.rekindle.cli.console.Table.Column;
+import dev.rekindle.cli.console.TextOutput;
+import dev.rekindle.objectstore.ObjectPrefix;
+import dev.rekindle.objectstore.ObjectStore;
+import java.io.IOException;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code rekindle list}. */
+@Command(
+        name = "list",
+        header = "Lists the backups and other objects in a store.",
+        description = {
+            "Newest first. A backup consists of an object and its manifest. The list also shows objects without a manifest, manifests without an object,"
+                    + " mismatched manifests and unrelated (foreign) objects.",
+            "",
+            "TAKEN is when the snapshot stream started, according to the manifest; the time in the name is when the command started. SIZE is the size of"
+                    + " the stored object."
+        },
+        footer = {
+            "  rekindle list s3://backups/prod/",
+            "  rekindle list gs://backups/ --verify-key backup.pub",
+            "  rekindle list -o json file:///var/backups/"
+        })
+final class ListCommand implements Subcommand {
+    @Parameters(paramLabel = "URL", description = "The backup directory: s3://…, gs://… or file:///….")
+    private String url = "";
+
+    @Mixin
+    private final TrustOptions trust = new TrustOptions();
+
+    @Override
+    public void run(Console console) throws Exception {
+        Catalogue catalogue;
+        try (ObjectStore store = StoreArgument.openDirectory(StoreArgument.parse(url), console);
+                var _ = console.progress("reading manifests in " + store.location())) {
+            catalogue = new CatalogueReader(store, trust.verifier()).read(ObjectPrefix.ROOT);
+        }
+        console.result(new Listing(catalogue));
+    }
+
+    private record Listing(Catalogue catalogue) implements CommandOutput {
+        @Override
+        public void writeText(TextOutput out) throws IOException {
+            var table = new Table(
+                    out,
+                    Column.left("TAKEN"),
+                    Column.right("SIZE"),
+                    Column.right("REVISION"),
+                    Column.left("STATE"),
+                    Column.left("KEY"));
+            for (CatalogueEntry entry : catalogue.entries()) {
+                Optional<Manifest> manifest = entry.state().readManifest();
+                table.row(
+                        entry.time().truncatedTo(ChronoUnit.SECONDS).toString(),
+                        entry.object().map(object -> ByteSize.of(object.size())).orElse("-"),
+                        manifest.map(content ->
+                                        String.valueOf(content.snapshot().revision()))
+                                .orElse("-"),
+                        state(entry),
+                        entry.key() + (entry.verified() ? "" : "  (" + entry.explanation() + ")"));
+            }
+            for (String name : catalogue.unnameable()) {
+                table.row("-", "-", "-", "NOT VERIFIED", name + "  (not a valid backup name)");
+            }
+            table.end();
+            out.line("");
+            out.line(summary(catalogue.summary()));
+            if (catalogue.entries().isEmpty()) {
+                out.line("the directory is empty; check the path");
+            }
+        }
+
+        private static String state(CatalogueEntry entry) {
+            if (entry.verified()) {
+                return signed(entry);
+            }
+            if (entry.isWithoutQuorum()) {
+                return "NO QUORUM";
+            }
+            return entry.object().isPresent()
+                            && OtherTool.of(entry.key()).isPresent()
+                            && entry.manifest().isEmpty()
+                    ? "another tool's"
+                    : "NOT VERIFIED";
+        }
+
+        private static String signed(CatalogueEntry entry) {
+            return switch (entry.signatureCheck()) {
+                case SignatureCheck.Signed(String by) -> "signed by " + by;
+                case SignatureCheck.NotChecked _, SignatureCheck.Unsigned _, SignatureCheck.BadSignature _ ->
+                    "complete";
+            };
+        }
+
+        private String summary(Summary summary) {
+            List<String> clauses = new ArrayList<>();
+            clauses.add(summary.verified() + (summary.verified() == 1 ? " backup" : " backups") + " in "
+                    + catalogue.location());
+            int survivors = Math.toIntExact(catalogue.entries().stream()
+                    .filter(entry -> entry.restorable() && entry.isWithoutQuorum())
+                    .count());
+            add(clauses, survivors, "saved without a quorum");
+            add(clauses, summary.suspect() - survivors, "not trusted");
+            add(clauses, summary.incomplete(), "without a matching manifest");
+            add(clauses, summary.manifestsWithoutObject(), "manifests without their object");
+            add(clauses, summary.foreign(), "foreign");
+            clauses.add(ByteSize.of(summary.bytes()) + " in total");
+            return String.join(", ", clauses);
+        }
+
+        private static void add(List<String> clauses, int count, String what) {
+            if (count > 0) {
+                clauses.add(count + " " + what);
+            }
+        }
+
+        @Override
+        public void writeJson(JsonGenerator json) throws IOException {
+            Summary summary = catalogue.summary();
+            json.writeStartObject();
+            json.writeStringField("store", catalogue.location());
+            json.writeObjectFieldStart("summary");
+            json.writeNumberField("verified", summary.verified());
+            json.writeNumberField("suspect", summary.suspect());
+            json.writeNumberField("incomplete", summary.incomplete());
+            json.writeNumberField("manifestsWithoutObject", summary.manifestsWithoutObject());
+            json.writeNumberField("foreign", summary.foreign());
+            json.writeNumberField("bytes", summary.bytes());
+            json.writeEndObject();
+            json.writeArrayFieldStart("entries");
+            for (CatalogueEntry entry : catalogue.entries()) {
+                write(entry, json);
+            }
+            json.writeEndArray();
+            json.writeArrayFieldStart("unnameable");
+            for (String name : catalogue.unnameable()) {
+                json.writeString(name);
+            }
+            json.writeEndArray();
+            json.writeEndObject();
+        }
+
+        private static void write(CatalogueEntry entry, JsonGenerator json) throws IOException {
+            json.writeStartObject();
+            json.writeStringField("key", entry.key().value());
+            json.writeStringField("time", entry.time().toString());
+            json.writeBooleanField("verified", entry.verified());
+            json.writeStringField("state", entry.state().getClass().getSimpleName());
+            json.writeStringField("explanation", entry.explanation());
+            json.writeStringField("signature", entry.signatureCheck().getClass().getSimpleName());
+            json.writeNumberField("size", entry.size());
+            Optional<Manifest> manifest = entry.state().readManifest();
+            if (manifest.isPresent()) {
+                json.writeNumberField("revision", manifest.get().snapshot().revision());
+                json.writeStringField("sha256", manifest.get().object().sha256());
+                json.writeStringField("clusterId", manifest.get().source().clusterId());
+            }
+            json.writeEndObject();
+        }
+    }
+}

@@ -1,0 +1,114 @@
+package dev.rekindle.cli.store;
+
+import dev.rekindle.backup.manifest.ManifestVerifier;
+import dev.rekindle.cli.console.Console;
+import dev.rekindle.cli.console.Subcommand;
+import dev.rekindle.cli.failure.CommandFailedException;
+import dev.rekindle.cli.failure.ErrorReport;
+import dev.rekindle.cli.snapshot.RestoreFlags;
+import dev.rekindle.cli.snapshot.RestoreSource;
+import dev.rekindle.localize.Expectations;
+import dev.rekindle.localize.source.SnapshotSource;
+import dev.rekindle.objectstore.url.StoreUrl;
+import dev.rekindle.snapshot.TrailerPolicy;
+import java.io.IOException;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code rekindle restore}. */
+@Command(
+        name = "restore",
+        header = "Restores a member's data directory from a backup in a store.",
+        description = {
+            "One version of the object is downloaded with parallel range requests into a staging area in the data directory,"
+                    + " and verified against the manifest in the same pass. Nothing is spooled, and the data becomes visible only after it is fully"
+                    + " verified. As in the init container, the download uses a ticket that is valid for this object only."
+        },
+        footer = {
+            "  rekindle restore --from s3://backups/prod/nightly-20261126T020000Z.db --data-dir restored.etcd",
+            "  rekindle restore --latest gs://backups/prod/ --data-dir restored.etcd",
+            "  rekindle restore --from s3://k3s/etcd-snapshot-node-1-1796000000.zip --without-manifest \\",
+            "      --data-dir restored.etcd",
+            "  rekindle restore --latest gs://backups/prod/ --verify-key backup.pub --data-dir m1.etcd \\",
+            "      --name m1 --initial-cluster m1=http://10.0.0.1:2380 \\",
+            "      --initial-advertise-peer-urls http://10.0.0.1:2380"
+        })
+final class RestoreCommand implements Subcommand {
+    @Option(names = "--from", paramLabel = "URL", description = "URL of the backup object.")
+    private @Nullable String from;
+
+    @Option(
+            names = "--latest",
+            paramLabel = "URL",
+            description = "Restore the newest verified backup in this directory.")
+    private @Nullable String latest;
+
+    @Mixin
+    private final TrustOptions trust = new TrustOptions();
+
+    @Mixin
+    private final DecryptKeyOptions keys = new DecryptKeyOptions();
+
+    @Mixin
+    private final OtherToolOptions others = new OtherToolOptions();
+
+    @Mixin
+    private final RestoreFlags flags = new RestoreFlags();
+
+    @Override
+    public InterruptBehavior interruptBehavior() {
+        return InterruptBehavior.CLEAN_UP;
+    }
+
+    @Override
+    public void run(Console console) throws Exception {
+        StoreUrl url = url();
+        Optional<SnapshotSource> other = others.find(url, trust, console);
+        if (other.isPresent()) {
+            console.note("restoring " + url + ", which has no manifest: only its integrity is verified");
+            flags.restore(console, other.get(), Expectations.NONE, TrailerPolicy.REQUIRED);
+            return;
+        }
+        try (BackupFinder.OpenBackup found = find(url, console)) {
+            console.note("restoring " + found.store().location() + found.key() + ", taken "
+                    + found.entry().time() + " at revision "
+                    + found.manifest().snapshot().revision());
+            if (found.entry().isWithoutQuorum()) {
+                console.note("note: it was saved without a quorum, so other members may have had newer data");
+            }
+            if (found.entry().rewritten()) {
+                console.note(
+                        "note: this object was rewritten after its manifest; the restore fails if it does not match the manifest");
+            }
+            flags.restore(
+                    console,
+                    TicketSource.of(found, url, keys.dataKey(found.manifest()), console),
+                    RestoreSource.expectations(found.manifest()),
+                    TrailerPolicy.REQUIRED);
+        }
+    }
+
+    private BackupFinder.OpenBackup find(StoreUrl url, Console console) throws CommandFailedException, IOException {
+        Optional<ManifestVerifier> verifier = trust.verifier();
+        return latest == null ? BackupFinder.find(url, verifier, console) : BackupFinder.newest(url, verifier, console);
+    }
+
+    private StoreUrl url() throws CommandFailedException {
+        if (latest != null && from == null) {
+            return StoreArgument.parse(latest);
+        }
+        if (from != null && latest == null) {
+            StoreUrl url = StoreArgument.parse(from);
+            if (!url.isDirectory()) {
+                return url;
+            }
+            throw ErrorReport.usage(url + " is a directory", "specify the object, or use --latest " + url)
+                    .asException();
+        }
+        throw ErrorReport.usage("pass either --from or --latest", "see rekindle restore --help")
+                .asException();
+    }
+}

@@ -1,0 +1,52 @@
+package dev.rekindle.cli.store;
+
+import dev.rekindle.cli.console.Console;
+import dev.rekindle.cli.console.PathConverter;
+import dev.rekindle.cli.failure.CommandFailedException;
+import dev.rekindle.cli.failure.CommandHints;
+import dev.rekindle.cli.failure.ErrorReport;
+import dev.rekindle.objectstore.ObjectStore;
+import dev.rekindle.objectstore.url.StoreUrl;
+import java.io.IOException;
+
+/** Parses and opens store URLs from the command line. */
+public final class StoreArgument {
+    private static final String FORMS = "use s3://bucket/path/, gs://bucket/path/ or file:///path/";
+
+    private StoreArgument() {}
+
+    /** Parses a store URL. An invalid one is a usage error. */
+    public static StoreUrl parse(String text) throws CommandFailedException {
+        if (!text.isBlank() && !text.contains(":")) {
+            throw CommandHints.forPath(new PathConverter().convert(text)).asException();
+        }
+        try {
+            return StoreUrl.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw ErrorReport.usage(String.valueOf(e.getMessage()), FORMS).asException();
+        }
+    }
+
+    /** Opens the URL as a directory. The caller closes the store. */
+    public static ObjectStore openDirectory(StoreUrl url, Console console) throws CommandFailedException, IOException {
+        try {
+            return url.openDirectory(console.environment());
+        } catch (IllegalArgumentException e) {
+            throw invalidUrl(url, e);
+        }
+    }
+
+    /** Opens the directory that contains an object. The caller closes the store. */
+    static StoreUrl.Opened openObject(StoreUrl url, Console console) throws CommandFailedException, IOException {
+        try {
+            return url.openObject(console.environment());
+        } catch (IllegalArgumentException e) {
+            throw invalidUrl(url, e);
+        }
+    }
+
+    private static CommandFailedException invalidUrl(StoreUrl url, IllegalArgumentException e) {
+        return ErrorReport.usage(url + ": " + e.getMessage(), "see docs/how-to/stores.md for all parameters")
+                .asException();
+    }
+}

@@ -1,0 +1,260 @@
+package dev.rekindle.cli.store;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import dev.rekindle.backup.catalogue.BackupState;
+import dev.rekindle.backup.catalogue.CatalogueEntry;
+import dev.rekindle.backup.catalogue.CatalogueReader;
+import dev.rekindle.backup.encoding.DataKey;
+import dev.rekindle.backup.encoding.EncodingException;
+import dev.rekindle.backup.manifest.Manifest;
+import dev.rekindle.bbolt.SnapshotCorruptException;
+import dev.rekindle.cli.console.CommandOutput;
+import dev.rekindle.cli.console.Console;
+import dev.rekindle.cli.console.Subcommand;
+import dev.rekindle.cli.console.Table;
+import dev.rekindle.cli.console.Table.Column;
+import dev.rekindle.cli.console.TextOutput;
+import dev.rekindle.cli.failure.ErrorReport;
+import dev.rekindle.cli.failure.ErrorReports;
+import dev.rekindle.cli.store.BackupVerdict.Validity;
+import dev.rekindle.localize.failure.ExitCode;
+import dev.rekindle.objectstore.ObjectPrefix;
+import dev.rekindle.objectstore.ObjectStore;
+import dev.rekindle.objectstore.StoredObject;
+import dev.rekindle.objectstore.url.StoreUrl;
+import dev.rekindle.snapshot.SnapshotReport;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code rekindle verify}. */
+@Command(
+        name = "verify",
+        header = "Verifies backups in a store.",
+        description = {
+            "By default it does not read the backup data. It checks that object and manifest exist and agree in name and size, and with --verify-key it checks the"
+                    + " signature. With --deep it reads every byte, verifies it as a restore does, and compares it with the manifest.",
+            "",
+            "Snapshots from other tools have no manifest. --deep verifies their integrity: etcd's SHA-256, every page and the key order.",
+            "",
+            "For a directory, every backup is checked. Exits with 20 if any of them is invalid."
+        },
+        footer = {
+            "  rekindle verify s3://backups/prod/",
+            "  rekindle verify --deep s3://backups/prod/nightly-20261126T020000Z.db",
+            "  rekindle verify --deep --verify-key backup.pub -o json gs://backups/prod/"
+        })
+final class VerifyCommand implements Subcommand {
+    @Parameters(paramLabel = "URL", description = "A backup, or a directory of them: s3://…, gs://… or file:///….")
+    private String url = "";
+
+    @Option(names = "--deep", description = "Read and verify every byte.")
+    private boolean deep;
+
+    @Mixin
+    private final TrustOptions trust = new TrustOptions();
+
+    @Mixin
+    private final DecryptKeyOptions keys = new DecryptKeyOptions();
+
+    @Override
+    public void run(Console console) throws Exception {
+        StoreUrl storeUrl = StoreArgument.parse(url);
+        List<BackupVerdict> verdicts =
+                storeUrl.isDirectory() ? verifyDirectory(storeUrl, console) : verifyObject(storeUrl, console);
+        if (verdicts.isEmpty()) {
+            // A mistyped path must not look like a good result.
+            throw new ErrorReport(
+                            ExitCode.ENVIRONMENT,
+                            "SourceNotFound",
+                            storeUrl + " contains no backup",
+                            "",
+                            "",
+                            "check the path")
+                    .asException();
+        }
+        console.result(new Verdicts(verdicts, deep ? Depth.EVERY_BYTE : Depth.NAMES_AND_SIZES));
+        long bad = count(verdicts, Validity.INVALID);
+        if (bad > 0) {
+            throw new ErrorReport(
+                            ExitCode.SNAPSHOT,
+                            "BackupNotSound",
+                            bad + " of " + verdicts.size() + " failed verification",
+                            "",
+                            "",
+                            "see the table for the reasons; do not restore a backup whose content differs")
+                    .asException();
+        }
+        long untrusted = count(verdicts, Validity.NOT_TRUSTED);
+        if (untrusted > 0) {
+            throw new ErrorReport(
+                            ExitCode.SNAPSHOT,
+                            "BackupNotTrusted",
+                            untrusted + " of " + verdicts.size() + " are not signed by a trusted key",
+                            "",
+                            "",
+                            "their content was not checked; omit --verify-key to check it, but anyone with write access to the store could have created them")
+                    .asException();
+        }
+        long locked = count(verdicts, Validity.NO_DECRYPTION_KEY);
+        long unread = count(verdicts, Validity.NOT_READ);
+        if (unread > 0) {
+            throw ErrorReport.usage(
+                            unread + " of " + verdicts.size() + " have no manifest and were not read",
+                            "pass --deep to verify their integrity")
+                    .asException();
+        }
+        if (locked > 0) {
+            throw ErrorReport.usage(
+                            locked + " of " + verdicts.size() + " are encrypted and could not be verified",
+                            "pass the private key of a recipient with --decrypt-key")
+                    .asException();
+        }
+    }
+
+    private static long count(List<BackupVerdict> verdicts, Validity validity) {
+        return verdicts.stream()
+                .filter(verdict -> verdict.validity() == validity)
+                .count();
+    }
+
+    private enum Depth {
+        NAMES_AND_SIZES,
+        EVERY_BYTE
+    }
+
+    private List<BackupVerdict> verifyObject(StoreUrl storeUrl, Console console) throws Exception {
+        StoreUrl.Opened opened = StoreArgument.openObject(storeUrl, console);
+        try (ObjectStore store = opened.store()) {
+            Optional<CatalogueEntry> other = new CatalogueReader(store, Optional.empty())
+                    .readOne(opened.key())
+                    .filter(OtherToolsSnapshot::matches);
+            if (other.isPresent()) {
+                return List.of(verifyWithoutManifest(store, other.get(), storeUrl, console));
+            }
+        }
+        try (BackupFinder.OpenBackup found = BackupFinder.find(storeUrl, trust.verifier(), console)) {
+            return List.of(verify(found.store(), found.entry(), console));
+        }
+    }
+
+    private List<BackupVerdict> verifyDirectory(StoreUrl storeUrl, Console console) throws Exception {
+        try (ObjectStore store = StoreArgument.openDirectory(storeUrl, console)) {
+            var verdicts = new ArrayList<BackupVerdict>();
+            for (CatalogueEntry entry : new CatalogueReader(store, trust.verifier())
+                    .read(ObjectPrefix.ROOT)
+                    .entries()) {
+                if (OtherToolsSnapshot.matches(entry)) {
+                    verdicts.add(verifyWithoutManifest(store, entry, storeUrl, console));
+                } else if (!entry.state().isUnrelated()) {
+                    verdicts.add(verify(store, entry, console));
+                }
+            }
+            return verdicts;
+        }
+    }
+
+    private BackupVerdict verifyWithoutManifest(
+            ObjectStore store, CatalogueEntry entry, StoreUrl storeUrl, Console console) throws Exception {
+        return deep
+                ? OtherToolsSnapshot.verify(store, entry, storeUrl, console)
+                : new BackupVerdict(entry.key().value(), Validity.NOT_READ, entry.explanation());
+    }
+
+    private BackupVerdict verify(ObjectStore store, CatalogueEntry entry, Console console) throws IOException {
+        String key = entry.key().value();
+        if (!(entry.restorable() && entry.state() instanceof BackupState.Complete(Manifest manifest))) {
+            boolean untrusted = entry.state() instanceof BackupState.Complete;
+            return new BackupVerdict(key, untrusted ? Validity.NOT_TRUSTED : Validity.INVALID, entry.explanation());
+        }
+        if (!deep) {
+            return new BackupVerdict(key, Validity.VALID, "object and manifest agree in name and size; not read");
+        }
+        try {
+            SnapshotReport report = scan(store, entry.object().orElseThrow(), manifest, console);
+            List<Manifest.Difference> differences = manifest.verify(report);
+            return differences.isEmpty()
+                    ? new BackupVerdict(key, Validity.VALID, "every byte verified, revision " + report.revision())
+                    : new BackupVerdict(
+                            key,
+                            Validity.INVALID,
+                            "does not match its manifest: "
+                                    + differences.stream().map(Object::toString).collect(Collectors.joining("; ")));
+        } catch (EncodingException e) {
+            return switch (e.reason()) {
+                case KEY_MISSING, NOT_A_RECIPIENT ->
+                    new BackupVerdict(key, Validity.NO_DECRYPTION_KEY, String.valueOf(e.getMessage()));
+                case KEY_DAMAGED, MEANING_DIFFERS, OBJECT_DAMAGED ->
+                    new BackupVerdict(key, Validity.INVALID, String.valueOf(e.getMessage()));
+                case BAD_KEY_FILE -> throw e;
+            };
+        } catch (SnapshotCorruptException e) {
+            ErrorReport error = ErrorReports.ofSnapshot(key, e);
+            return new BackupVerdict(
+                    key, Validity.INVALID, e.what() + ": expected " + error.expected() + ", found " + error.found());
+        }
+    }
+
+    private SnapshotReport scan(ObjectStore store, StoredObject object, Manifest manifest, Console console)
+            throws IOException {
+        Optional<DataKey> key = keys.dataKey(manifest);
+        var read = new AtomicLong();
+        try (var progress = console.progress("verifying " + object.key().name())) {
+            return DeepScan.of(
+                    store,
+                    object,
+                    manifest,
+                    key,
+                    bytes -> progress.update(
+                            read.addAndGet(bytes.remaining()),
+                            OptionalLong.of(manifest.plain().size())));
+        }
+    }
+
+    private record Verdicts(List<BackupVerdict> verdicts, Depth depth) implements CommandOutput {
+        @Override
+        public void writeText(TextOutput out) throws IOException {
+            var table = new Table(out, Column.left("BACKUP"), Column.left("VERDICT"), Column.left("DETAILS"));
+            for (BackupVerdict verdict : verdicts) {
+                boolean unread = verdict.valid() && depth == Depth.NAMES_AND_SIZES;
+                table.row(
+                        verdict.key(), unread ? "complete" : verdict.validity().toString(), verdict.detail());
+            }
+            table.end();
+            long sound = verdicts.stream().filter(BackupVerdict::valid).count();
+            out.line("");
+            out.line(sound + " of " + verdicts.size()
+                    + (depth == Depth.EVERY_BYTE
+                            ? " sound, every byte read"
+                            : " complete by name and size; --deep reads and verifies every byte"));
+        }
+
+        @Override
+        public void writeJson(JsonGenerator json) throws IOException {
+            json.writeStartObject();
+            json.writeBooleanField("deep", depth == Depth.EVERY_BYTE);
+            json.writeStringField("checked", depth == Depth.EVERY_BYTE ? "every-byte" : "names-and-sizes");
+            json.writeBooleanField("sound", verdicts.stream().allMatch(BackupVerdict::valid));
+            json.writeArrayFieldStart("backups");
+            for (BackupVerdict verdict : verdicts) {
+                json.writeStartObject();
+                json.writeStringField("key", verdict.key());
+                json.writeBooleanField("sound", verdict.valid());
+                json.writeStringField("verdict", verdict.validity().toString().toLowerCase(Locale.ROOT));
+                json.writeStringField("detail", verdict.detail());
+                json.writeEndObject();
+            }
+            json.writeEndArray();
+            json.writeEndObject();
+        }
+    }
+}

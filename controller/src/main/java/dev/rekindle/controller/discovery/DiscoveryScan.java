@@ -1,0 +1,321 @@
+package dev.rekindle.controller.discovery;
+
+import dev.rekindle.api.backup.EtcdBackup;
+import dev.rekindle.api.destination.Discovery;
+import dev.rekindle.api.destination.DiscoveryReport;
+import dev.rekindle.api.destination.DiscoveryReport.Note;
+import dev.rekindle.api.destination.EtcdBackupDestination;
+import dev.rekindle.backup.catalogue.BackupState;
+import dev.rekindle.backup.catalogue.CatalogueEntry;
+import dev.rekindle.backup.catalogue.CatalogueReader;
+import dev.rekindle.controller.destination.Destinations;
+import dev.rekindle.controller.destination.OpenDestination;
+import dev.rekindle.controller.discovery.RecreatedBackup.EtcdBackupCreator;
+import dev.rekindle.controller.kube.PagedList;
+import dev.rekindle.controller.status.ProblemException;
+import dev.rekindle.controller.status.StatusText;
+import dev.rekindle.objectstore.ObjectKey;
+import dev.rekindle.objectstore.ObjectPage;
+import dev.rekindle.objectstore.ObjectPrefix;
+import dev.rekindle.objectstore.ObjectStoreException;
+import dev.rekindle.objectstore.ObjectStoreException.Kind;
+import dev.rekindle.objectstore.PageToken;
+import io.fabric8.kubernetes.api.model.Namespace;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * One scan of a destination. It lists the store page by page, and reads the manifests of each etcd's newest snapshots
+ * that have no EtcdBackup. Not thread-safe.
+ */
+final class DiscoveryScan {
+    private final KubernetesClient client;
+    private final OpenDestination open;
+    private final EtcdBackupDestination destination;
+    private final Discovery settings;
+    private final InstantSource clock;
+    private final EtcdBackupCreator creator;
+    private final SkipMessages notes = new SkipMessages();
+    private final EligibleNamespaces namespaces;
+    private final NewestSnapshots newest;
+    private long found;
+    private long created;
+    private long foreign;
+    private boolean anyReadSucceeded;
+    private Optional<ObjectStoreException> readError = Optional.empty();
+
+    DiscoveryScan(
+            KubernetesClient client,
+            Destinations destinations,
+            EtcdBackupDestination destination,
+            OpenDestination open,
+            InstantSource clock) {
+        this.client = client;
+        this.open = open;
+        this.destination = destination;
+        this.settings = Objects.requireNonNull(destination.getSpec().discovery());
+        this.clock = clock;
+        this.creator = new EtcdBackupCreator(client, clock);
+        this.namespaces = new EligibleNamespaces(client, destinations, destination, notes);
+        this.newest = new NewestSnapshots(settings.limit(), namespaces::isEligible, notes);
+    }
+
+    /**
+     * Creates the missing EtcdBackups. Throws if the store or the API server is unavailable; the next scan finds what
+     * this one created.
+     */
+    DiscoveryReport run() throws IOException {
+        Instant started = clock.instant();
+        list();
+        KnownBackups known = KnownBackups.of(
+                open.name(), PagedList.of(client.resources(EtcdBackup.class).inAnyNamespace()));
+        var reader = new CatalogueReader(open.store(), open.verifier());
+        List<ObjectKey> keys = Stream.concat(newest.keys(), known.awaitingStatus().keySet().stream())
+                .distinct()
+                .toList();
+        for (ObjectKey key : keys) {
+            inspect(key, known, reader);
+        }
+        if (!anyReadSucceeded && found == 0 && readError.isPresent()) {
+            // Every read failed, so the cause is the controller's access and not one object.
+            throw readError.get();
+        }
+        Instant ended = clock.instant();
+        long foreignTotal = foreign + newest.foreign();
+        return DiscoveryReportBuilder.builder()
+                .observedGeneration(destination.getMetadata().getGeneration())
+                .lastRunTime(ended.truncatedTo(ChronoUnit.SECONDS))
+                .durationMilliseconds(
+                        Math.max(0, Duration.between(started, ended).toMillis()))
+                .listed(newest.listed())
+                .found(found)
+                .created(created)
+                .foreign(foreignTotal)
+                .elsewhere(newest.elsewhere())
+                .notes(notes.all())
+                .message(summary(foreignTotal))
+                .build();
+    }
+
+    private void list() throws ObjectStoreException {
+        ObjectPage page = open.store().list(ObjectPrefix.ROOT);
+        while (true) {
+            page.objects().forEach(newest::add);
+            page.unnameable().forEach(name -> newest.foreign(name, "the name is not a valid Rekindle object key"));
+            Optional<PageToken> next = page.next();
+            if (next.isEmpty()) {
+                return;
+            }
+            page = open.store().list(ObjectPrefix.ROOT, next.get());
+            if (page.next().equals(next)) {
+                throw new ObjectStoreException(
+                        Kind.UNAVAILABLE,
+                        "the listing of " + open.store().location()
+                                + " does not advance: the store returned the same page again");
+            }
+        }
+    }
+
+    private void inspect(ObjectKey key, KnownBackups known, CatalogueReader reader) throws IOException {
+        if (known.hasKey(key.value())) {
+            found++;
+            deleteIfAwaitingStatus(key, known);
+            return;
+        }
+        switch (read(key, reader)) {
+            case Read.Gone _ -> deleteIfAwaitingStatus(key, known);
+            case Read.Unusable(String why) -> skip(key, why, known);
+            case Read.Backup(var recreation, var entry) -> {
+                if (known.hasWriter(recreation.namespace(), recreation.writer())) {
+                    found++;
+                    deleteIfAwaitingStatus(key, known);
+                } else {
+                    createBackup(recreation, entry, known);
+                }
+            }
+        }
+    }
+
+    /** What is stored at a key. */
+    private sealed interface Read {
+        /** The object was deleted after the listing. */
+        record Gone() implements Read {}
+
+        /** No EtcdBackup can be created for the object. */
+        record Unusable(String why) implements Read {}
+
+        record Backup(RecreatedBackup recreation, CatalogueEntry entry) implements Read {}
+    }
+
+    /** Throws only if the whole store fails. A problem with this object is returned as a result. */
+    private Read read(ObjectKey key, CatalogueReader reader) throws IOException {
+        Optional<CatalogueEntry> current;
+        try {
+            current = reader.readOne(key);
+            anyReadSucceeded = true;
+        } catch (IllegalArgumentException e) {
+            return new Read.Unusable("no manifest key can be derived from its key: " + e.getMessage());
+        } catch (ObjectStoreException e) {
+            return switch (e.kind()) {
+                case DENIED, UNSUPPORTED, NOT_FOUND, CHANGED, INVALID_RANGE -> {
+                    readError = Optional.of(e);
+                    yield new Read.Unusable("cannot read it from the store: " + e.getMessage());
+                }
+                case UNAVAILABLE, INTERRUPTED, OUTCOME_UNKNOWN, ALREADY_EXISTS, NO_SPACE -> throw e;
+            };
+        }
+        if (current.isEmpty()) {
+            return new Read.Gone();
+        }
+        CatalogueEntry entry = current.get();
+        if (!(entry.restorable() && entry.state() instanceof BackupState.Complete(var manifest))) {
+            return new Read.Unusable(entry.explanation());
+        }
+        Optional<Namespace> owner = manifest.backup().namespace().flatMap(namespaces::get);
+        Optional<String> warning;
+        try {
+            warning = owner.isEmpty() ? Optional.empty() : open.exposure().checkInheritance(manifest, owner.get());
+        } catch (ProblemException e) {
+            return new Read.Unusable(e.userMessage());
+        }
+        var recreation = new RecreatedBackup(open.name(), key, manifest, warning);
+        Instant stored = entry.object().orElseThrow().lastModified();
+        return recreation
+                .skipReason()
+                .or(() -> recreation.skipReason(stored, clock.instant()))
+                .<Read>map(Read.Unusable::new)
+                .orElseGet(() -> new Read.Backup(recreation, entry));
+    }
+
+    private void createBackup(RecreatedBackup recreation, CatalogueEntry entry, KnownBackups known) {
+        switch (creator.ensure(recreation, entry)) {
+            case EtcdBackupCreator.Result.Created() -> {
+                found++;
+                created++;
+            }
+            case EtcdBackupCreator.Result.Existing() -> found++;
+            case EtcdBackupCreator.Result.Rejected(String why) -> skip(recreation.key(), why, known);
+        }
+    }
+
+    /** Deletes the key's EtcdBackup if its status was never written. */
+    private void deleteIfAwaitingStatus(ObjectKey key, KnownBackups known) {
+        Optional.ofNullable(known.awaitingStatus().get(key)).ifPresent(creator::remove);
+    }
+
+    private void skip(ObjectKey key, String why, KnownBackups known) {
+        deleteIfAwaitingStatus(key, known);
+        foreign++;
+        notes.add(key.value(), why);
+    }
+
+    private String summary(long foreignTotal) {
+        return newest.listed() + (newest.listed() == 1 ? " snapshot" : " snapshots") + "; among the newest "
+                + settings.limit()
+                + " per etcd: " + newest.describeLimits() + found + " found, " + created + " created"
+                + (foreignTotal == 0 ? "" : ", " + foreignTotal + " foreign")
+                + (newest.elsewhere() == 0
+                        ? ""
+                        : ", " + newest.elsewhere() + " in namespaces that are missing or not permitted");
+    }
+
+    /** Collects why objects were skipped, up to the limit of the status. */
+    static final class SkipMessages {
+        private final List<Note> notes = new ArrayList<>();
+
+        void add(String where, String message) {
+            if (notes.size() < DiscoveryReport.MOST_NOTES) {
+                notes.add(new Note(StatusText.truncate(where), StatusText.truncate(message)));
+            }
+        }
+
+        List<Note> all() {
+            return List.copyOf(notes);
+        }
+    }
+
+    /**
+     * Decides in which namespaces backups may be recreated: they exist, may use the destination and have Rekindle enabled.
+     * Caches each result.
+     */
+    static final class EligibleNamespaces {
+        private static final String ENABLED = "rekindle.dev/restore";
+
+        /** A shared store may have any number of top-level directories. */
+        private static final int MAX_NAMESPACES = 1000;
+
+        private final KubernetesClient client;
+        private final Destinations destinations;
+        private final EtcdBackupDestination destination;
+        private final SkipMessages notes;
+        private final Map<String, Boolean> known = new HashMap<>();
+        private final Map<String, Namespace> read = new HashMap<>();
+
+        EligibleNamespaces(
+                KubernetesClient client,
+                Destinations destinations,
+                EtcdBackupDestination destination,
+                SkipMessages notes) {
+            this.client = client;
+            this.destinations = destinations;
+            this.destination = destination;
+            this.notes = notes;
+        }
+
+        boolean isEligible(String name) {
+            Boolean before = known.get(name);
+            if (before != null) {
+                return before;
+            }
+            if (known.size() >= MAX_NAMESPACES) {
+                return false;
+            }
+            Optional<String> skipReason = skipReason(name);
+            skipReason.ifPresent(why -> notes.add(name + "/", why));
+            if (known.size() + 1 == MAX_NAMESPACES) {
+                notes.add(
+                        "/",
+                        "there are backups of more than " + MAX_NAMESPACES + " namespaces; those after " + name
+                                + " are skipped");
+            }
+            known.put(name, skipReason.isEmpty());
+            return skipReason.isEmpty();
+        }
+
+        /** Returns a namespace that {@link #isEligible} has read. */
+        Optional<Namespace> get(String name) {
+            return Optional.ofNullable(read.get(name));
+        }
+
+        private Optional<String> skipReason(String name) {
+            if (!name.matches("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")) {
+                return Optional.of("not a valid namespace name");
+            }
+            Namespace found = client.namespaces().withName(name).get();
+            if (found == null) {
+                return Optional.of("there is no namespace " + name + "; create it to get its backups back");
+            }
+            read.put(name, found);
+            if (!destinations.permits(destination, name)) {
+                return Optional.of("namespace " + name + " may not use this destination; allow it in spec.namespaces");
+            }
+            Map<String, String> labels =
+                    Optional.ofNullable(found.getMetadata().getLabels()).orElse(Map.of());
+            return "enabled".equals(labels.get(ENABLED))
+                    ? Optional.empty()
+                    : Optional.of("namespace " + name + " is not enabled for Rekindle; run: kubectl label namespace "
+                            + name + " " + ENABLED + "=enabled");
+        }
+    }
+}

@@ -1,5 +1,0 @@
-/** Takes a final backup before an annotated EtcdCluster is deleted. Requires {@code config/final-backup}. */
-@NullMarked
-package dev.rekindle.controller.farewell;
-
-import org.jspecify.annotations.NullMarked;

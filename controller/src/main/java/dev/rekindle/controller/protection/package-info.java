@@ -1,5 +1,0 @@
-/** Reconciles EtcdBackupPolicies: finds etcds, decides which policy owns each, and manages a schedule for it. */
-@NullMarked
-package dev.rekindle.controller.protection;
-
-import org.jspecify.annotations.NullMarked;

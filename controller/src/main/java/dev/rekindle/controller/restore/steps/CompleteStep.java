@@ -1,0 +1,144 @@
+package dev.rekindle.controller.restore.steps;
+
+import dev.rekindle.api.Reason;
+import dev.rekindle.api.restore.RestorePhase;
+import dev.rekindle.api.restore.RestoredMember;
+import dev.rekindle.api.restore.Role;
+import dev.rekindle.controller.restore.steps.MemberPodState.MemberState;
+import dev.rekindle.controller.restore.steps.PodDeleter.GracePeriod;
+import dev.rekindle.controller.restore.steps.RestoreStep.StepResult;
+import dev.rekindle.controller.status.ProblemException;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * Finishes a restore whose members are verified: creates the guard, deletes the injection, waits for the cluster to
+ * reach its full size, and unlocks the target. From here on, a lost volume cannot bring the old data back.
+ */
+final class CompleteStep implements RestoreStep {
+    private final ClusterHealthCheck health;
+    private final ClusterGuard guard;
+    private final RestoreInjections injections;
+    private final PodWatches watches;
+    private final PodDeleter deleter;
+    private final PodRollout rollout;
+    private final RestoreCleanup cleanup;
+
+    CompleteStep(
+            MemberConnector etcd,
+            ClusterGuard guard,
+            RestoreInjections injections,
+            PodWatches watches,
+            PodDeleter deleter,
+            PodRollout rollout,
+            RestoreCleanup cleanup) {
+        this.health = new ClusterHealthCheck(etcd);
+        this.guard = guard;
+        this.injections = injections;
+        this.watches = watches;
+        this.deleter = deleter;
+        this.rollout = rollout;
+        this.cleanup = cleanup;
+    }
+
+    /**
+     * Returns {@code Done} when the cluster is complete, its pods match their owner's spec, and only the guard is left.
+     */
+    @Override
+    public StepResult run(RestoreContext context) throws ProblemException {
+        boolean guarded = guard.createIfWanted(context);
+        return switch (checkHealth(context)) {
+            case ClusterHealthCheck.ClusterHealth.Diverged(String message) ->
+                new StepResult.Failed(Reason.PROOF_FAILED, message + "; do not use it");
+            case ClusterHealthCheck.ClusterHealth.Incomplete(String message) -> scaleOut(context, message);
+            case ClusterHealthCheck.ClusterHealth.Healthy(String initialCluster) -> {
+                if (guarded) {
+                    guard.ensure(context.target(), Optional.of(initialCluster));
+                }
+                yield finish(context, guarded);
+            }
+        };
+    }
+
+    /**
+     * Skips the hashes during a rollout. They are compared before the first pod is deleted and after the last one is
+     * back.
+     */
+    private ClusterHealthCheck.ClusterHealth checkHealth(RestoreContext context) throws ProblemException {
+        ClusterHealthCheck.ClusterHealth found = health.members(context);
+        boolean inRollout = !PodRollout.outdated(context).isEmpty()
+                && injections.find(context.restore()).isEmpty();
+        return found instanceof ClusterHealthCheck.ClusterHealth.Healthy whole && !inRollout
+                ? health.hashes(context, whole)
+                : found;
+    }
+
+    /**
+     * Keeps injecting the joiners, but no longer the restored members, while the owner scales out.
+     *
+     * @param message what the cluster still lacks
+     */
+    private StepResult scaleOut(RestoreContext context, String message) throws ProblemException {
+        if (!context.joiners().isEmpty()) {
+            injections.ensure(context.restore(), RestoreInjections.forJoiners(context));
+        }
+        injections.deleteFirst(context.restore());
+        // A joiner that starts with its old data would wait for the old cluster forever.
+        watches.ensure(context, context.joiners(), List.of());
+        deleter.deleteAll(context.uninjectedPods(context.joiners()), GracePeriod.ONE_SECOND);
+        updateJoiners(context, member -> latest(context, member));
+        return context.podStates().stream()
+                .filter(podState -> !podState.getsSnapshot())
+                .flatMap(podState -> podState.permanentFailure().stream()
+                        .<StepResult>map(end -> new StepResult.Failed(
+                                end.reason(), podState.role().pod() + ": " + end.message())))
+                .findFirst()
+                .orElseGet(() -> new StepResult.Wait(
+                        Reason.WAITING_FOR_PODS,
+                        "the restored members are verified; waiting for the cluster to reach its full size: "
+                                + message));
+    }
+
+    private StepResult finish(RestoreContext context, boolean guarded) {
+        cleanup.removeInjection(context.restore());
+        List<Pod> outdated = PodRollout.outdated(context);
+        if (!outdated.isEmpty()) {
+            return new StepResult.Wait(
+                    Reason.RUNNING, "the restored members are verified; " + rollout.recreateNext(context, outdated));
+        }
+        cleanup.unlock(context.restore(), context.target().reference());
+        updateJoiners(context, member -> joined(latest(context, member)));
+        context.status().aftermath(AftermathReports.completed(context.status().aftermath(), guarded));
+        String message = "restored " + context.target().reference().text() + " at revision "
+                + context.snapshot().revision()
+                + (context.revisionBump() > 0 ? " raised by " + context.revisionBump() : "")
+                + "; see status.aftermath for the next steps";
+        context.draft().finish(RestorePhase.COMPLETED, Reason.COMPLETED, message);
+        return new StepResult.Done();
+    }
+
+    private static void updateJoiners(RestoreContext context, UnaryOperator<RestoredMember> update) {
+        context.status()
+                .members(context.status().members().stream()
+                        .map(member -> member.role() == Role.JOINER ? update.apply(member) : member)
+                        .toList());
+    }
+
+    /** The last joiner may have reported its archive since the status was written. */
+    private static RestoredMember latest(RestoreContext context, RestoredMember member) {
+        return context.podStates().stream()
+                .filter(podState -> podState.role().pod().equals(member.pod()))
+                .findFirst()
+                .map(podState -> podState.report(Optional.of(member)))
+                .orElse(member);
+    }
+
+    private static RestoredMember joined(RestoredMember member) {
+        return RestoredMemberBuilder.builder(member)
+                .state(MemberState.PROVED.toString())
+                .progress(null)
+                .build();
+    }
+}

@@ -1,0 +1,80 @@
+package dev.rekindle.controller.restore.steps;
+
+import dev.rekindle.api.restore.InjectionWay;
+import dev.rekindle.controller.restore.steps.PodDeleter.GracePeriod;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * Recreates, one at a time, the pods that differ from their owner's spec once the injections are deleted. These pods
+ * had a probe removed or got the init container from their template. Progress is read from the pods.
+ */
+final class PodRollout {
+    private final InjectionDryRun dryRun;
+    private final PodDeleter deleter;
+
+    PodRollout(InjectionDryRun dryRun, PodDeleter deleter) {
+        this.dryRun = dryRun;
+        this.deleter = deleter;
+    }
+
+    /** Returns this restore's pods that differ from their owner's spec, by ordinal. */
+    static List<Pod> outdated(RestoreContext context) {
+        return context.pods()
+                .filter(pod -> InjectedPod.hasToken(pod, context.token()))
+                .filter(pod -> context.injectionMethod() == InjectionWay.TEMPLATE
+                        || !context.target().probesRemovedFrom(pod).isEmpty())
+                .toList();
+    }
+
+    /** Describes the outdated pods for the final message. Empty if there are none. */
+    static String describeOutdated(RestoreContext context) {
+        String names = names(outdated(context));
+        if (names.isEmpty()) {
+            return "";
+        }
+        return ownerRollsPods(context)
+                ? "; its template is reverted, so its owner recreates: " + names
+                : "; these pods differ from their owner's spec until they are recreated: " + names
+                        + "; delete them one at a time, each once all members serve";
+    }
+
+    /**
+     * Deletes the next pod, highest ordinal first as the owner would. All members must be serving.
+     *
+     * @param outdated the outdated pods; not empty
+     * @return what to wait for
+     */
+    String recreateNext(RestoreContext context, List<Pod> outdated) {
+        List<Pod> terminating = context.pods().filter(Pod::isMarkedForDeletion).toList();
+        if (!terminating.isEmpty()) {
+            return "recreating pods from their owner's spec, one at a time; now " + names(terminating);
+        }
+        if (ownerRollsPods(context)) {
+            return "the owner is recreating pods, one at a time: " + names(outdated);
+        }
+        if (!dryRun.isInjectionGone(context)) {
+            return "waiting to recreate pods: an API server still applies the deleted RestoreInjection";
+        }
+        deleter.delete(outdated.getLast(), GracePeriod.DEFAULT);
+        return "recreating pods from their owner's spec, one at a time: " + names(outdated);
+    }
+
+    /**
+     * Returns whether the owner rolls the pods itself after a template change. A StatefulSet defaults to {@code
+     * RollingUpdate}.
+     */
+    private static boolean ownerRollsPods(RestoreContext context) {
+        return context.injectionMethod() == InjectionWay.TEMPLATE
+                && context.target()
+                        .set()
+                        .map(set -> set.getSpec().getUpdateStrategy())
+                        .filter(strategy -> "OnDelete".equals(strategy.getType()))
+                        .isEmpty();
+    }
+
+    static String names(List<Pod> pods) {
+        return pods.stream().map(pod -> pod.getMetadata().getName()).collect(Collectors.joining(", "));
+    }
+}

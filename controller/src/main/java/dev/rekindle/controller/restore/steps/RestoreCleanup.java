@@ -1,0 +1,53 @@
+package dev.rekindle.controller.restore.steps;
+
+import dev.rekindle.api.restore.EtcdRestore;
+import dev.rekindle.controller.restore.steps.TrialStep.TrialPods;
+import dev.rekindle.controller.restore.target.Targets;
+import dev.rekindle.controller.restore.target.Targets.TargetReference;
+
+/**
+ * Removes what a restore added, in this order: template patch, injections, trial pods, ticket, lock. Objects of other
+ * restores are left alone.
+ */
+final class RestoreCleanup {
+    private final RestoreInjections injections;
+    private final TrialPods trials;
+    private final TicketSecret tickets;
+    private final TemplateInjection template;
+    private final TargetLock locks;
+    private final PodWatches watches;
+
+    RestoreCleanup(
+            RestoreInjections injections,
+            TrialPods trials,
+            TicketSecret tickets,
+            TemplateInjection template,
+            TargetLock locks,
+            PodWatches watches) {
+        this.injections = injections;
+        this.trials = trials;
+        this.tickets = tickets;
+        this.template = template;
+        this.locks = locks;
+        this.watches = watches;
+    }
+
+    void removeAll(EtcdRestore restore) {
+        removeInjection(restore);
+        unlock(restore, Targets.reference(restore));
+    }
+
+    /** Removes everything except the lock. */
+    void removeInjection(EtcdRestore restore) {
+        // The template goes first: while the injections exist, the gate holds back pods without the init container.
+        template.revert(restore);
+        injections.deleteAll(restore);
+        trials.remove(restore);
+        tickets.remove(restore);
+        watches.stop(restore);
+    }
+
+    void unlock(EtcdRestore restore, TargetReference target) {
+        locks.release(target, RestoreContext.lock(restore));
+    }
+}

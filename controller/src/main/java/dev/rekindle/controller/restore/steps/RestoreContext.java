@@ -1,0 +1,173 @@
+package dev.rekindle.controller.restore.steps;
+
+import dev.rekindle.api.backup.SnapshotReport;
+import dev.rekindle.api.restore.AftermathReport;
+import dev.rekindle.api.restore.EtcdRestore;
+import dev.rekindle.api.restore.EtcdRestoreStatus;
+import dev.rekindle.api.restore.ExistingData;
+import dev.rekindle.api.restore.InjectionWay;
+import dev.rekindle.api.restore.PodRole;
+import dev.rekindle.api.restore.PreflightReport;
+import dev.rekindle.api.restore.RestoreTarget;
+import dev.rekindle.api.restore.RestoredMember;
+import dev.rekindle.api.restore.Role;
+import dev.rekindle.api.restore.TargetMode;
+import dev.rekindle.controller.restore.target.ObservedTarget;
+import dev.rekindle.controller.restore.target.Targets.RestoreLock;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The input of a step: the restore and its target, both read live, and the next status. Preflight decisions come from
+ * the restore's status, never from the target, which has changed since.
+ */
+record RestoreContext(EtcdRestore restore, ObservedTarget target, RestoreStatusDraft draft) {
+
+    /** Returns the fields of the next status. */
+    EtcdRestoreStatusBuilder status() {
+        return draft.status();
+    }
+
+    /** Returns whether the target may be created after the restore starts. */
+    boolean isNewTarget() {
+        return Optional.ofNullable(restore.getSpec().target().etcdCluster())
+                .map(RestoreTarget.EtcdClusterTarget::mode)
+                .filter(mode -> mode != TargetMode.EXISTING)
+                .isPresent();
+    }
+
+    /** Returns whether the restore replaces the data of an existing target. */
+    boolean isInPlace() {
+        return restore.getSpec().existingData() == ExistingData.ARCHIVE && !isNewTarget();
+    }
+
+    Optional<String> restoredClusterId() {
+        return Optional.ofNullable(status().aftermath()).map(AftermathReport::clusterId);
+    }
+
+    String token() {
+        return required(stored().token(), "token");
+    }
+
+    List<PodRole> roles() {
+        return Optional.ofNullable(stored().preflight())
+                .map(PreflightReport::roles)
+                .orElse(List.of());
+    }
+
+    List<PodRole> joiners() {
+        return roles().stream().filter(role -> role.role() == Role.JOINER).toList();
+    }
+
+    InjectionWay injectionMethod() {
+        return injectionMethod(restore);
+    }
+
+    /** Returns the injection method that the preflight chose. */
+    static InjectionWay injectionMethod(EtcdRestore restore) {
+        return Optional.ofNullable(restore.getStatus())
+                .map(EtcdRestoreStatus::preflight)
+                .map(PreflightReport::injection)
+                .orElse(InjectionWay.ADMISSION);
+    }
+
+    RestoreLock lock() {
+        return lock(restore);
+    }
+
+    /** Returns the lock annotation of a restore that has a token. */
+    static RestoreLock lock(EtcdRestore restore) {
+        return new RestoreLock(
+                restore.getMetadata().getName(),
+                restore.getMetadata().getUid(),
+                required(
+                        Optional.ofNullable(restore.getStatus())
+                                .map(EtcdRestoreStatus::token)
+                                .orElse(null),
+                        "token"));
+    }
+
+    SnapshotReport snapshot() {
+        return required(stored().snapshot(), "snapshot");
+    }
+
+    /** Returns the desired number of members. */
+    int size() {
+        return Math.max(target.replicas(), target.podNames().size());
+    }
+
+    long revisionBump() {
+        return Optional.ofNullable(stored().aftermath())
+                .map(AftermathReport::revisionBump)
+                .orElse(0L);
+    }
+
+    /** Returns the number of attempts to get injected pods; 0 until the first pod may be deleted. */
+    int attempts() {
+        return Optional.ofNullable(draft.status().attempts()).orElse(0);
+    }
+
+    Optional<RestoredMember> member(String pod) {
+        return draft.status().members().stream()
+                .filter(member -> member.pod().equals(pod))
+                .findFirst();
+    }
+
+    Optional<Pod> pod(String name) {
+        return target.pods().stream()
+                .filter(pod -> pod.getMetadata().getName().equals(name))
+                .findFirst();
+    }
+
+    /** Returns the existing pods of the restore's members. */
+    Stream<Pod> pods() {
+        return roles().stream().flatMap(role -> pod(role.pod()).stream());
+    }
+
+    /** Returns the pods of these roles that lack this restore's init container, including terminating ones. */
+    List<Pod> uninjectedPods(List<PodRole> roles) {
+        return roles.stream()
+                .flatMap(role -> pod(role.pod()).stream())
+                .filter(pod -> !InjectedPod.hasToken(pod, token()))
+                .toList();
+    }
+
+    /** Builds a member's status entry from its pod and its previous entry. */
+    RestoredMember report(MemberPodState state) {
+        return state.report(member(state.role().pod()));
+    }
+
+    List<MemberPodState> podStates() {
+        return roles().stream()
+                .map(role -> MemberPodState.of(role, pod(role.pod()), token()))
+                .toList();
+    }
+
+    /** Returns the members' states, counting only rollback pods. */
+    List<MemberPodState> rollbackPodStates() {
+        return roles().stream()
+                .map(role -> MemberPodState.of(
+                        role, pod(role.pod()).filter(pod -> InjectedPod.isRollbackPod(pod, token())), token()))
+                .toList();
+    }
+
+    private EtcdRestoreStatus stored() {
+        return required(restore.getStatus(), "status");
+    }
+
+    private static <T> T required(@Nullable T value, String what) {
+        if (value == null) {
+            throw new IllegalStateException("a running restore has no " + what + " in its status");
+        }
+        return value;
+    }
+
+    /** Returns whether the user cancelled or deleted the restore. */
+    static boolean isCancelled(EtcdRestore restore) {
+        return Boolean.TRUE.equals(restore.getSpec().cancel())
+                || restore.getMetadata().getDeletionTimestamp() != null;
+    }
+}

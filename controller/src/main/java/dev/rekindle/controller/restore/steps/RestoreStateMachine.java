@@ -1,0 +1,188 @@
+package dev.rekindle.controller.restore.steps;
+
+import static dev.rekindle.api.restore.RestorePhase.PROVING;
+import static dev.rekindle.api.restore.RestorePhase.RESTORING;
+
+import dev.rekindle.api.Reason;
+import dev.rekindle.api.restore.EtcdRestore;
+import dev.rekindle.api.restore.RestorePhase;
+import dev.rekindle.api.schema.DurationText;
+import dev.rekindle.controller.restore.steps.AwaitInitContainersStep.PodLogs;
+import dev.rekindle.controller.restore.steps.LocalizeContainer.LocalizeImages;
+import dev.rekindle.controller.restore.steps.RestoreStep.StepResult;
+import dev.rekindle.controller.restore.steps.RollbackStep.RollbackInjection;
+import dev.rekindle.controller.restore.steps.TicketSecret.TicketProvider;
+import dev.rekindle.controller.restore.steps.TrialStep.TrialPods;
+import dev.rekindle.controller.restore.steps.TrialStep.TrialTimeouts;
+import dev.rekindle.controller.restore.target.ObservedTarget;
+import dev.rekindle.controller.status.ProblemException;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Runs a restore once the preflight has pinned its snapshot and token. Every round starts from live state and ends
+ * with at most one status write, so another controller can take over at any point.
+ */
+public final class RestoreStateMachine {
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
+
+    /** More status writes than this in one reconcile indicate a loop. */
+    private static final int MAX_ROUNDS = 20;
+
+    private final List<Stage> steps;
+    private final RollbackStep rollback;
+    private final AbortStep abort;
+    private final RestoreCleanup cleanup;
+    private final TargetObserver observer;
+    private final RestoreStatusStore statuses;
+    private final Clock clock;
+
+    /** Reads the target of a restore. */
+    @FunctionalInterface
+    public interface TargetObserver {
+        /** Returns the target's live state. */
+        ObservedTarget observe(EtcdRestore restore) throws ProblemException;
+    }
+
+    /** A step and the phase in which it runs. */
+    private record Stage(RestorePhase phase, RestoreStep step) {}
+
+    /**
+     * Wires up the steps. The caller keeps ownership of the client and the watches.
+     *
+     * @param images the init container images for templates and trial pods; empty if none are configured
+     */
+    public RestoreStateMachine(
+            TargetObserver observer,
+            KubernetesClient client,
+            Optional<LocalizeImages> images,
+            TicketProvider issuer,
+            MemberConnector etcd,
+            PodWatches watches,
+            TrialTimeouts limits,
+            Clock clock) {
+        var pods = new PodDeleter(client);
+        var locks = new TargetLock(client);
+        var tickets = new TicketSecret(client, issuer, clock);
+        var trials = new TrialPods(client, pods);
+        var injections = new RestoreInjections(client);
+        var template = new TemplateInjection(client, images);
+        var dryRun = new InjectionDryRun(client, template);
+        var guard = new ClusterGuard(client);
+        var rollout = new PodRollout(dryRun, pods);
+        this.cleanup = new RestoreCleanup(injections, trials, tickets, template, locks, watches);
+
+        this.steps = List.of(
+                new Stage(RESTORING, locks::lockTarget),
+                new Stage(RESTORING, tickets::issueTicket),
+                new Stage(RESTORING, new TrialStep(etcd, trials, injections, images, limits, clock)),
+                new Stage(RESTORING, new CreateInjectionStep(injections, guard)),
+                new Stage(RESTORING, new RecreatePodsStep(client, injections, template, dryRun, watches, pods)),
+                new Stage(RESTORING, new AwaitInitContainersStep(new PodLogs(client, clock), clock)),
+                new Stage(RESTORING, new VerifyMembersStep(etcd)),
+                new Stage(PROVING, new CompleteStep(etcd, guard, injections, watches, pods, rollout, cleanup)));
+
+        var rollbackInjection = new RollbackInjection(injections, tickets, template, dryRun, pods);
+        this.rollback = new RollbackStep(locks, rollbackInjection, new OldClusterCheck(etcd), rollout, cleanup, clock);
+        this.abort = new AbortStep(guard, dryRun, pods, cleanup);
+        this.observer = observer;
+        this.statuses = new RestoreStatusStore(client);
+        this.clock = clock;
+    }
+
+    /**
+     * Advances a restore that was read live and has a token.
+     *
+     * @return the delay until the next reconcile, or empty if the restore has ended
+     */
+    public Optional<Duration> advance(EtcdRestore read) throws InterruptedException {
+        EtcdRestore restore = read;
+        for (int i = 0; i < MAX_ROUNDS; i++) {
+            if (RestoreStatusStore.isTerminal(restore)) {
+                return Optional.empty();
+            }
+            RestoreStatusDraft draft = RestoreStatusDraft.of(restore, clock);
+            StepResult result = runRound(restore, draft);
+            switch (result) {
+                case StepResult.Again(), StepResult.Done() -> {}
+                case StepResult.Wait(Reason reason, String message) ->
+                    draft.transition(phaseWhileWaiting(draft, reason), reason, message);
+                case StepResult.Failed(Reason reason, String message) ->
+                    draft.transition(RestorePhase.FAILED, reason, message);
+            }
+            restore = statuses.write(restore, draft);
+            if (result instanceof StepResult.Wait) {
+                break;
+            }
+        }
+        return Optional.of(POLL_INTERVAL);
+    }
+
+    /** Removes whatever a restore with a token may have left behind, however it ended. */
+    public void cleanup(EtcdRestore restore) {
+        cleanup.removeAll(restore);
+    }
+
+    private StepResult runRound(EtcdRestore restore, RestoreStatusDraft draft) throws InterruptedException {
+        try {
+            var context = new RestoreContext(restore, observer.observe(restore), draft);
+            return switch (draft.phase()) {
+                case ROLLING_BACK -> rollback.run(context);
+                case FAILED, CANCELLED ->
+                    RollbackPolicy.startIfDue(context) ? new StepResult.Again() : abort.run(context);
+                default -> RollbackPolicy.decide(context, runSteps(context));
+            };
+        } catch (ProblemException e) {
+            return switch (draft.phase()) {
+                case ROLLING_BACK -> rollback.onProblem(restore, draft, e);
+                case FAILED, CANCELLED -> abort.onProblem(restore, draft, e);
+                default -> onProblem(restore, draft, e);
+            };
+        }
+    }
+
+    /** Runs the steps of the current phase up to the first that is not done. */
+    private StepResult runSteps(RestoreContext context) throws ProblemException, InterruptedException {
+        RestorePhase phase = context.draft().phase() == PROVING ? PROVING : RESTORING;
+        StepResult result =
+                stopIfCancelledOrLate(context.restore(), context.draft()).orElseGet(StepResult.Done::new);
+        for (Stage stage : steps) {
+            if (stage.phase() == phase && result instanceof StepResult.Done) {
+                result = stage.step().run(context);
+            }
+        }
+        return result;
+    }
+
+    /** Waits for a problem to clear, unless the target is gone. */
+    private static StepResult onProblem(EtcdRestore restore, RestoreStatusDraft draft, ProblemException problem) {
+        if (problem.reason() == Reason.TARGET_NOT_FOUND && !RestoreContext.isCancelled(restore)) {
+            return new StepResult.Failed(Reason.TARGET_CHANGED, problem.userMessage());
+        }
+        return stopIfCancelledOrLate(restore, draft)
+                .orElseGet(() -> new StepResult.Wait(problem.reason(), problem.userMessage()));
+    }
+
+    private static Optional<StepResult> stopIfCancelledOrLate(EtcdRestore restore, RestoreStatusDraft draft) {
+        if (RestoreContext.isCancelled(restore)) {
+            draft.transition(RestorePhase.CANCELLED, Reason.CANCELLED, "cancelled by the user");
+            return Optional.of(new StepResult.Again());
+        }
+        String timeout = restore.getSpec().timeout();
+        if (draft.isOlderThan(DurationText.parse(timeout))) {
+            String message = "it took longer than " + timeout + "; last status: " + draft.message();
+            return Optional.of(new StepResult.Failed(Reason.DEADLINE_EXCEEDED, message));
+        }
+        return Optional.empty();
+    }
+
+    private static RestorePhase phaseWhileWaiting(RestoreStatusDraft draft, Reason reason) {
+        return switch (draft.phase()) {
+            case PROVING, ROLLING_BACK, FAILED, CANCELLED -> draft.phase();
+            default -> reason == Reason.TARGET_BUSY ? RestorePhase.WAITING : RESTORING;
+        };
+    }
+}

@@ -1,0 +1,132 @@
+package dev.rekindle.controller.restore.steps;
+
+import static java.util.Objects.requireNonNullElse;
+import static java.util.Objects.requireNonNullElseGet;
+
+import dev.rekindle.api.Condition;
+import dev.rekindle.api.Reason;
+import dev.rekindle.api.backup.SnapshotReport;
+import dev.rekindle.api.backup.StoredObjectReport;
+import dev.rekindle.api.restore.AftermathReport;
+import dev.rekindle.api.restore.EtcdRestore;
+import dev.rekindle.api.restore.EtcdRestoreStatus;
+import dev.rekindle.api.restore.PreflightReport;
+import dev.rekindle.api.restore.RestorePhase;
+import dev.rekindle.api.restore.RestoreTimings;
+import dev.rekindle.api.restore.RestoredMember;
+import dev.rekindle.controller.status.Conditions;
+import dev.rekindle.controller.status.StatusText;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import org.jspecify.annotations.Nullable;
+
+/** The next status of a restore. It starts as a copy of the stored one and is written as a whole. Not thread-safe. */
+@RecordBuilder.Include({
+    EtcdRestoreStatus.class,
+    AftermathReport.class,
+    PreflightReport.class,
+    RestoredMember.class,
+    RestoreTimings.class
+})
+public final class RestoreStatusDraft {
+    private final EtcdRestoreStatusBuilder status;
+    private final long generation;
+    private final Clock clock;
+
+    private RestoreStatusDraft(EtcdRestoreStatusBuilder status, long generation, Clock clock) {
+        this.status = status.observedGeneration(generation);
+        this.generation = generation;
+        this.clock = clock;
+    }
+
+    /** Starts from the restore's stored status. */
+    public static RestoreStatusDraft of(EtcdRestore restore, Clock clock) {
+        EtcdRestoreStatus stored =
+                requireNonNullElseGet(restore.getStatus(), EtcdRestoreStatusBuilder.builder()::build);
+        long generation = requireNonNullElse(restore.getMetadata().getGeneration(), 0L);
+        return new RestoreStatusDraft(EtcdRestoreStatusBuilder.builder(stored), generation, clock);
+    }
+
+    /** Returns the mutable fields. Change phase, message and conditions only through {@link #transition} and {@link #finish}. */
+    public EtcdRestoreStatusBuilder status() {
+        return status;
+    }
+
+    /** Builds the status. */
+    public EtcdRestoreStatus build() {
+        return status.build();
+    }
+
+    /** Sets the phase, reason and message of a restore that continues. */
+    public void transition(RestorePhase phase, Reason reason, String message) {
+        status.startTime(startTime())
+                .phase(phase)
+                .message(StatusText.truncate(message))
+                .conditions(conditions().progressing(reason, message));
+    }
+
+    /** Marks the restore as terminal. Only {@code COMPLETED} is a success, whatever the reason. */
+    public void finish(RestorePhase phase, Reason reason, String message) {
+        Instant start = startTime();
+        Instant now = now();
+        RestoreTimings before = status.timings();
+        RestoreTimings timings = RestoreTimingsBuilder.builder()
+                .localizeMilliseconds(before == null ? null : before.localizeMilliseconds())
+                .totalMilliseconds(Duration.between(start, now).toMillis())
+                .build();
+        status.startTime(start)
+                .phase(phase)
+                .message(StatusText.truncate(message))
+                .conditions(
+                        phase == RestorePhase.COMPLETED
+                                ? conditions().ready(reason, message)
+                                : conditions().stalled(reason, message))
+                .terminal(true)
+                .queuePosition(null)
+                .completionTime(now)
+                .timings(timings);
+    }
+
+    /** Pins the snapshot and the token, which is null in a dry run. */
+    public void pin(StoredObjectReport object, SnapshotReport snapshot, @Nullable String token) {
+        status.object(object).snapshot(snapshot).token(token);
+    }
+
+    /** Returns whether the restore started more than {@code timeout} ago. */
+    public boolean isOlderThan(Duration timeout) {
+        Instant start = status.startTime();
+        return start != null && clock.instant().isAfter(start.plus(timeout));
+    }
+
+    /** Returns the current message. */
+    public String message() {
+        return String.valueOf(status.message());
+    }
+
+    RestorePhase phase() {
+        return requireNonNullElse(status.phase(), RestorePhase.RESTORING);
+    }
+
+    Reason reason() {
+        return status.conditions().stream()
+                .findFirst()
+                .map(Condition::reason)
+                .flatMap(Reason::of)
+                .orElse(Reason.INTERNAL);
+    }
+
+    private Instant startTime() {
+        return requireNonNullElseGet(status.startTime(), this::now);
+    }
+
+    private Instant now() {
+        return clock.instant().truncatedTo(ChronoUnit.SECONDS);
+    }
+
+    private Conditions conditions() {
+        return new Conditions(status.conditions(), generation, clock.instant());
+    }
+}

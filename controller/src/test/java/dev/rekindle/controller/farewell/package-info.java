@@ -1,4 +1,0 @@
-@NullMarked
-package dev.rekindle.controller.farewell;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.rekindle.controller.finalbackup;
+
+import org.jspecify.annotations.NullMarked;

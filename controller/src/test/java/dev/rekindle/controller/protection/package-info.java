@@ -1,4 +1,0 @@
-@NullMarked
-package dev.rekindle.controller.protection;
-
-import org.jspecify.annotations.NullMarked;

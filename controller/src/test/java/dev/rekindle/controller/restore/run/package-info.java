@@ -1,5 +1,0 @@
-/** Tests of the restore steps against a real API server, with simulated owners and kubelets. */
-@NullMarked
-package dev.rekindle.controller.restore.run;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,69 @@
+package dev.rekindle.controller.restore.steps;
+
+import dev.rekindle.controller.restore.steps.TrialStep.TrialTimeouts;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.PodStatus;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.net.HttpURLConnection;
+import java.time.Instant;
+import java.util.List;
+
+/** Simulates a kubelet: finishes terminating pods and runs trial pods. */
+public record SimulatedNode(KubernetesClient admin, String namespace) {
+    /** The name of the only node. */
+    public static final String NAME = "node-1";
+
+    /** The state of a trial that read the snapshot or found enough space. */
+    static final String PASSED = """
+            {"terminated": {"exitCode": 0, "reason": "Completed", "message": "{\\"event\\":\\"end\\",\\"reason\\":\\"Completed\\",\\"freeBytes\\":1000000000,\\"exitCode\\":0}"}}""";
+
+    /** Finishes terminating pods. A scheduled pod remains until its kubelet does this. */
+    public void endsDeletedPods() {
+        admin.pods().inNamespace(namespace).list().getItems().stream()
+                .filter(pod -> pod.getMetadata().getDeletionTimestamp() != null)
+                .forEach(pod -> admin.resource(pod).withGracePeriod(0).delete());
+    }
+
+    /** Lets every trial pass. */
+    public void runsTrials() {
+        trialsShow(PASSED);
+    }
+
+    /** Sets this container state on every unfinished trial. */
+    void trialsShow(String state) {
+        trials().stream()
+                .filter(pod ->
+                        TrialState.of(pod, Instant.now(), TrialTimeouts.DEFAULT) instanceof TrialState.InProgress)
+                .forEach(pod -> writeStatus(pod, """
+                        phase: Pending
+                        containerStatuses:
+                        - {name: restore-localize, image: any, imageID: any, ready: false, restartCount: 0, state: %s}
+                        """.formatted(state)));
+    }
+
+    /** Sets a trial pod's status from YAML. */
+    void writeStatus(Pod pod, String status) {
+        try {
+            admin.resource(new PodBuilder(pod)
+                            .withStatus(Serialization.unmarshal(status, PodStatus.class))
+                            .build())
+                    .updateStatus();
+        } catch (KubernetesClientException e) {
+            // A concurrent change or deletion is handled on the next call.
+            if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND && e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
+                throw e;
+            }
+        }
+    }
+
+    List<Pod> trials() {
+        return admin.pods()
+                .inNamespace(namespace)
+                .withLabel(TrialPod.LABEL, TrialPod.APP)
+                .list()
+                .getItems();
+    }
+}

@@ -1,0 +1,52 @@
+package dev.rekindle.localize.source;
+
+import dev.rekindle.localize.failure.EnvironmentException;
+import dev.rekindle.localize.failure.Reason;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.random.RandomGenerator;
+
+/**
+ * The retry policy of one download, shared by its threads. Any completed range resets the timeout for all of them.
+ * Backoff grows from 0.1 s to 10 s, with jitter between 50% and 100% so that clients do not retry in step.
+ */
+final class DownloadRetry {
+    private static final long INITIAL_BACKOFF_MILLIS = 100;
+    private static final long MAX_BACKOFF_MILLIS = 10_000;
+
+    private final String what;
+    private final Duration timeout;
+    private final AtomicLong lastSuccess = new AtomicLong(System.nanoTime());
+    private final RandomGenerator random = RandomGenerator.of("L64X128MixRandom");
+
+    DownloadRetry(String what, Duration timeout) {
+        this.what = what;
+        this.timeout = timeout;
+    }
+
+    void succeeded() {
+        lastSuccess.set(System.nanoTime());
+    }
+
+    /** Waits before the next attempt, or throws if the wait would exceed the timeout. */
+    void backOff(int failures, TransientDownloadException last) throws EnvironmentException, InterruptedException {
+        long grown = Math.min(MAX_BACKOFF_MILLIS, INITIAL_BACKOFF_MILLIS << Math.min(failures, 20));
+        long jittered = grown / 2 + jitter(grown / 2);
+        long millis =
+                Math.max(jittered, last.retryAfter().map(Duration::toMillis).orElse(0L));
+        long end = System.nanoTime() + Duration.ofMillis(millis).toNanos() - lastSuccess.get();
+        if (end > timeout.toNanos()) {
+            throw new EnvironmentException(
+                    Reason.DOWNLOAD_FAILED,
+                    what + ": gave up after " + (failures + 1) + " consecutive attempts without progress for "
+                            + Duration.ofNanos(System.nanoTime() - lastSuccess.get())
+                                    .toSeconds() + " s; last error: "
+                            + last.getMessage() + ". Check the network and the object store, then run again");
+        }
+        Thread.sleep(millis);
+    }
+
+    private synchronized long jitter(long bound) {
+        return random.nextLong(bound + 1);
+    }
+}

@@ -1,0 +1,39 @@
+package dev.rekindle.localize.source;
+
+import dev.rekindle.localize.failure.RestoreException;
+import java.net.http.HttpHeaders;
+import java.util.Optional;
+
+/** Interprets the response to a GET of the whole object. */
+record FullResponseCheck(String object, Optional<ObjectHead> pinned) implements ResponseCheck {
+    private static final int OK = 200;
+
+    @Override
+    public Body body(int status, HttpHeaders headers) {
+        if (status != OK) {
+            return Body.ERROR;
+        }
+        return pinned.isEmpty() || pinned.get().sameObject(head(headers)) ? Body.WANTED : Body.UNWANTED;
+    }
+
+    @Override
+    public ObjectHead validate(int status, HttpHeaders headers, Optional<String> errorCode)
+            throws TransientDownloadException, RestoreException {
+        if (status != OK) {
+            throw HttpStatusTranslator.failure(object, status, headers, errorCode);
+        }
+        ObjectHead head = head(headers);
+        if (pinned.isPresent() && !pinned.get().sameObject(head)) {
+            throw HttpStatusTranslator.changed(object);
+        }
+        return head;
+    }
+
+    private static ObjectHead head(HttpHeaders headers) {
+        return new ObjectHead(
+                ObjectHead.Ranges.IGNORED,
+                headers.firstValueAsLong("Content-Length"),
+                HttpStatusTranslator.entityTag(headers),
+                headers.firstValue("Last-Modified"));
+    }
+}

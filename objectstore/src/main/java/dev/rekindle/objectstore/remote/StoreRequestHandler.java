@@ -1,0 +1,178 @@
+package dev.rekindle.objectstore.remote;
+
+import com.sun.net.httpserver.HttpExchange;
+import dev.rekindle.objectstore.ByteRange;
+import dev.rekindle.objectstore.Metadata;
+import dev.rekindle.objectstore.ObjectKey;
+import dev.rekindle.objectstore.ObjectPrefix;
+import dev.rekindle.objectstore.ObjectStore;
+import dev.rekindle.objectstore.ObjectStoreException;
+import dev.rekindle.objectstore.ObjectStoreException.Kind;
+import dev.rekindle.objectstore.ObjectVersion;
+import dev.rekindle.objectstore.PageToken;
+import dev.rekindle.objectstore.StoredObject;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.time.Duration;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+
+/** Serves authenticated requests from a store. */
+record StoreRequestHandler(ObjectStore store, PendingUploads uploads, Semaphore pieces) {
+    /** The maximum number of upload chunks in memory. */
+    private static final int MAX_BUFFERED_CHUNKS = 8;
+
+    StoreRequestHandler(ObjectStore store, PendingUploads uploads) {
+        this(store, uploads, new Semaphore(MAX_BUFFERED_CHUNKS));
+    }
+
+    private static final int OK = 200;
+    private static final int PARTIAL = 206;
+    private static final int NOT_ALLOWED = 405;
+
+    void answer(HttpExchange exchange, String path, Query query) throws IOException {
+        switch (exchange.getRequestMethod() + " " + path) {
+            case "GET /object" -> read(exchange, query);
+            case "DELETE /object" -> {
+                store.delete(key(query), version(query));
+                sendJson(exchange, new JsonMessages.Done());
+            }
+            case "GET /head" ->
+                sendJson(
+                        exchange,
+                        new JsonMessages.Head(store.head(key(query))
+                                .map(JsonMessages.Stored::of)
+                                .orElse(null)));
+            case "GET /list" -> {
+                Optional<PageToken> token = query.optional("token").map(PageToken::new);
+                sendJson(
+                        exchange,
+                        JsonMessages.Page.of(
+                                token.isPresent()
+                                        ? store.list(prefix(query), token.get())
+                                        : store.list(prefix(query))));
+            }
+            case "POST /uploads" -> {
+                var metadata = new Metadata(query.required("type"), query.withPrefixRemoved("meta-"));
+                long expected = query.number("expected");
+                ObjectKey key = key(query);
+                sendJson(
+                        exchange,
+                        new JsonMessages.UploadStarted(uploads.start(() -> store.create(key, metadata, expected))));
+            }
+            case "PUT /uploads" -> {
+                write(exchange, query);
+                sendJson(exchange, new JsonMessages.Done());
+            }
+            case "DELETE /uploads" -> {
+                uploads.abort(query.required("id"));
+                sendJson(exchange, new JsonMessages.Done());
+            }
+            case "POST /complete" ->
+                sendJson(
+                        exchange,
+                        JsonMessages.Stored.of(uploads.complete(
+                                query.required("id"), query.number("size"), query.required("crc32c"))));
+            case "POST /probe" ->
+                sendJson(
+                        exchange,
+                        new JsonMessages.Probe(store.probe(prefix(query)).findings()));
+            case "POST /sweep" ->
+                sendJson(
+                        exchange,
+                        new JsonMessages.Swept(
+                                store.sweep(prefix(query), Duration.ofSeconds(query.number("seconds")))));
+            default -> exchange.sendResponseHeaders(NOT_ALLOWED, -1);
+        }
+    }
+
+    /**
+     * Buffers the whole chunk before writing, so that a failed request can be retried. A semaphore limits memory use.
+     */
+    private void write(HttpExchange exchange, Query query) throws IOException {
+        int length = length(exchange);
+        pieces.acquireUninterruptibly();
+        try (InputStream body = exchange.getRequestBody()) {
+            byte[] bytes = new byte[length];
+            int came = body.readNBytes(bytes, 0, length);
+            if (came != length || body.read() >= 0) {
+                throw new ObjectStoreException(
+                        Kind.UNAVAILABLE, "a chunk of " + length + " bytes does not match its Content-Length");
+            }
+            uploads.write(query.required("id"), query.number("offset"), ByteBuffer.wrap(bytes));
+        } finally {
+            pieces.release();
+        }
+    }
+
+    private static int length(HttpExchange exchange) {
+        String text = Optional.ofNullable(exchange.getRequestHeaders().getFirst("Content-Length"))
+                .orElse("");
+        if (!text.matches("[0-9]{1,7}") || Integer.parseInt(text) > StoreServer.PIECE) {
+            throw new IllegalArgumentException(
+                    "an upload chunk needs a Content-Length of at most " + StoreServer.PIECE + " bytes");
+        }
+        return Integer.parseInt(text);
+    }
+
+    private void read(HttpExchange exchange, Query query) throws IOException {
+        ObjectKey key = key(query);
+        ObjectVersion version = version(query);
+        StoredObject object =
+                store.head(key).orElseThrow(() -> new ObjectStoreException(Kind.NOT_FOUND, "no object at " + key));
+        if (!object.version().equals(version)) {
+            throw new ObjectStoreException(Kind.CHANGED, "the version of " + key + " is not the requested one");
+        }
+        Optional<RequestedRange> range = RequestedRange.of(
+                Optional.ofNullable(exchange.getRequestHeaders().getFirst("Range")), object.size());
+        long first = range.map(RequestedRange::first).orElse(0L);
+        long length = range.map(RequestedRange::length).orElse(object.size());
+        exchange.getResponseHeaders().set("ETag", "\"" + version.value() + "\"");
+        exchange.getResponseHeaders().set("Accept-Ranges", "bytes");
+        exchange.getResponseHeaders().set("Content-Type", "application/octet-stream");
+        exchange.getResponseHeaders()
+                .set(
+                        "Last-Modified",
+                        DateTimeFormatter.RFC_1123_DATE_TIME.format(
+                                object.lastModified().atOffset(ZoneOffset.UTC)));
+        range.ifPresent(part -> exchange.getResponseHeaders().set("Content-Range", part.contentRange(object.size())));
+        int status = range.isPresent() ? PARTIAL : OK;
+        if (length == 0) {
+            exchange.sendResponseHeaders(status, -1);
+            return;
+        }
+        try (InputStream bytes = Channels.newInputStream(store.read(key, version, new ByteRange(first, length)))) {
+            exchange.sendResponseHeaders(status, length);
+            try (OutputStream body = exchange.getResponseBody()) {
+                bytes.transferTo(body);
+            }
+        }
+    }
+
+    private static void sendJson(HttpExchange exchange, Object answer) throws IOException {
+        byte[] bytes = JsonMessages.write(answer);
+        exchange.getResponseHeaders().set("Content-Type", "application/json");
+        exchange.sendResponseHeaders(OK, bytes.length);
+        try (OutputStream body = exchange.getResponseBody()) {
+            body.write(bytes);
+        }
+    }
+
+    private static ObjectKey key(Query query) {
+        return new ObjectKey(query.required("key"));
+    }
+
+    private static ObjectVersion version(Query query) {
+        return new ObjectVersion(query.required("version"));
+    }
+
+    private static ObjectPrefix prefix(Query query) {
+        String value = query.required("prefix");
+        return value.isEmpty() ? ObjectPrefix.ROOT : new ObjectPrefix(value);
+    }
+}

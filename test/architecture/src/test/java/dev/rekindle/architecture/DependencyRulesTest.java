@@ -1,0 +1,121 @@
+package dev.rekindle.architecture;
+
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClass.Predicates;
+import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.lang.ArchRule;
+
+/** Enforces the dependencies between modules: small, auditable ones do not depend on those that use the network. */
+@AnalyzeClasses(packages = "dev.rekindle", importOptions = ImportOption.DoNotIncludeTests.class)
+class DependencyRulesTest {
+    private static final String BBOLT = "dev.rekindle.bbolt..";
+    private static final String SNAPSHOT = "dev.rekindle.snapshot..";
+    private static final String LOCALIZE = "dev.rekindle.localize..";
+    private static final String OBJECTSTORE = "dev.rekindle.objectstore..";
+    private static final String BACKUP = "dev.rekindle.backup..";
+    private static final String API = "dev.rekindle.api..";
+    private static final String CONTROLLER = "dev.rekindle.controller..";
+    private static final String TESTING = "dev.rekindle.testing..";
+    /** The annotations of jspecify are read by compilers only; no class of it is needed at run time. */
+    private static final String[] JDK = {"java..", "javax..", "jdk..", "org.jspecify.annotations.."};
+
+    @ArchTest
+    static final ArchRule BBOLT_USES_ONLY_THE_JDK =
+            classes().that().resideInAPackage(BBOLT).should().onlyDependOnClassesThat(in(BBOLT));
+
+    @ArchTest
+    static final ArchRule SNAPSHOT_USES_ONLY_BBOLT =
+            classes().that().resideInAPackage(SNAPSHOT).should().onlyDependOnClassesThat(in(BBOLT, SNAPSHOT));
+
+    @ArchTest
+    static final ArchRule LOCALIZE_USES_ONLY_THE_READER =
+            classes().that().resideInAPackage(LOCALIZE).should().onlyDependOnClassesThat(in(BBOLT, SNAPSHOT, LOCALIZE));
+
+    @ArchTest
+    static final ArchRule OBJECTSTORE_DOES_NOT_USE_ETCD = noClasses()
+            .that()
+            .resideInAPackage(OBJECTSTORE)
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(BBOLT, SNAPSHOT, LOCALIZE, BACKUP, "dev.rekindle.cli..", "io.etcd..");
+
+    @ArchTest
+    static final ArchRule BACKUP_DOES_NOT_USE_LOCALIZE_OR_CLI = noClasses()
+            .that()
+            .resideInAPackage(BACKUP)
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(LOCALIZE, "dev.rekindle.cli..");
+
+    @ArchTest
+    static final ArchRule API_USES_ONLY_FABRIC8_AND_JACKSON = classes()
+            .that()
+            .resideInAPackage(API)
+            .should()
+            .onlyDependOnClassesThat(in(
+                    API,
+                    "com.fasterxml.jackson..",
+                    "io.fabric8.crd.generator.annotation..",
+                    "io.fabric8.generator.annotation..",
+                    "io.fabric8.kubernetes.model.annotation..",
+                    "io.fabric8.kubernetes.api.model",
+                    "io.fabric8.kubernetes.client"));
+
+    /** The controller talks to etcd and stores. Only the init container changes a data directory. */
+    @ArchTest
+    static final ArchRule CONTROLLER_DOES_NOT_USE_LOCALIZE_OR_CLI = noClasses()
+            .that()
+            .resideInAPackage(CONTROLLER)
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(LOCALIZE, "dev.rekindle.cli..");
+
+    @ArchTest
+    static final ArchRule NOTHING_USES_THE_CONTROLLER = noClasses()
+            .that()
+            .resideOutsideOfPackage(CONTROLLER)
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage(CONTROLLER);
+
+    /** The code that checks the product must be independent of it. */
+    @ArchTest
+    static final ArchRule TEST_SUPPORT_DOES_NOT_USE_THE_PRODUCT = noClasses()
+            .that()
+            .resideInAPackage(TESTING)
+            .should()
+            .dependOnClassesThat(
+                    Predicates.resideInAPackage("dev.rekindle..").and(Predicates.resideOutsideOfPackage(TESTING)));
+
+    @ArchTest
+    static final ArchRule ONLY_API_AND_CONTROLLER_USE_KUBERNETES = noClasses()
+            .that()
+            .resideOutsideOfPackages("dev.rekindle.testing.kubernetes..", API, CONTROLLER)
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("io.fabric8..", "dev.rekindle.testing.kubernetes..");
+
+    @ArchTest
+    static final ArchRule NO_PACKAGE_CYCLES =
+            slices().matching("dev.rekindle.(**)").should().beFreeOfCycles();
+
+    @ArchTest
+    static final ArchRule NO_VAGUE_TYPE_NAMES = noClasses()
+            .should()
+            .haveNameMatching(".*(Utils?|Helpers?|Manager|Impl)")
+            .orShould()
+            .haveSimpleNameStartingWith("Abstract");
+
+    private static DescribedPredicate<JavaClass> in(String... packages) {
+        return Predicates.resideInAnyPackage(packages)
+                .or(Predicates.resideInAnyPackage(JDK))
+                .as("in %s or the JDK", String.join(", ", packages));
+    }
+}

@@ -1,0 +1,30 @@
+package dev.rekindle.engine.crash;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * The state of the volume before the restore.
+ *
+ * @param name the label in reports
+ * @param oldData the data directory of a stopped member to copy, if any
+ */
+record InitialVolume(String name, Optional<Path> oldData) {
+    /** A new volume: the data directory does not exist. */
+    static final InitialVolume EMPTY = new InitialVolume("empty", Optional.empty());
+
+    /** Describes a volume with a stopped member's data. */
+    static InitialVolume holding(Path oldData) {
+        return new InitialVolume("old data", Optional.of(oldData));
+    }
+
+    /** Populates an empty sandbox. */
+    void prepare(Sandbox box) throws IOException {
+        if (oldData.isPresent()) {
+            Files.createDirectory(box.dataDir());
+            Tree.copy(oldData.get().resolve("member"), box.member());
+        }
+    }
+}
