@@ -106,12 +106,12 @@ public final class Publication {
     /** Returns whether the manifest references the object; true if the store cannot be read. */
     private boolean isReferenced(ObjectKey manifest, StoredObject stored, Exception cause) {
         try {
-            Optional<StoredObject> there = store.head(manifest);
-            if (there.isEmpty()) {
+            Optional<StoredObject> existing = store.head(manifest);
+            if (existing.isEmpty()) {
                 return false;
             }
             try (InputStream in = Channels.newInputStream(
-                    store.read(manifest, there.get().version(), new ByteRange(0, MAX_MANIFEST_BYTES)))) {
+                    store.read(manifest, existing.get().version(), new ByteRange(0, MAX_MANIFEST_BYTES)))) {
                 Manifest.StoredBytes named =
                         ManifestJson.read(in.readAllBytes(), manifest.value()).object();
                 return named.key().equals(stored.key().value())
@@ -157,8 +157,8 @@ public final class Publication {
     }
 
     private Optional<StoredObject> findIdentical(ObjectKey key, byte[] bytes) throws IOException {
-        Optional<StoredObject> there = store.head(key);
-        return there.isPresent() && hasContent(there.get(), bytes) ? there : Optional.empty();
+        Optional<StoredObject> existing = store.head(key);
+        return existing.isPresent() && hasContent(existing.get(), bytes) ? existing : Optional.empty();
     }
 
     private boolean hasContent(StoredObject object, byte[] bytes) throws IOException {

@@ -135,8 +135,8 @@ public final class Controller implements AutoCloseable {
             controller.withGenerationAware(false);
             watches.schedules().configure(controller, PolicyAnnotations::needsReconcile);
         });
-        var keepers = new VolumeServers(client, settings.install(), clock);
-        operator.register(new DestinationReconciler(client, destinations, keepers, clock), controller -> {
+        var volumeServers = new VolumeServers(client, settings.install(), clock);
+        operator.register(new DestinationReconciler(client, destinations, volumeServers, clock), controller -> {
             configure(controller);
             watches.destinations().configure(controller);
         });

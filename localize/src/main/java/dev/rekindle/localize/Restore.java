@@ -93,7 +93,7 @@ public final class Restore {
             return done.get();
         }
         Replacement replacement = replacement();
-        TargetLock lock = new TargetLock(steps, layout, progress);
+        DataDirectoryLock lock = new DataDirectoryLock(steps, layout, progress);
         try (DiskLock _ = lock.acquire(options.lockTimeout())) {
             new InterruptedRestoreRecovery(steps, layout).recover();
             RestoreResult result = state.hasToken() ? alreadyDone(state) : replace(replacement, state, lock);
@@ -123,7 +123,7 @@ public final class Restore {
         return new RestoreResult.AlreadyDone(state.archive(), state.restoredHashKv());
     }
 
-    private RestoreResult replace(Replacement replacement, DataDirectoryState state, TargetLock lock)
+    private RestoreResult replace(Replacement replacement, DataDirectoryState state, DataDirectoryLock lock)
             throws RestoreException, IOException, InterruptedException {
         Optional<Path> archive;
         try {
@@ -139,7 +139,7 @@ public final class Restore {
         return replacement.result(archive, progress.stop());
     }
 
-    private void undo(TargetLock lock, Exception cause) {
+    private void undo(DataDirectoryLock lock, Exception cause) {
         try {
             new StagingArea(steps, layout).delete();
             lock.remove();
@@ -150,7 +150,7 @@ public final class Restore {
     }
 
     /** Cleans up after a completed restore. The next run retries whatever fails here. */
-    private void cleanUp(TargetLock lock) {
+    private void cleanUp(DataDirectoryLock lock) {
         try {
             new StagingArea(steps, layout).delete();
             new StagingArea(steps, layout).deleteOldMarkers(content);

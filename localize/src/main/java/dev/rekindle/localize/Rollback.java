@@ -61,7 +61,7 @@ public final class Rollback {
                 && archived().isEmpty()) {
             return new RollbackResult.Unchanged(rolledBack());
         }
-        TargetLock lock = new TargetLock(steps, layout, progress);
+        DataDirectoryLock lock = new DataDirectoryLock(steps, layout, progress);
         try (DiskLock _ = lock.acquire(options.lockTimeout())) {
             new InterruptedRestoreRecovery(steps, layout).recover();
             if (needsRollback(lock)) {
@@ -76,7 +76,7 @@ public final class Rollback {
         }
     }
 
-    private boolean needsRollback(TargetLock lock) throws RestoreException, IOException {
+    private boolean needsRollback(DataDirectoryLock lock) throws RestoreException, IOException {
         try {
             return checkPreconditions();
         } catch (RestoreException | IOException e) {
@@ -124,7 +124,7 @@ public final class Rollback {
         return true;
     }
 
-    private void undo(TargetLock lock, Exception cause) {
+    private void undo(DataDirectoryLock lock, Exception cause) {
         try {
             lock.remove();
             lock.deleteCreatedDirectories();
@@ -159,7 +159,7 @@ public final class Rollback {
     }
 
     /** Cleans up after a completed rollback. The next run retries whatever fails here. */
-    private void cleanUp(TargetLock lock) {
+    private void cleanUp(DataDirectoryLock lock) {
         try {
             Optional<RestorePaths.Wal> wal = layout.wal();
             if (wal.isPresent()) {

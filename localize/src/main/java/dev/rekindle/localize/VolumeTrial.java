@@ -21,14 +21,14 @@ record VolumeTrial(long free, long reserve, List<KeptData> kept) {
 
     /** Inspects the volume that contains, or will contain, a data directory. */
     static VolumeTrial of(Path dataDir, Disk disk) throws IOException {
-        Path there = dataDir.toAbsolutePath();
-        Path above = there.getParent();
-        while (above != null && disk.stat(there).isEmpty()) {
-            there = above;
-            above = there.getParent();
+        Path existing = dataDir.toAbsolutePath();
+        Path above = existing.getParent();
+        while (above != null && disk.stat(existing).isEmpty()) {
+            existing = above;
+            above = existing.getParent();
         }
         return new VolumeTrial(
-                disk.usableSpace(there),
+                disk.usableSpace(existing),
                 MemberStaging.HEADROOM_BYTES + NEXT_SEGMENT,
                 KeptData.in(new WorkDirectory(dataDir), disk));
     }

@@ -68,13 +68,13 @@ public final class ManifestReader {
     }
 
     /** Reads one byte past the limit, to detect an oversized object. */
-    private byte[] bytes(StoredObject object, int most) throws IOException {
+    private byte[] bytes(StoredObject object, int max) throws IOException {
         if (object.size() == 0) {
             return new byte[0];
         }
         try (InputStream in =
-                Channels.newInputStream(store.read(object.key(), object.version(), new ByteRange(0, most + 1L)))) {
-            return in.readNBytes(most + 1);
+                Channels.newInputStream(store.read(object.key(), object.version(), new ByteRange(0, max + 1L)))) {
+            return in.readNBytes(max + 1);
         }
     }
 }

@@ -33,16 +33,16 @@ record DeletionBatch(Set<ObjectKey> selected, Set<ObjectKey> deferred, int maxPe
                         ? List.of() // the clock was set back, so that pass's ages are unreliable
                         : removable.stream().filter(previous::contains).toList();
         };
-        int most = guards.maxDeletesPerRun();
+        int max = guards.maxDeletesPerRun();
         Set<ManifestVersion> marks = removable.stream()
                 .map(CatalogueEntry::manifest)
                 .flatMap(Optional::stream)
                 .map(manifest -> new ManifestVersion(manifest.key(), manifest.version()))
                 .collect(Collectors.toSet());
         return new DeletionBatch(
-                due.stream().limit(most).map(CatalogueEntry::key).collect(Collectors.toSet()),
-                due.stream().skip(most).map(CatalogueEntry::key).collect(Collectors.toSet()),
-                most,
+                due.stream().limit(max).map(CatalogueEntry::key).collect(Collectors.toSet()),
+                due.stream().skip(max).map(CatalogueEntry::key).collect(Collectors.toSet()),
+                max,
                 new Candidates(now, marks));
     }
 

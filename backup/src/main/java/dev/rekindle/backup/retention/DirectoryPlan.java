@@ -115,13 +115,13 @@ final class DirectoryPlan {
         twoClusters.ifPresent(both -> notes.add(both.explanation()
                 + ", so the last backup before each switch is kept; give each cluster its own directory. Ignore this if"
                 + " one cluster was restored and then recreated"));
-        OptionalLong most = policy.limits().maxTotalSize();
+        OptionalLong max = policy.limits().maxTotalSize();
         long kept = verified.stream()
                 .filter(entry -> keep.containsKey(entry.key()))
                 .mapToLong(CatalogueEntry::bytes)
                 .sum();
-        if (most.isPresent() && kept > most.getAsLong()) {
-            notes.add("the rules keep " + kept + " bytes, more than maxTotalSize (" + most.getAsLong()
+        if (max.isPresent() && kept > max.getAsLong()) {
+            notes.add("the rules keep " + kept + " bytes, more than maxTotalSize (" + max.getAsLong()
                     + "): keep fewer backups, or raise the limit");
         }
         return notes;

@@ -95,7 +95,7 @@ final class CronFields {
         return word.group();
     }
 
-    private static boolean isItem(String item, int least, int most) {
+    private static boolean isItem(String item, int least, int max) {
         var parts = ITEM.matcher(item);
         if (!parts.matches()) {
             return false;
@@ -103,7 +103,7 @@ final class CronFields {
         int step = parts.group(3) == null ? 1 : Integer.parseInt(parts.group(3));
         int low = parts.group(1) == null ? least : Integer.parseInt(parts.group(1));
         int high = parts.group(2) == null ? low : Integer.parseInt(parts.group(2));
-        return least <= low && low <= high && high <= most && step >= 1 && step <= most;
+        return least <= low && low <= high && high <= max && step >= 1 && step <= max;
     }
 
     private static String wrongFieldCount(List<String> fields) {

@@ -34,7 +34,7 @@ final class Drill {
         for (DrillStep definition : scenario.steps()) {
             boolean due = passing || definition.when() == DrillStep.When.ALWAYS;
             DrillStepResult step = due ? run(definition) : DrillStepResult.notReached(definition.claim());
-            passing = passing && step.proved();
+            passing = passing && step.verified();
             steps.add(step);
             listener.accept(step);
         }

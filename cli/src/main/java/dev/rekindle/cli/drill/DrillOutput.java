@@ -29,13 +29,13 @@ record DrillOutput(DrillReport report, Optional<Path> page) implements CommandOu
         if (page.isPresent()) {
             out.line("Report: " + page.get());
         }
-        out.line((report.proved() ? "PROVED: the data can be restored; " : "NOT PROVED; ") + figures);
+        out.line((report.verified() ? "PROVED: the data can be restored; " : "NOT PROVED; ") + figures);
     }
 
     @Override
     public void writeJson(JsonGenerator json) throws IOException {
         json.writeStartObject();
-        json.writeBooleanField("proved", report.proved());
+        json.writeBooleanField("proved", report.verified());
         json.writeNumberField("exitCode", report.exitCode().status());
         json.writeStringField("subject", report.subject());
         json.writeStringField("started", report.started().toString());

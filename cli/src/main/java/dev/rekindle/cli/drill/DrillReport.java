@@ -36,9 +36,9 @@ public record DrillReport(
     }
 
     /** Returns true if there is at least one step, and all steps and damage checks passed. */
-    public boolean proved() {
+    public boolean verified() {
         return !steps.isEmpty()
-                && steps.stream().allMatch(DrillStepResult::proved)
+                && steps.stream().allMatch(DrillStepResult::verified)
                 && refusals.stream().allMatch(refusal -> refusal.verdict() == DrillVerdict.PROVED);
     }
 
@@ -48,7 +48,7 @@ public record DrillReport(
                 .map(DrillStepResult::exitCode)
                 .filter(code -> code != ExitCode.DONE)
                 .findFirst()
-                .orElse(proved() ? ExitCode.DONE : ExitCode.SNAPSHOT);
+                .orElse(verified() ? ExitCode.DONE : ExitCode.SNAPSHOT);
     }
 
     /** Counts the damaged snapshots that were correctly refused. */

@@ -32,7 +32,7 @@ public record DrillStepResult(
                 claim, DrillVerdict.NOT_REACHED, Duration.ZERO, List.of(), "not reached", ExitCode.DONE);
     }
 
-    boolean proved() {
+    boolean verified() {
         return verdict == DrillVerdict.PROVED;
     }
 }

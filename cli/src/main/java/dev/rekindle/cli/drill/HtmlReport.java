@@ -43,11 +43,11 @@ public final class HtmlReport {
     }
 
     private static void header(StringBuilder page, DrillReport report) {
-        boolean proved = report.proved();
+        boolean verified = report.verified();
         page.append("<header><p class=\"mark\">Rekindle drill</p><h1 class=\"")
-                .append(proved ? "ok" : "bad")
+                .append(verified ? "ok" : "bad")
                 .append("\">")
-                .append(proved ? "Proved: the data can be restored" : "Not proved: see the failed step")
+                .append(verified ? "Proved: the data can be restored" : "Not proved: see the failed step")
                 .append("</h1><p>")
                 .append(escape(report.subject()))
                 .append(" · ")
@@ -113,9 +113,11 @@ public final class HtmlReport {
         page.append("<h2>Damaged and wrong snapshots</h2>\n<table><thead><tr><th>Verdict</th><th>Damage</th>")
                 .append("<th>Checked against</th><th>Reason</th><th class=\"num\">Time</th></tr></thead><tbody>\n");
         for (DamageResult refusal : refusals) {
-            boolean proved = refusal.verdict() == DrillVerdict.PROVED;
+            boolean verified = refusal.verdict() == DrillVerdict.PROVED;
             page.append("<tr class=\"").append(cssClass(refusal.verdict())).append("\"><td class=\"verdict\">");
-            page.append(proved ? "refused" : "not refused").append("</td><td>").append(escape(refusal.damage()));
+            page.append(verified ? "refused" : "not refused")
+                    .append("</td><td>")
+                    .append(escape(refusal.damage()));
             page.append("</td><td>").append(escape(refusal.checkedAgainst())).append("</td><td><code>");
             page.append(escape(refusal.reason())).append("</code><p class=\"message\">");
             page.append(escape(refusal.message())).append("</p></td><td class=\"num\">");

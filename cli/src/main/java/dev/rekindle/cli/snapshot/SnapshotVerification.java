@@ -85,8 +85,8 @@ final class SnapshotVerification {
         step("hashkv", "HashKV matches the manifest: " + wanted);
     }
 
-    private void step(String name, String proved) {
-        steps.add(new PassedCheck(name, proved));
+    private void step(String name, String verified) {
+        steps.add(new PassedCheck(name, verified));
     }
 
     private static Reason reason(Difference difference) {
@@ -114,7 +114,7 @@ final class SnapshotVerification {
      * A check that a snapshot passed.
      *
      * @param name a stable name for scripts
-     * @param proved a human-readable description
+     * @param verified a human-readable description
      */
-    record PassedCheck(String name, String proved) {}
+    record PassedCheck(String name, String verified) {}
 }

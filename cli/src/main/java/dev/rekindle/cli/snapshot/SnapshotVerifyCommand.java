@@ -92,7 +92,7 @@ final class SnapshotVerifyCommand implements Subcommand {
         public void writeText(TextOutput out) throws IOException {
             var table = new Table(out, Column.left("PROVED"), Column.left("WHAT"));
             for (PassedCheck step : steps) {
-                table.row(step.name(), step.proved());
+                table.row(step.name(), step.verified());
             }
             table.end();
             out.line("");
@@ -117,7 +117,7 @@ final class SnapshotVerifyCommand implements Subcommand {
             for (PassedCheck step : steps) {
                 json.writeStartObject();
                 json.writeStringField("name", step.name());
-                json.writeStringField("what", step.proved());
+                json.writeStringField("what", step.verified());
                 json.writeEndObject();
             }
             json.writeEndArray();

@@ -37,7 +37,7 @@ class DrillTest {
                 .allSatisfy(refusal -> assertThat(refusal.verdict())
                         .as("%s: %s", refusal.damage(), refusal.message())
                         .isEqualTo(DrillVerdict.PROVED));
-        assertThat(report.proved()).isTrue();
+        assertThat(report.verified()).isTrue();
         assertThat(report.exitCode()).isEqualTo(ExitCode.DONE);
         assertThat(report.headlines())
                 .extracting(Fact::name)
@@ -86,7 +86,7 @@ class DrillTest {
 
         DrillReport report = runOnSnapshot(damaged);
 
-        assertThat(report.proved()).isFalse();
+        assertThat(report.verified()).isFalse();
         assertThat(report.exitCode()).isEqualTo(ExitCode.SNAPSHOT);
         assertThat(report.steps().getFirst().verdict()).isEqualTo(DrillVerdict.FAILED);
         assertThat(report.steps().subList(1, report.steps().size()))

@@ -20,7 +20,7 @@ class ReportsTest {
     void reportWithoutStepsFails() {
         var empty = new DrillReport("nothing", Instant.EPOCH, SECOND, List.of(), List.of(), List.of(), List.of());
 
-        assertThat(empty.proved()).isFalse();
+        assertThat(empty.verified()).isFalse();
         assertThat(empty.exitCode()).isEqualTo(ExitCode.SNAPSHOT);
     }
 
@@ -31,7 +31,7 @@ class ReportsTest {
         var report = new DrillReport(
                 "x", Instant.EPOCH, SECOND, List.of(proved("etcd runs")), List.of(accepted), List.of(), List.of());
 
-        assertThat(report.proved()).isFalse();
+        assertThat(report.verified()).isFalse();
         assertThat(report.exitCode()).isEqualTo(ExitCode.SNAPSHOT);
         assertThat(HtmlReport.html(report)).contains("Not proved").contains("not refused");
     }

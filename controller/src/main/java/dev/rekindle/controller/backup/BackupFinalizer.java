@@ -99,8 +99,8 @@ final class BackupFinalizer {
                                 : services.transitions(now).deleting(message));
         Duration half = deletedFor(live).dividedBy(2);
         Duration least = half.compareTo(FIRST_RETRY) < 0 ? FIRST_RETRY : half;
-        Duration longest = failed.problem().reason() == Reason.STORE_DENIED ? DENIED_RETRY : MAX_RETRY;
-        return least.compareTo(longest) < 0 ? least : longest;
+        Duration maxLength = failed.problem().reason() == Reason.STORE_DENIED ? DENIED_RETRY : MAX_RETRY;
+        return least.compareTo(maxLength) < 0 ? least : maxLength;
     }
 
     private Duration deletedFor(EtcdBackup live) {

@@ -184,8 +184,8 @@ final class ApacheTransport extends HttpTransport {
             }
 
             @Override
-            public int read(byte[] target, int offset, int most) throws IOException {
-                int read = super.read(target, offset, most);
+            public int read(byte[] target, int offset, int max) throws IOException {
+                int read = super.read(target, offset, max);
                 count(read);
                 return read;
             }

@@ -131,11 +131,11 @@ final class BucketFindings {
                         + "; enforce public access prevention");
     }
 
-    private static boolean isTrue(@Nullable Boolean told) {
-        return Boolean.TRUE.equals(told);
+    private static boolean isTrue(@Nullable Boolean reported) {
+        return Boolean.TRUE.equals(reported);
     }
 
-    private static Duration seconds(@Nullable Long told) {
-        return told == null ? Duration.ZERO : Duration.ofSeconds(told);
+    private static Duration seconds(@Nullable Long reported) {
+        return reported == null ? Duration.ZERO : Duration.ofSeconds(reported);
     }
 }

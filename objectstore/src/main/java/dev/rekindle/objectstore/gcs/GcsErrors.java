@@ -69,8 +69,8 @@ final class GcsErrors {
         if (problem.isTransient()) {
             return Kind.UNAVAILABLE;
         }
-        String told = problem.message().toLowerCase(Locale.ROOT);
-        if (problem.reason().equals("quotaExceeded") || told.contains("quota exceeded")) {
+        String reported = problem.message().toLowerCase(Locale.ROOT);
+        if (problem.reason().equals("quotaExceeded") || reported.contains("quota exceeded")) {
             return Kind.NO_SPACE;
         }
         return switch (problem.status()) {
@@ -79,14 +79,14 @@ final class GcsErrors {
             case 412 -> Kind.CHANGED;
             case 416 -> Kind.INVALID_RANGE;
             // A checksum mismatch means that the data was corrupted in transit and not stored.
-            case 400 -> told.contains("crc32c") || told.contains("hash") ? Kind.UNAVAILABLE : Kind.UNSUPPORTED;
+            case 400 -> reported.contains("crc32c") || reported.contains("hash") ? Kind.UNAVAILABLE : Kind.UNSUPPORTED;
             default -> problem.status() >= 500 ? Kind.UNAVAILABLE : Kind.UNSUPPORTED;
         };
     }
 
     private static String describeResponse(GcsFailure problem) {
-        String told = problem.message().isEmpty() ? "" : " (" + problem.message() + ")";
-        return "the store returned " + problem.status() + told;
+        String reported = problem.message().isEmpty() ? "" : " (" + problem.message() + ")";
+        return "the store returned " + problem.status() + reported;
     }
 
     private static String advice(Kind kind, GcsFailure problem) {
@@ -106,8 +106,8 @@ final class GcsErrors {
     }
 
     private static String denied(GcsFailure problem) {
-        String told = problem.message().toLowerCase(Locale.ROOT);
-        if (LOCKED.contains(problem.reason()) || told.contains("retention") || told.contains("hold")) {
+        String reported = problem.message().toLowerCase(Locale.ROOT);
+        if (LOCKED.contains(problem.reason()) || reported.contains("retention") || reported.contains("hold")) {
             return PROTECTED;
         }
         return problem.status() == 401

@@ -101,13 +101,13 @@ final class GcsRange implements ReadableByteChannel {
         disconnect();
     }
 
-    private int readOnce(int most) throws IOException {
+    private int readOnce(int max) throws IOException {
         Download current = download;
         if (current == null) {
             current = download(client, key, generation, position, end - position);
             download = current;
         }
-        int read = current.bytes().read(buffer, 0, most);
+        int read = current.bytes().read(buffer, 0, max);
         if (read <= 0) {
             throw new IOException("it ended " + (end - position) + " bytes early");
         }
@@ -209,14 +209,14 @@ final class GcsRange implements ReadableByteChannel {
 
         /** Fails unless the response has this generation. A proxy's error page has none. */
         void requireGeneration(long generation) throws NonRetryableGcsException {
-            String told = headers.getFirstHeaderStringValue("x-goog-generation");
-            if (told == null) {
+            String reported = headers.getFirstHeaderStringValue("x-goog-generation");
+            if (reported == null) {
                 throw new NonRetryableGcsException(
                         Kind.UNSUPPORTED, "the response has no generation; check the endpoint and the proxy");
             }
-            if (!told.equals(String.valueOf(generation))) {
+            if (!reported.equals(String.valueOf(generation))) {
                 throw new NonRetryableGcsException(
-                        Kind.CHANGED, "the store sent generation " + told + ", expected " + generation);
+                        Kind.CHANGED, "the store sent generation " + reported + ", expected " + generation);
             }
         }
 

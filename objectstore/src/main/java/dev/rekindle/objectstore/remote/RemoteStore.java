@@ -56,9 +56,9 @@ public final class RemoteStore implements ObjectStore {
         for (Map.Entry<String, String> value : metadata.values().entrySet()) {
             query = query.with("meta-" + value.getKey(), value.getValue());
         }
-        JsonMessages.UploadStarted begun = calls.sendForJson(
+        JsonMessages.UploadStarted started = calls.sendForJson(
                 new Call("create " + key, "POST", "/uploads", query), JsonMessages.UploadStarted.class);
-        return new RemoteUpload(calls, key, begun.id());
+        return new RemoteUpload(calls, key, started.id());
     }
 
     @Override

@@ -68,8 +68,8 @@ final class RetryableErrors {
         if (cause instanceof CertificateException || cause instanceof SSLPeerUnverifiedException) {
             return true;
         }
-        String said = cause instanceof SSLException ? String.valueOf(cause.getMessage()) : "";
-        return said.contains("Unsupported or unrecognized SSL message") || said.contains("fatal alert");
+        String message = cause instanceof SSLException ? String.valueOf(cause.getMessage()) : "";
+        return message.contains("Unsupported or unrecognized SSL message") || message.contains("fatal alert");
     }
 
     private static String code(SdkServiceException service) {

@@ -58,20 +58,20 @@ final class S3ClientErrors {
                     "the SSO profile provides no credentials; run aws sso login, and check its account and role");
         }
         boolean keys = text.toLowerCase(Locale.ROOT).contains("credentials") || text.contains("key file");
-        String said = secrets.clean(text.replace(RotatingCredentials.MISSING, ""), MAX_QUOTED_CHARS)
+        String message = secrets.clean(text.replace(RotatingCredentials.MISSING, ""), MAX_QUOTED_CHARS)
                 .replace(';', ',');
         return keys
                 ? new TranslatedError(
                         Kind.DENIED,
-                        noKeys(said)
+                        noKeys(message)
                                 + "; set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or specify a profile or key files")
-                : new TranslatedError(Kind.UNAVAILABLE, said + "; check endpoint and network, and try again");
+                : new TranslatedError(Kind.UNAVAILABLE, message + "; check endpoint and network, and try again");
     }
 
-    private TranslatedError tlsError(String said) {
+    private TranslatedError tlsError(String message) {
         // The JDK prefixes the message with class names.
-        String reason = secrets.clean(said.replaceFirst(".*Exception: ", ""), MAX_QUOTED_CHARS);
-        return said.contains("Unsupported or unrecognized SSL message")
+        String reason = secrets.clean(message.replaceFirst(".*Exception: ", ""), MAX_QUOTED_CHARS);
+        return message.contains("Unsupported or unrecognized SSL message")
                 ? new TranslatedError(
                         Kind.DENIED,
                         "the server" + S3Errors.at(options) + " does not use TLS (" + reason
@@ -83,11 +83,11 @@ final class S3ClientErrors {
     }
 
     /** Replaces the SDK's message, which only lists class names if no credentials are configured. */
-    private String noKeys(String said) {
+    private String noKeys(String message) {
         return options.credentials() instanceof S3Credentials.Ambient
                         && options.connection().endpoint().isPresent()
                 ? "no keys were found in the environment or the default profile (machine credentials are not sent to a"
                         + " custom endpoint unless allowed)"
-                : "no usable keys: " + said;
+                : "no usable keys: " + message;
     }
 }

@@ -105,19 +105,19 @@ final class S3Publisher {
         if (object.size() != size) {
             throw deleteMismatched(seen, Kind.UNAVAILABLE, "it has " + object.size() + " bytes, expected " + size);
         }
-        Optional<Checksum> told = object.checksum().filter(sum -> sum.algorithm() == Checksum.Algorithm.CRC32C);
-        if (told.isPresent() && !told.get().equals(checksum)) {
+        Optional<Checksum> reported = object.checksum().filter(sum -> sum.algorithm() == Checksum.Algorithm.CRC32C);
+        if (reported.isPresent() && !reported.get().equals(checksum)) {
             throw deleteMismatched(
-                    seen, Kind.UNAVAILABLE, "it has the checksum " + told.get() + ", expected " + checksum);
+                    seen, Kind.UNAVAILABLE, "it has the checksum " + reported.get() + ", expected " + checksum);
         }
-        if (told.isEmpty() && requests.options().writing().checksums() == S3Writing.Checksums.STRICT) {
+        if (reported.isEmpty() && requests.options().writing().checksums() == S3Writing.Checksums.STRICT) {
             throw deleteMismatched(
                     seen,
                     Kind.UNSUPPORTED,
                     "the store keeps no checksum of it, so corruption would go undetected; choose compatible checksums and"
                             + " read back");
         }
-        if (told.isEmpty()) {
+        if (reported.isEmpty()) {
             calls.compatibility().markChecksumsIgnored();
         }
         return new StoredObject(

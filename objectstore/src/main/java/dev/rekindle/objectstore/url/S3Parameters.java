@@ -65,12 +65,13 @@ final class S3Parameters {
         Optional<Path> caFile = parameters.path("ca").or(() -> caFile(environment));
         Optional<URI> proxy = parameters.uri("proxy");
         Optional<MachineCredentials> machine = parameters.choice("machine-credentials", MachineCredentials.class);
-        EndpointRules usual = EndpointRules.PERSONAL;
+        EndpointRules fallback = EndpointRules.PERSONAL;
         return connection
                 .withAddressing(addressing.orElse(connection.addressing()))
                 .withAuthority(caFile)
                 .withProxy(proxy)
-                .withRules(new EndpointRules(usual.addresses(), usual.plain(), machine.orElse(usual.machine())));
+                .withRules(
+                        new EndpointRules(fallback.addresses(), fallback.plain(), machine.orElse(fallback.machine())));
     }
 
     static Optional<Path> caFile(Map<String, String> environment) {

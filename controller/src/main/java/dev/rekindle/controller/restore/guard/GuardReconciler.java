@@ -7,7 +7,7 @@ import dev.rekindle.backup.etcd.EtcdConnection;
 import dev.rekindle.backup.etcd.EtcdException;
 import dev.rekindle.backup.etcd.EtcdMember;
 import dev.rekindle.backup.etcd.MemberList;
-import dev.rekindle.controller.etcd.InitialCluster;
+import dev.rekindle.controller.etcd.InitialClusterFlag;
 import dev.rekindle.controller.etcd.PodMemberResolver;
 import dev.rekindle.controller.kube.NamespaceLimit;
 import dev.rekindle.controller.kube.PrivateFiles;
@@ -96,7 +96,7 @@ public final class GuardReconciler implements Reconciler<BootstrapGuard> {
                         && pods.stream()
                                 .anyMatch(pod -> pod.getMetadata().getName().equals(member.name())));
         return stable && list.members().size() == pods.size()
-                ? Optional.of(InitialCluster.of(list).text())
+                ? Optional.of(InitialClusterFlag.of(list).text())
                 : Optional.empty();
     }
 

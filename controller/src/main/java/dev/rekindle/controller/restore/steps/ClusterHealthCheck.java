@@ -7,7 +7,7 @@ import dev.rekindle.backup.etcd.EtcdMember;
 import dev.rekindle.backup.etcd.MemberList;
 import dev.rekindle.backup.etcd.MemberStatus;
 import dev.rekindle.backup.etcd.RangeQuery;
-import dev.rekindle.controller.etcd.InitialCluster;
+import dev.rekindle.controller.etcd.InitialClusterFlag;
 import dev.rekindle.controller.restore.steps.MemberVerifier.MemberVerification.Hash;
 import dev.rekindle.controller.status.ProblemException;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -63,7 +63,7 @@ final class ClusterHealthCheck {
                             pod.getMetadata().getName() + " does not serve in this cluster yet");
                 }
             }
-            return new ClusterHealth.Healthy(InitialCluster.of(members).text());
+            return new ClusterHealth.Healthy(InitialClusterFlag.of(members).text());
         } catch (EtcdException e) {
             return new ClusterHealth.Incomplete(String.valueOf(e.getMessage()));
         }

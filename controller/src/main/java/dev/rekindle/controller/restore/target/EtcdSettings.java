@@ -22,7 +22,7 @@ public record EtcdSettings(
         Optional<String> dataDir, Optional<String> initialCluster, OptionalLong quota, Optional<String> unreadable) {
 
     /** Applies if the flag is absent or 0 (etcd server/storage/quota.go, {@code DefaultQuotaBytes}). */
-    private static final long USUAL_QUOTA = 2L << 30;
+    private static final long DEFAULT_QUOTA = 2L << 30;
 
     /** Nothing is known. */
     public static final EtcdSettings UNKNOWN =
@@ -65,11 +65,11 @@ public record EtcdSettings(
     private static OptionalLong quota(EtcdContainer etcd) {
         Optional<String> given = etcd.flags().get("quota-backend-bytes");
         if (given.isEmpty()) {
-            return etcd.hasUnknownVariables() ? OptionalLong.empty() : OptionalLong.of(USUAL_QUOTA);
+            return etcd.hasUnknownVariables() ? OptionalLong.empty() : OptionalLong.of(DEFAULT_QUOTA);
         }
         try {
             long bytes = Long.decode(given.get());
-            return bytes < 0 ? OptionalLong.empty() : OptionalLong.of(bytes == 0 ? USUAL_QUOTA : bytes);
+            return bytes < 0 ? OptionalLong.empty() : OptionalLong.of(bytes == 0 ? DEFAULT_QUOTA : bytes);
         } catch (NumberFormatException unknown) {
             return OptionalLong.empty();
         }

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Allows one restore at a time per data directory. Others wait until they time out. */
-final class TargetLock {
+final class DataDirectoryLock {
     private static final Duration POLL = Duration.ofMillis(50);
 
     private final DiskSteps steps;
@@ -27,7 +27,7 @@ final class TargetLock {
     /** The data directory and its parents, if this run created them, outermost first. */
     private final List<Path> created = new ArrayList<>();
 
-    TargetLock(DiskSteps steps, RestorePaths layout, Progress progress) {
+    DataDirectoryLock(DiskSteps steps, RestorePaths layout, Progress progress) {
         this.steps = steps;
         this.layout = layout;
         this.progress = progress;

@@ -8,11 +8,11 @@ import java.util.stream.Collectors;
  *
  * @param text such as {@code prod-0=https://prod-0.prod:2380,prod-1=https://prod-1.prod:2380}
  */
-public record InitialCluster(String text) {
+public record InitialClusterFlag(String text) {
 
     /** Formats a member list. All members must have started, because only then do they have a name. */
-    public static InitialCluster of(MemberList members) {
-        return new InitialCluster(members.members().stream()
+    public static InitialClusterFlag of(MemberList members) {
+        return new InitialClusterFlag(members.members().stream()
                 .flatMap(member -> member.peerUrls().stream().map(url -> member.name() + "=" + url))
                 .sorted()
                 .collect(Collectors.joining(",")));
