@@ -12,8 +12,10 @@ import dev.rekindle.cli.console.OutputOptions.Detail;
 import dev.rekindle.cli.console.OutputOptions.ProgressMode;
 import dev.rekindle.cli.console.ProgressBar.ProgressStyle;
 import java.io.BufferedWriter;
+import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.io.PrintStream;
 import java.io.Writer;
@@ -164,5 +166,42 @@ public final class Console {
         }
         out.write('\n');
         out.flush();
+    }
+
+    /** Wraps stdout to track whether anything was written and to distinguish a closed pipe from other failures. */
+    static final class StdoutStream extends FilterOutputStream {
+        private boolean written;
+
+        StdoutStream(OutputStream target) {
+            super(target);
+        }
+
+        boolean written() {
+            return written;
+        }
+
+        @Override
+        public void write(int b) throws IOException {
+            write(new byte[] {(byte) b}, 0, 1);
+        }
+
+        @Override
+        public void write(byte[] bytes, int offset, int length) throws IOException {
+            try {
+                out.write(bytes, offset, length);
+                written = true;
+            } catch (IOException e) {
+                throw OutputClosedException.translate(e);
+            }
+        }
+
+        @Override
+        public void flush() throws IOException {
+            try {
+                out.flush();
+            } catch (IOException e) {
+                throw OutputClosedException.translate(e);
+            }
+        }
     }
 }

@@ -1,7 +1,6 @@
 package dev.rekindle.cli.snapshot;
 
 import dev.rekindle.cli.console.Console;
-import dev.rekindle.snapshot.HashKv;
 import dev.rekindle.snapshot.KeyCounts;
 import dev.rekindle.snapshot.ScanOptions;
 import dev.rekindle.snapshot.SnapshotFile;
@@ -31,20 +30,6 @@ record Scan(SnapshotReport report, KeyCounts keys) {
             }
             progress.startPhase("counting keys of " + path.getFileName());
             return new Scan(report, file.keyCounts());
-        }
-    }
-
-    /**
-     * Returns the HashKV of a server started from the snapshot. Reuses the scan's result if the rows fit into memory.
-     */
-    HashKv hashKv(SnapshotFile file, Console console) throws IOException {
-        if (report.hashKv().isPresent()) {
-            return report.hashKv().get();
-        }
-        try (var _ = console.progress("hashing keys")) {
-            return file.hashKv(SnapshotFile.CURRENT);
-        } catch (dev.rekindle.snapshot.RevisionUnavailableException impossible) {
-            throw new IllegalStateException("the current revision is always available", impossible);
         }
     }
 }

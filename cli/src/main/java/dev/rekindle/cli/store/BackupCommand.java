@@ -25,10 +25,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
 
 /** {@code rekindle backup}. */
 @Command(
@@ -133,6 +137,25 @@ final class BackupCommand implements Subcommand {
 
         private String location() {
             return directory + result.object().key().value();
+        }
+    }
+
+    /** Parses a rate in powers of 1000: {@code 500kB/s}, {@code 20MB/s}, {@code 1GB/s}. */
+    static final class RateConverter implements ITypeConverter<Long> {
+        private static final Pattern RATE = Pattern.compile("([0-9]{1,6})(kB|MB|GB)/s");
+
+        @Override
+        public Long convert(String text) {
+            Matcher parts = RATE.matcher(text);
+            if (!parts.matches() || Long.parseLong(parts.group(1)) == 0) {
+                throw new TypeConversionException("'" + text + "' is not a rate such as 500kB/s, 20MB/s or 1GB/s");
+            }
+            long number = Long.parseLong(parts.group(1));
+            return switch (parts.group(2)) {
+                case "kB" -> number * 1_000;
+                case "MB" -> number * 1_000_000;
+                default -> number * 1_000_000_000;
+            };
         }
     }
 }

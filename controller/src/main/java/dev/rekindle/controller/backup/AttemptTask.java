@@ -3,6 +3,7 @@ package dev.rekindle.controller.backup;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.controller.backup.BackupExecutor.Task;
+import dev.rekindle.controller.backup.BackupStatuses.BackupId;
 import dev.rekindle.controller.status.ProblemException;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package dev.rekindle.controller.backup;
 
+import dev.rekindle.controller.backup.BackupStatuses.BackupId;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -9,6 +9,7 @@ import dev.rekindle.api.backup.EtcdBackupStatus;
 import dev.rekindle.api.backup.StoredObjectReport;
 import dev.rekindle.backup.BackupKeys;
 import dev.rekindle.backup.catalogue.ManifestReader;
+import dev.rekindle.controller.backup.BackupStatuses.BackupId;
 import dev.rekindle.controller.destination.OpenDestination;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.status.Problems;
@@ -99,8 +100,8 @@ final class BackupFinalizer {
                                 : services.transitions(now).deleting(message));
         Duration half = deletedFor(live).dividedBy(2);
         Duration least = half.compareTo(FIRST_RETRY) < 0 ? FIRST_RETRY : half;
-        Duration maxLength = failed.problem().reason() == Reason.STORE_DENIED ? DENIED_RETRY : MAX_RETRY;
-        return least.compareTo(maxLength) < 0 ? least : maxLength;
+        Duration longest = failed.problem().reason() == Reason.STORE_DENIED ? DENIED_RETRY : MAX_RETRY;
+        return least.compareTo(longest) < 0 ? least : longest;
     }
 
     private Duration deletedFor(EtcdBackup live) {

@@ -5,6 +5,7 @@ import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.destination.JobSettings;
 import dev.rekindle.api.schema.DurationText;
 import dev.rekindle.api.schema.SizeText;
+import dev.rekindle.controller.backup.BackupStatuses.BackupId;
 import dev.rekindle.controller.kube.Install;
 import dev.rekindle.controller.kube.PodStartProblem;
 import dev.rekindle.controller.kube.RestrictedPod;

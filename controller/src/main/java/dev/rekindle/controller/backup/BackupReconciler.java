@@ -4,6 +4,7 @@ import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.backup.Execution;
 import dev.rekindle.controller.backup.BackupExecutor.Task;
+import dev.rekindle.controller.backup.BackupStatuses.BackupId;
 import dev.rekindle.controller.destination.Destinations;
 import dev.rekindle.controller.kube.Install;
 import io.fabric8.kubernetes.client.KubernetesClient;

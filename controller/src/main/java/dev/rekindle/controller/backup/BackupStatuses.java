@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.net.HttpURLConnection;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -149,5 +150,25 @@ final class BackupStatuses {
 
     private Resource<EtcdBackup> resource(BackupId id) {
         return client.resources(EtcdBackup.class).inNamespace(id.namespace()).withName(id.name());
+    }
+
+    /** Identifies one EtcdBackup. The UID distinguishes it from others with the same name. */
+    record BackupId(String namespace, String name, String uid) {
+
+        static BackupId of(EtcdBackup backup) {
+            return new BackupId(
+                    backup.getMetadata().getNamespace(),
+                    backup.getMetadata().getName(),
+                    backup.getMetadata().getUid());
+        }
+
+        ResourceID resource() {
+            return new ResourceID(name, namespace);
+        }
+
+        @Override
+        public String toString() {
+            return namespace + "/" + name;
+        }
     }
 }

@@ -6,6 +6,7 @@ import dev.rekindle.api.backup.CopyReport;
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.backup.EtcdBackupStatus;
 import dev.rekindle.controller.backup.BackupExecutor.Task;
+import dev.rekindle.controller.backup.BackupStatuses.BackupId;
 import dev.rekindle.controller.status.RecordedTime;
 import java.time.Duration;
 import java.time.Instant;

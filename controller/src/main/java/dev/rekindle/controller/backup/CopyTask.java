@@ -12,6 +12,7 @@ import dev.rekindle.backup.copy.BackupCopy;
 import dev.rekindle.backup.copy.CopyRequest;
 import dev.rekindle.backup.copy.CopySignature;
 import dev.rekindle.backup.manifest.ManifestSigner;
+import dev.rekindle.controller.backup.BackupStatuses.BackupId;
 import dev.rekindle.controller.backup.CopyScheduler.CopyDecision;
 import dev.rekindle.controller.destination.OpenDestination;
 import dev.rekindle.controller.status.ProblemException;

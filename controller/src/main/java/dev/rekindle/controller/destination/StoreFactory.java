@@ -15,7 +15,7 @@ import dev.rekindle.controller.kube.PrivateFiles;
 import dev.rekindle.controller.kube.Secrets;
 import dev.rekindle.controller.kube.Secrets.SecretValues;
 import dev.rekindle.controller.status.ProblemException;
-import dev.rekindle.controller.volume.VolumeServerAccess;
+import dev.rekindle.controller.volume.VolumeServers.VolumeServerAccess;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.ObjectStoreException;

@@ -14,7 +14,7 @@ import dev.rekindle.backup.catalogue.CatalogueEntry;
 import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.controller.backup.DiscoveredStatusTransitions;
 import dev.rekindle.controller.backup.DiscoveryLabels;
-import dev.rekindle.controller.status.ApiRejection;
+import dev.rekindle.controller.status.Problems.ApiRejection;
 import dev.rekindle.objectstore.ObjectKey;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;

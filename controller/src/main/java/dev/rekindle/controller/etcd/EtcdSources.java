@@ -9,6 +9,7 @@ import dev.rekindle.backup.etcd.ConnectionOptions;
 import dev.rekindle.backup.etcd.Endpoint;
 import dev.rekindle.backup.etcd.EtcdException;
 import dev.rekindle.backup.member.MemberDiscovery;
+import dev.rekindle.controller.etcd.EtcdContainer.PodEndpoint;
 import dev.rekindle.controller.kube.EtcdClusters;
 import dev.rekindle.controller.kube.PagedList;
 import dev.rekindle.controller.kube.PrivateFiles;

@@ -5,6 +5,7 @@ import dev.rekindle.api.EtcdTls;
 import dev.rekindle.api.Reason;
 import dev.rekindle.backup.etcd.ConnectionOptions;
 import dev.rekindle.backup.etcd.Endpoint;
+import dev.rekindle.controller.etcd.EtcdContainer.PodEndpoint;
 import dev.rekindle.controller.kube.PrivateFiles;
 import dev.rekindle.controller.kube.Secrets;
 import dev.rekindle.controller.status.ProblemException;

@@ -1,16 +1,25 @@
 package dev.rekindle.controller.finalbackup;
 
+import dev.rekindle.api.DestinationReference;
 import dev.rekindle.api.Reason;
+import dev.rekindle.api.backup.BackupPhase;
+import dev.rekindle.api.backup.BackupSource;
+import dev.rekindle.api.backup.BackupSource.EtcdClusterSource;
+import dev.rekindle.api.backup.DeletionPolicy;
 import dev.rekindle.api.backup.EtcdBackup;
+import dev.rekindle.api.backup.EtcdBackupSpec;
+import dev.rekindle.api.backup.Execution;
+import dev.rekindle.api.backup.MemberComparison;
 import dev.rekindle.controller.events.EventRecorder;
 import dev.rekindle.controller.kube.EtcdClusters;
-import dev.rekindle.controller.status.ApiRejection;
 import dev.rekindle.controller.status.ProblemException;
+import dev.rekindle.controller.status.Problems.ApiRejection;
 import dev.rekindle.controller.status.Problems.NamespacePermissions;
 import dev.rekindle.controller.status.StatusText;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -18,6 +27,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.net.HttpURLConnection;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -296,5 +306,78 @@ public final class FinalBackups implements AutoCloseable {
     @Override
     public void close() {
         thread.shutdownNow();
+    }
+
+    /** The desired final backup of an EtcdCluster that is being deleted. */
+    record FinalBackup(HasMetadata cluster, String destination) {
+        private static final int MAX_NAME_LENGTH = 63;
+        private static final int UID_DIGITS = 8;
+        private static final int ATTEMPTS = 10;
+        private static final String TIMEOUT = "24h";
+
+        /** Tolerated between API servers. */
+        private static final Duration MAX_CLOCK_SKEW = Duration.ofSeconds(10);
+
+        enum State {
+            IN_PROGRESS,
+            COMPLETE,
+            FAILED,
+            /** The EtcdBackup with this name has another source or predates the deletion. */
+            UNRELATED
+        }
+
+        /** Derives the name from the cluster's UID, so that a recreated cluster gets its own final backup. */
+        String name() {
+            String suffix = "-final-" + cluster.getMetadata().getUid().substring(0, UID_DIGITS);
+            String name = cluster.getMetadata().getName();
+            return name.substring(0, Math.min(name.length(), MAX_NAME_LENGTH - suffix.length()))
+                            .replaceAll("[-.]+$", "")
+                    + suffix;
+        }
+
+        /** Builds an ordinary EtcdBackup that outlives the cluster. */
+        EtcdBackup resource() {
+            var backup = new EtcdBackup();
+            backup.setMetadata(new ObjectMetaBuilder()
+                    .withNamespace(cluster.getMetadata().getNamespace())
+                    .withName(name())
+                    .build());
+            backup.setSpec(new EtcdBackupSpec(
+                    source(),
+                    new DestinationReference(destination),
+                    List.of(),
+                    DeletionPolicy.RETAIN,
+                    MemberComparison.COMPARE,
+                    Execution.IN_PROCESS,
+                    ATTEMPTS,
+                    TIMEOUT));
+            return backup;
+        }
+
+        State stateOf(EtcdBackup found) {
+            Instant deleted =
+                    Instant.parse(cluster.getMetadata().getDeletionTimestamp()).minus(MAX_CLOCK_SKEW);
+            if (!found.getSpec().source().equals(source())
+                    || Instant.parse(found.getMetadata().getCreationTimestamp()).isBefore(deleted)) {
+                return State.UNRELATED;
+            }
+            if (found.getStatus() == null
+                    || !Boolean.TRUE.equals(found.getStatus().terminal())) {
+                return State.IN_PROGRESS;
+            }
+            return found.getStatus().phase() == BackupPhase.COMPLETED ? State.COMPLETE : State.FAILED;
+        }
+
+        /** Returns the message of the latest failed attempt, if any. */
+        static Optional<String> lastFailure(EtcdBackup found) {
+            return Optional.ofNullable(found.getStatus()).stream()
+                    .flatMap(status -> status.attempts().reversed().stream())
+                    .flatMap(attempt -> Optional.ofNullable(attempt.message()).stream())
+                    .findFirst();
+        }
+
+        private BackupSource source() {
+            return new BackupSource(new EtcdClusterSource(cluster.getMetadata().getName()), null, null, null, null);
+        }
     }
 }

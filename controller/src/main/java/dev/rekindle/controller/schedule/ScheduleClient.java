@@ -8,6 +8,7 @@ import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.api.schedule.EtcdBackupScheduleStatus;
 import dev.rekindle.controller.backup.BackupReconciler;
 import dev.rekindle.controller.kube.PagedList;
+import dev.rekindle.controller.schedule.ScheduledBackup.ScheduleLabels;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;

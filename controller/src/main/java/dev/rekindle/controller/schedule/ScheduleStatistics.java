@@ -14,6 +14,7 @@ import dev.rekindle.api.schedule.RetentionAction;
 import dev.rekindle.api.schedule.RetentionReport;
 import dev.rekindle.api.schedule.ScheduledRun;
 import dev.rekindle.controller.schedule.ScheduleClient.ScheduleId;
+import dev.rekindle.controller.schedule.ScheduledBackup.ScheduleLabels;
 import dev.rekindle.controller.schedule.ScheduledBackups.CopySummary;
 import java.time.Instant;
 import java.util.Collection;

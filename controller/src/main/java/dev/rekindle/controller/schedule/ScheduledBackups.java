@@ -3,6 +3,7 @@ package dev.rekindle.controller.schedule;
 import dev.rekindle.api.backup.EtcdBackupStatus;
 import dev.rekindle.api.schedule.CopyStanding;
 import dev.rekindle.controller.schedule.ScheduleClient.ScheduleId;
+import dev.rekindle.controller.schedule.ScheduledBackup.ScheduleLabels;
 import dev.rekindle.controller.schedule.ScheduledBackup.Stage;
 import dev.rekindle.controller.status.RecordedTime;
 import dev.rekindle.controller.status.StatusText;

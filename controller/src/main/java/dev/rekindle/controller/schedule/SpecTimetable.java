@@ -72,16 +72,16 @@ public final class SpecTimetable {
         private static Optional<Duration> compute(Key key) {
             try {
                 Timetable timetable = SpecTimetable.of(key.schedule(), key.timeZone());
-                Duration maxLength = Duration.ZERO;
+                Duration longest = Duration.ZERO;
                 Optional<Instant> run = timetable.next(FROM);
                 for (int i = 0; i < MAX_RUNS && run.isPresent() && run.get().isBefore(UNTIL); i++) {
                     Instant before = run.get();
                     run = timetable.next(before);
                     Duration gap =
                             run.map(next -> Duration.between(before, next)).orElse(Duration.ZERO);
-                    maxLength = gap.compareTo(maxLength) > 0 ? gap : maxLength;
+                    longest = gap.compareTo(longest) > 0 ? gap : longest;
                 }
-                return Optional.of(maxLength).filter(Duration::isPositive);
+                return Optional.of(longest).filter(Duration::isPositive);
             } catch (ProblemException e) {
                 return Optional.empty();
             }

@@ -106,10 +106,6 @@ public final class VolumeServerProcess implements AutoCloseable {
         return Files.readString(credentials.resolve(name));
     }
 
-    int port() {
-        return server.address().getPort();
-    }
-
     /** Closes all connections and discards incomplete uploads. */
     @Override
     public void close() {

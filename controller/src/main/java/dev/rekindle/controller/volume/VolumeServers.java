@@ -5,6 +5,7 @@ import dev.rekindle.api.destination.EtcdBackupDestination;
 import dev.rekindle.controller.kube.Install;
 import dev.rekindle.controller.kube.PodStartProblem;
 import dev.rekindle.controller.kube.RestrictedPod;
+import dev.rekindle.controller.kube.Secrets;
 import dev.rekindle.controller.kube.Secrets.SecretValues;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.volume.VolumeServer.VolumeServerObjects;
@@ -233,6 +234,44 @@ public final class VolumeServers {
 
         private String displayName() {
             return "PersistentVolumeClaim " + name;
+        }
+    }
+
+    /**
+     * How to reach a volume server. {@code toString} omits the secret.
+     *
+     * @param certificate in PEM; the only one to trust
+     * @param requestSecret in Base64; signs requests
+     */
+    public record VolumeServerAccess(URI url, String certificate, String requestSecret) {
+
+        /**
+         * Reads the volume server's Secret.
+         *
+         * @param namespace the install namespace
+         * @throws ProblemException {@code DestinationNotReady} if the Secret does not exist yet
+         */
+        public static VolumeServerAccess of(String destination, String namespace, Secrets secrets)
+                throws ProblemException {
+            try {
+                VolumeServerSecret secret =
+                        VolumeServerSecret.read(secrets.secret(namespace, VolumeServer.name(destination)));
+                return new VolumeServerAccess(secret.url(), secret.certificate(), secret.requestSecret());
+            } catch (ProblemException e) {
+                if (e.reason() != Reason.SECRET_NOT_FOUND) {
+                    throw e;
+                }
+                throw new ProblemException(
+                        Reason.DESTINATION_NOT_READY,
+                        "the volume server has not started yet; run kubectl describe etcdbackupdestinations.rekindle.dev "
+                                + destination + " for details",
+                        e);
+            }
+        }
+
+        @Override
+        public String toString() {
+            return "KeeperAccess[" + url + "]";
         }
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rekindle.api.backup.BackupAttempt;
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.controller.ApiFixture;
+import dev.rekindle.controller.backup.BackupStatuses.BackupId;
 import dev.rekindle.controller.restore.steps.InstalledApi;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;

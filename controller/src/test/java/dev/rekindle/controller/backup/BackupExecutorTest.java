@@ -3,6 +3,7 @@ package dev.rekindle.controller.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.controller.backup.BackupExecutor.Task;
+import dev.rekindle.controller.backup.BackupStatuses.BackupId;
 import dev.rekindle.testing.Await;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;

@@ -3,6 +3,7 @@ package dev.rekindle.controller.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.controller.etcd.ConnectionOptionsFactory.MountedSecret;
+import dev.rekindle.controller.etcd.EtcdContainer.PodEndpoint;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import org.junit.jupiter.api.Test;

@@ -3,6 +3,7 @@ package dev.rekindle.controller.kube;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.backup.EtcdBackup;
+import dev.rekindle.controller.kube.InformerCaches.TrimmingItemStore;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

@@ -7,6 +7,7 @@ import dev.rekindle.api.Condition;
 import dev.rekindle.api.schedule.ScheduledRun;
 import dev.rekindle.controller.ApiFixture;
 import dev.rekindle.controller.schedule.ScheduleClient.ScheduleId;
+import dev.rekindle.controller.schedule.ScheduledBackup.ScheduleLabels;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;

@@ -9,6 +9,7 @@ import dev.rekindle.api.restore.EtcdRestoreStatus;
 import dev.rekindle.api.schedule.RetentionAction;
 import dev.rekindle.api.schedule.RetentionReport;
 import dev.rekindle.controller.schedule.ScheduleClient.ScheduleId;
+import dev.rekindle.controller.schedule.ScheduledBackup.ScheduleLabels;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.kubernetes.ApiServer;

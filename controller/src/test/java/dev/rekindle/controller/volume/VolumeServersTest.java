@@ -10,6 +10,7 @@ import dev.rekindle.controller.ApiFixture;
 import dev.rekindle.controller.kube.Install;
 import dev.rekindle.controller.kube.Secrets;
 import dev.rekindle.controller.status.ProblemException;
+import dev.rekindle.controller.volume.VolumeServers.VolumeServerAccess;
 import dev.rekindle.objectstore.net.AddressPolicy;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;

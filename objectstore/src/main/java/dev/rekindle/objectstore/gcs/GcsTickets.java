@@ -2,7 +2,12 @@ package dev.rekindle.objectstore.gcs;
 
 import com.google.auth.ServiceAccountSigner;
 import com.google.auth.ServiceAccountSigner.SigningException;
+import com.google.auth.http.HttpTransportFactory;
 import com.google.auth.oauth2.AccessToken;
+import com.google.auth.oauth2.CredentialAccessBoundary;
+import com.google.auth.oauth2.CredentialAccessBoundary.AccessBoundaryRule;
+import com.google.auth.oauth2.CredentialAccessBoundary.AccessBoundaryRule.AvailabilityCondition;
+import com.google.auth.oauth2.DownscopedCredentials;
 import com.google.auth.oauth2.GoogleCredentials;
 import com.google.auth.oauth2.ServiceAccountCredentials;
 import com.google.cloud.storage.BlobInfo;
@@ -18,6 +23,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Date;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -92,5 +98,46 @@ final class GcsTickets {
 
     private URI media(ObjectKey key, long generation) {
         return URI.create(client.objectUrl(key) + "?alt=media&generation=" + generation);
+    }
+
+    /** An access token that can only read one object. It expires with its source token. */
+    record DownscopedToken(String bucket, String name) {
+        /** Allows get, but not list. */
+        private static final String READER = "inRole:roles/storage.legacyObjectReader";
+
+        /** Google's token service requires this scope on the source token. */
+        private static final String SCOPE = "https://www.googleapis.com/auth/cloud-platform";
+
+        /**
+         * Exchanges a token of these credentials.
+         *
+         * @param transport connects to Google's token service; empty for the default
+         */
+        AccessToken from(GoogleCredentials credentials, Optional<HttpTransportFactory> transport) throws IOException {
+            GoogleCredentials source =
+                    credentials.createScopedRequired() ? credentials.createScoped(SCOPE) : credentials;
+            DownscopedCredentials.Builder downscoped = DownscopedCredentials.newBuilder()
+                    .setSourceCredential(source)
+                    .setCredentialAccessBoundary(boundary());
+            transport.ifPresent(downscoped::setHttpTransportFactory);
+            return downscoped.build().refreshAccessToken();
+        }
+
+        private CredentialAccessBoundary boundary() {
+            var thisObject = AvailabilityCondition.newBuilder()
+                    .setExpression(condition())
+                    .build();
+            var rule = AccessBoundaryRule.newBuilder()
+                    .setAvailableResource("//storage.googleapis.com/projects/_/buckets/" + bucket)
+                    .setAvailablePermissions(List.of(READER))
+                    .setAvailabilityCondition(thisObject)
+                    .build();
+            return CredentialAccessBoundary.newBuilder().setRules(List.of(rule)).build();
+        }
+
+        /** Returns a CEL expression. Keys may contain quotes, but no backslashes. */
+        private String condition() {
+            return "resource.name == 'projects/_/buckets/" + bucket + "/objects/" + name.replace("'", "\\'") + "'";
+        }
     }
 }

@@ -21,6 +21,7 @@ import dev.rekindle.objectstore.ObjectStoreException.Kind;
 import dev.rekindle.objectstore.ReadTicket;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.Upload;
+import dev.rekindle.objectstore.gcs.GcsTickets.DownscopedToken;
 import dev.rekindle.testing.gcs.FakeGcs;
 import dev.rekindle.testing.gcs.FakeGcs.Access;
 import dev.rekindle.testing.gcs.GcsCall;

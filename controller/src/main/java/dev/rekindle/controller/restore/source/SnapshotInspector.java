@@ -13,6 +13,7 @@ import dev.rekindle.backup.catalogue.ManifestReader;
 import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.backup.manifest.SignatureCheck;
 import dev.rekindle.controller.destination.OpenDestination;
+import dev.rekindle.controller.restore.source.ChosenSnapshot.SnapshotReports;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.objectstore.ByteRange;
 import dev.rekindle.objectstore.ObjectKey;

@@ -7,6 +7,7 @@ import dev.rekindle.api.restore.RestoredMember;
 import dev.rekindle.controller.kube.PodStartProblem;
 import dev.rekindle.controller.restore.steps.InjectedPod.InitContainerResult;
 import dev.rekindle.controller.restore.steps.MemberPodState.MemberState;
+import dev.rekindle.controller.restore.steps.RestoreStatusDraft.AftermathReports;
 import dev.rekindle.controller.restore.steps.RestoreStep.StepResult;
 import dev.rekindle.controller.status.RecordedTime;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;

@@ -14,6 +14,9 @@ import dev.rekindle.api.restore.Role;
 import dev.rekindle.api.restore.TargetMode;
 import dev.rekindle.controller.restore.target.ObservedTarget;
 import dev.rekindle.controller.restore.target.Targets.RestoreLock;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 import java.util.Optional;
@@ -169,5 +172,31 @@ record RestoreContext(EtcdRestore restore, ObservedTarget target, RestoreStatusD
     static boolean isCancelled(EtcdRestore restore) {
         return Boolean.TRUE.equals(restore.getSpec().cancel())
                 || restore.getMetadata().getDeletionTimestamp() != null;
+    }
+
+    /** Owner references to an EtcdRestore. */
+    static final class RestoreOwnership {
+        private RestoreOwnership() {}
+
+        /** Builds metadata for an object that is garbage-collected with the restore, even without this controller. */
+        static ObjectMeta metadata(EtcdRestore restore, String name) {
+            return new ObjectMetaBuilder()
+                    .withName(name)
+                    .withNamespace(restore.getMetadata().getNamespace())
+                    .addNewOwnerReference()
+                    .withApiVersion(restore.getApiVersion())
+                    .withKind(restore.getKind())
+                    .withName(restore.getMetadata().getName())
+                    .withUid(restore.getMetadata().getUid())
+                    .withController(true)
+                    .endOwnerReference()
+                    .build();
+        }
+
+        static boolean owns(EtcdRestore restore, HasMetadata object) {
+            return object.getMetadata().getOwnerReferences().stream()
+                    .anyMatch(
+                            owner -> owner.getUid().equals(restore.getMetadata().getUid()));
+        }
     }
 }

@@ -9,6 +9,7 @@ import dev.rekindle.api.internal.RestoreInjectionSpec;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.PodRole;
 import dev.rekindle.api.restore.Role;
+import dev.rekindle.controller.restore.steps.RestoreContext.RestoreOwnership;
 import dev.rekindle.controller.restore.target.ExpectedPod.QuorumProbe;
 import dev.rekindle.controller.restore.target.ObservedTarget;
 import dev.rekindle.controller.restore.target.ObservedTarget.OwnerLayout;

@@ -10,6 +10,7 @@ import dev.rekindle.api.schema.DurationText;
 import dev.rekindle.controller.restore.steps.AwaitInitContainersStep.PodLogs;
 import dev.rekindle.controller.restore.steps.LocalizeContainer.LocalizeImages;
 import dev.rekindle.controller.restore.steps.RestoreStep.StepResult;
+import dev.rekindle.controller.restore.steps.RollbackProgress.OldClusterCheck;
 import dev.rekindle.controller.restore.steps.RollbackStep.RollbackInjection;
 import dev.rekindle.controller.restore.steps.TicketSecret.TicketProvider;
 import dev.rekindle.controller.restore.steps.TrialStep.TrialPods;

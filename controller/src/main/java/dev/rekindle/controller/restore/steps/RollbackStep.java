@@ -11,6 +11,7 @@ import dev.rekindle.api.schema.DurationText;
 import dev.rekindle.controller.restore.steps.MemberPodState.MemberState;
 import dev.rekindle.controller.restore.steps.PodDeleter.GracePeriod;
 import dev.rekindle.controller.restore.steps.RestoreStep.StepResult;
+import dev.rekindle.controller.restore.steps.RollbackProgress.OldClusterCheck;
 import dev.rekindle.controller.restore.steps.TargetLock.LockOutcome;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.status.StatusText;

@@ -3,6 +3,7 @@ package dev.rekindle.controller.restore.steps;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.controller.restore.source.SnapshotSources.IssuedTicket;
+import dev.rekindle.controller.restore.steps.RestoreContext.RestoreOwnership;
 import dev.rekindle.controller.restore.steps.RestoreStep.StepResult;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.status.RecordedTime;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.controller.restore.steps.InjectedPod.InitContainerResult;
 import dev.rekindle.controller.restore.steps.LocalizeContainer.LocalizeImages;
+import dev.rekindle.controller.restore.steps.RestoreContext.RestoreOwnership;
 import dev.rekindle.controller.restore.target.DataVolume;
 import dev.rekindle.controller.restore.target.DataVolume.DataMount;
 import dev.rekindle.controller.restore.target.ObservedTarget;

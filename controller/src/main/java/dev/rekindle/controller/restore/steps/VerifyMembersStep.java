@@ -11,6 +11,7 @@ import dev.rekindle.controller.restore.steps.MemberPodState.MemberState;
 import dev.rekindle.controller.restore.steps.MemberVerifier.ExpectedData;
 import dev.rekindle.controller.restore.steps.MemberVerifier.MemberVerification;
 import dev.rekindle.controller.restore.steps.MemberVerifier.MemberVerification.Hash;
+import dev.rekindle.controller.restore.steps.RestoreStatusDraft.AftermathReports;
 import dev.rekindle.controller.restore.steps.RestoreStep.StepResult;
 import dev.rekindle.controller.status.ProblemException;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;

@@ -8,6 +8,7 @@ import dev.rekindle.controller.restore.target.ObservedTarget.LayoutSource;
 import dev.rekindle.controller.restore.target.ObservedTarget.OwnerLayout;
 import dev.rekindle.controller.restore.target.ObservedTarget.TargetPresence;
 import dev.rekindle.controller.restore.target.TargetReader.NamespaceResources;
+import dev.rekindle.controller.restore.target.Targets.RoleAssignment;
 import dev.rekindle.controller.restore.target.Targets.TargetReference;
 import dev.rekindle.controller.status.ProblemException;
 import io.fabric8.kubernetes.api.model.Container;

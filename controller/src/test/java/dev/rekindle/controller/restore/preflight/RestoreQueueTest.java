@@ -3,6 +3,7 @@ package dev.rekindle.controller.restore.preflight;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.restore.EtcdRestore;
+import dev.rekindle.controller.restore.preflight.Preflight.RestoreQueue;
 import dev.rekindle.controller.restore.target.Targets.RestoreLock;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.controller.restore.source.ChosenSnapshot.EtcdState;
 import dev.rekindle.controller.restore.source.RevisionHistory.BackupRevision;
+import dev.rekindle.controller.restore.source.RevisionHistory.LostRevisions;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;
 import java.util.Arrays;

@@ -18,6 +18,7 @@ import dev.rekindle.backup.etcd.Endpoint;
 import dev.rekindle.backup.etcd.EtcdConnection;
 import dev.rekindle.backup.etcd.EtcdException;
 import dev.rekindle.controller.LocalizeRun;
+import dev.rekindle.controller.restore.steps.CompleteStep.ClusterHealthCheck;
 import dev.rekindle.controller.restore.steps.RestoreStep.StepResult;
 import dev.rekindle.controller.restore.target.EtcdSettings;
 import dev.rekindle.controller.restore.target.ObservedTarget;

@@ -2,8 +2,9 @@ package dev.rekindle.controller.restore.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rekindle.controller.restore.steps.OldClusterCheck.LeaderReport;
-import dev.rekindle.controller.restore.steps.OldClusterCheck.QuorumState;
+import dev.rekindle.controller.restore.steps.RollbackProgress.OldClusterCheck;
+import dev.rekindle.controller.restore.steps.RollbackProgress.OldClusterCheck.LeaderReport;
+import dev.rekindle.controller.restore.steps.RollbackProgress.OldClusterCheck.QuorumState;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

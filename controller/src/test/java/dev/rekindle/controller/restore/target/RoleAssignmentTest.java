@@ -3,6 +3,7 @@ package dev.rekindle.controller.restore.target;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.restore.PodRole;
+import dev.rekindle.controller.restore.target.Targets.RoleAssignment;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
