@@ -47,7 +47,7 @@ class HostEnvironmentTest {
                 .environment("AWS_SHARED_CREDENTIALS_FILE", keys + "\r")
                 .run();
 
-        assertThat(listed.err()).contains("connection failed at http://127.0.0.1:1");
+        assertThat(listed.err()).contains("nothing answers at http://127.0.0.1:1");
     }
 
     @Test

@@ -34,7 +34,7 @@ final class Tls {
             if (files.trust() == TlsFiles.Trust.ANYONE) {
                 builder.trustManager(InsecureTrustManagerFactory.INSTANCE);
             } else if (endpoint.isInvalidUriHost() && files.serverName().isEmpty()) {
-                builder.trustManager(UnderscoreHostTrustManager.of(endpoint.tlsName(), caCertificates));
+                builder.trustManager(UnderscoreHostTrust.of(endpoint.tlsName(), caCertificates));
             } else if (caCertificates.isPresent()) {
                 builder.trustManager(caCertificates.get());
             }

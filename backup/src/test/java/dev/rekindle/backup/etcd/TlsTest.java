@@ -84,13 +84,13 @@ class TlsTest {
         };
         Optional<List<X509Certificate>> trust = Optional.of(List.of(authority.certificate()));
 
-        UnderscoreHostTrustManager.of("etcd_1", trust).checkServerTrusted(member, "UNKNOWN");
-        UnderscoreHostTrustManager.of("a.my_net", trust).checkServerTrusted(member, "UNKNOWN");
-        assertThatThrownBy(() -> UnderscoreHostTrustManager.of("etcd_2", trust).checkServerTrusted(member, "UNKNOWN"))
+        UnderscoreHostTrust.of("etcd_1", trust).checkServerTrusted(member, "UNKNOWN");
+        UnderscoreHostTrust.of("a.my_net", trust).checkServerTrusted(member, "UNKNOWN");
+        assertThatThrownBy(() -> UnderscoreHostTrust.of("etcd_2", trust).checkServerTrusted(member, "UNKNOWN"))
                 .isInstanceOf(CertificateException.class)
                 .hasMessageContaining("not etcd_2");
-        assertThatThrownBy(() -> UnderscoreHostTrustManager.of("etcd_1", Optional.empty())
-                        .checkServerTrusted(member, "UNKNOWN"))
+        assertThatThrownBy(
+                        () -> UnderscoreHostTrust.of("etcd_1", Optional.empty()).checkServerTrusted(member, "UNKNOWN"))
                 .isInstanceOf(CertificateException.class);
     }
 

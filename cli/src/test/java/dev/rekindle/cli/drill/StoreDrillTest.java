@@ -81,9 +81,9 @@ class StoreDrillTest {
             assertThat(drill.exit()).as(drill.toString()).isEqualTo(10);
             assertThat(verdicts(drill.json()).getFirst()).isEqualTo("FAILED");
             assertThat(drill.json().path("steps").get(0).path("message").asText())
-                    .contains("error: ", "s3://drill-", "connection failed", "  next: ");
+                    .contains("error: ", "s3://drill-", "nothing answers", "  next: ");
             assertThat(verdicts(drill.json()).subList(1, 23)).containsOnly("NOT_REACHED");
-            assertThat(junit()).content().contains("failures=\"1\"", "connection failed");
+            assertThat(junit()).content().contains("failures=\"1\"", "nothing answers");
         }
     }
 

@@ -1,11 +1,11 @@
 /**
  * Takes, copies and deletes backups.
  *
- * <p>{@link BackupReconciler} asks {@link NextStep} what is due and queues a task in {@link Runs}. {@link AttemptTask} claims the attempt, sends
- * heartbeats and writes the outcome; its subclasses {@link BackupRun} and {@link CopyRun} do the work.
+ * <p>{@link BackupReconciler} asks {@link BackupDecision} what is due and queues a task in {@link BackupExecutor}. {@link AttemptTask} claims the attempt, sends
+ * heartbeats and writes the outcome; its subclasses {@link BackupTask} and {@link CopyTask} do the work.
  *
  * <p>An attempt is recorded in the status before it writes anything, and its object key is derived from that status. After a crash the next attempt
- * checks the same key with {@link Remains}, adopts a complete backup and deletes an incomplete one.
+ * checks the same key with {@link StoredArtifacts}, adopts a complete backup and deletes an incomplete one.
  */
 @NullMarked
 package dev.rekindle.controller.backup;

@@ -92,7 +92,7 @@ final class StoreFactory {
     private S3Options s3(S3Destination spec) throws ProblemException {
         Optional<SecretReference> customerKey =
                 Optional.ofNullable(spec.encryption()).flatMap(key -> Optional.ofNullable(key.customerKeySecret()));
-        var material = new S3OptionsMapper.Material(
+        var material = new S3OptionsMapper.S3Secrets(
                 s3Credentials(spec), ca(Optional.ofNullable(spec.certificateAuthority())), customerKey(customerKey));
         return S3OptionsMapper.options(spec, material, addresses(spec.privateNetworks()));
     }
@@ -129,7 +129,7 @@ final class StoreFactory {
             }
         };
         Optional<String> customerKey = customerKey(Optional.ofNullable(spec.customerKeySecret()));
-        var material = new GcsOptionsMapper.Material(
+        var material = new GcsOptionsMapper.GcsSecrets(
                 credentials, ca(Optional.ofNullable(spec.certificateAuthority())), customerKey);
         return GcsStore.open(GcsOptionsMapper.options(spec, material, addresses(spec.privateNetworks())));
     }
@@ -194,10 +194,10 @@ final class StoreFactory {
          * @param caFile PEM file
          * @param customerKey Base64
          */
-        record Material(GcsCredentials credentials, Optional<Path> caFile, Optional<String> customerKey) {}
+        record GcsSecrets(GcsCredentials credentials, Optional<Path> caFile, Optional<String> customerKey) {}
 
         /** Throws {@link IllegalArgumentException}, with a message for users, if the options conflict. */
-        static GcsOptions options(GcsDestination spec, Material material, AddressPolicy addresses) {
+        static GcsOptions options(GcsDestination spec, GcsSecrets material, AddressPolicy addresses) {
             GcsOptions options = GcsOptions.of(spec.bucket())
                     .withPrefix(spec.prefix() == null ? ObjectPrefix.ROOT : new ObjectPrefix(spec.prefix()))
                     .withAccess(material.credentials(), connection(spec, material, addresses))
@@ -208,7 +208,7 @@ final class StoreFactory {
             return spec.storageClass() == null ? options : options.withStorageClass(spec.storageClass());
         }
 
-        private static GcsConnection connection(GcsDestination spec, Material material, AddressPolicy addresses) {
+        private static GcsConnection connection(GcsDestination spec, GcsSecrets material, AddressPolicy addresses) {
             return new GcsConnection(
                     spec.endpoint() == null ? GcsConnection.GOOGLE.endpoint() : URI.create(spec.endpoint()),
                     material.caFile(),
@@ -217,7 +217,7 @@ final class StoreFactory {
                     GcsConnection.GOOGLE.deadlines());
         }
 
-        private static GcsEncryption encryption(GcsDestination spec, Material material) {
+        private static GcsEncryption encryption(GcsDestination spec, GcsSecrets material) {
             if (spec.kmsKey() != null) {
                 return new GcsEncryption.ManagedKey(spec.kmsKey());
             }
@@ -234,13 +234,13 @@ final class StoreFactory {
         /**
          * Values from Secrets and ConfigMaps.
          *
-         * @param ca PEM file
+         * @param caFile PEM file
          * @param customerKey Base64
          */
-        record Material(S3Credentials credentials, Optional<Path> caFile, Optional<String> customerKey) {}
+        record S3Secrets(S3Credentials credentials, Optional<Path> caFile, Optional<String> customerKey) {}
 
         /** Throws {@link IllegalArgumentException}, with a message for users, if the options conflict. */
-        static S3Options options(S3Destination spec, Material material, AddressPolicy addresses) {
+        static S3Options options(S3Destination spec, S3Secrets material, AddressPolicy addresses) {
             return S3Options.of(spec.bucket(), connection(spec, material, addresses))
                     .withPrefix(spec.prefix() == null ? ObjectPrefix.ROOT : new ObjectPrefix(spec.prefix()))
                     .withCredentials(material.credentials())
@@ -260,7 +260,7 @@ final class StoreFactory {
                     : options;
         }
 
-        private static S3Connection connection(S3Destination spec, Material material, AddressPolicy addresses) {
+        private static S3Connection connection(S3Destination spec, S3Secrets material, AddressPolicy addresses) {
             Optional<URI> endpoint = Optional.ofNullable(spec.endpoint()).map(URI::create);
             S3Connection.Addressing defaultAddressing =
                     endpoint.isPresent() ? S3Connection.Addressing.PATH : S3Connection.Addressing.VIRTUAL_HOST;
@@ -291,7 +291,7 @@ final class StoreFactory {
                     });
         }
 
-        private static S3Writing writing(S3Destination spec, Material material) {
+        private static S3Writing writing(S3Destination spec, S3Secrets material) {
             return new S3Writing(
                     encryption(Optional.ofNullable(spec.encryption()), material.customerKey()),
                     Optional.ofNullable(spec.storageClass()),

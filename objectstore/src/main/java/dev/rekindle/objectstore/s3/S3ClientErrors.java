@@ -42,7 +42,7 @@ final class S3ClientErrors {
             if (cause instanceof ConnectException) {
                 return new TranslatedError(
                         Kind.UNAVAILABLE,
-                        "connection failed" + S3Errors.at(options) + "; check endpoint, port and firewall");
+                        "nothing answers" + S3Errors.at(options) + "; check endpoint, port and firewall");
             }
             if (cause instanceof SocketTimeoutException) {
                 return new TranslatedError(

@@ -171,7 +171,7 @@ class S3MessagesTest {
             Bucket bucket = new Bucket(Minio.shared(), "backups");
 
             assertThat(failure(Kind.UNAVAILABLE, bucket.options(URI.create("http://" + port))))
-                    .contains("connection failed at http://" + port);
+                    .contains("nothing answers at http://" + port);
         }
     }
 

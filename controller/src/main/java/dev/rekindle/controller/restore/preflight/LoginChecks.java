@@ -297,7 +297,7 @@ final class LoginChecks {
             /**
              * A user name and password. {@code toString} shows neither.
              *
-             * @param place the Secret, such as {@code Secret/etcd-root}
+             * @param secret the Secret, such as {@code Secret/etcd-root}
              */
             record Password(String secret, String user, String password) {
                 @Override

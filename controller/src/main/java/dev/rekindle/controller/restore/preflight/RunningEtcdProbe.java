@@ -90,7 +90,7 @@ public final class RunningEtcdProbe {
      * The current revision of the target.
      *
      * @param state of the most advanced member; empty if none responds or no key was ever written
-     * @param silent true if members are running but none responds
+     * @param unresponsive true if members are running but none responds
      */
     record CurrentRevision(Optional<EtcdState> state, boolean unresponsive) {}
 

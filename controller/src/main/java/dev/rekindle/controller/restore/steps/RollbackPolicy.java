@@ -29,7 +29,7 @@ final class RollbackPolicy {
         return result;
     }
 
-    /** Sets the phase {@code RollbackStep} if a rollback is due, and returns whether it is. */
+    /** Sets the phase {@code RollingBack} if a rollback is due, and returns whether it is. */
     static boolean startIfDue(RestoreContext context) {
         if (!isDue(context)) {
             return false;

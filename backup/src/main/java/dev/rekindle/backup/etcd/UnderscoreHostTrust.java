@@ -20,20 +20,20 @@ import javax.net.ssl.X509TrustManager;
  * Verifies certificates for host names with an underscore, which Go and etcdctl accept but Java does not. The JDK
  * checks the chain, and this class checks the name.
  */
-final class UnderscoreHostTrustManager extends X509ExtendedTrustManager {
+final class UnderscoreHostTrust extends X509ExtendedTrustManager {
     /** The subject alternative name type dNSName (RFC 5280, 4.2.1.6). */
     private static final Integer DNS = 2;
 
     private final X509TrustManager chains;
     private final String host;
 
-    private UnderscoreHostTrustManager(X509TrustManager chains, String host) {
+    private UnderscoreHostTrust(X509TrustManager chains, String host) {
         this.chains = chains;
         this.host = host;
     }
 
     /** Trusts the given CAs, or the JDK's if empty. */
-    static UnderscoreHostTrustManager of(String host, Optional<List<X509Certificate>> authorities)
+    static UnderscoreHostTrust of(String host, Optional<List<X509Certificate>> authorities)
             throws IOException, GeneralSecurityException {
         KeyStore trusted = null;
         if (authorities.isPresent()) {
@@ -47,7 +47,7 @@ final class UnderscoreHostTrustManager extends X509ExtendedTrustManager {
         factory.init(trusted);
         return Arrays.stream(factory.getTrustManagers())
                 .filter(X509TrustManager.class::isInstance)
-                .map(manager -> new UnderscoreHostTrustManager((X509TrustManager) manager, host))
+                .map(manager -> new UnderscoreHostTrust((X509TrustManager) manager, host))
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("no X.509 trust manager is available"));
     }
