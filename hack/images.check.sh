@@ -133,7 +133,7 @@ mostly_linked() { # NAME ROOT
   linked=$(grep -c ' source: shared objects file' "$2/tmp/loaded" || true)
   say "$1: $linked of $all classes of a start were linked beforehand"
   [ "$all" -gt 0 ] && [ $((linked * 100)) -ge $((all * ${linked_percent:-$LINKED_PERCENT})) ] ||
-    die "too few; hack/images --record $1 notes anew what a start loads (see $2/tmp/loaded)"
+    die "too few; hack/images --record $1 records what a start loads (see $2/tmp/loaded)"
 }
 
 # Shows that the strict runs of this check can fail at all: a jar with another stamp is another jar.

@@ -8,7 +8,7 @@ spec:
   selector: {app: etcd}
   ports: [{name: client, port: 2379}, {name: peer, port: 2380}]
 ---
-# All by flags, all pods at once, ready with a quorum; the data lies in a directory of the volume.
+# All by flags, all pods at once, ready with a quorum; the data is in a directory of the volume.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: etcd}

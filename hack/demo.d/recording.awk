@@ -25,7 +25,7 @@ BEGIN {
 END {
   tall = 28 + (count + 1) * height
   printf "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"1090\" height=\"%d\" viewBox=\"0 0 1090 %d\" role=\"img\" xml:space=\"preserve\">\n", tall, tall
-  print "<title>A recording of hack/demo: a backup, the loss of everything, a restore that is proved, the same once more, and two refusals</title>"
+  print "<title>A recording of hack/demo: a backup, the loss of everything, a restore that is verified, the same once more, and two refusals</title>"
   print "<style>"
   print "text{font:13px ui-monospace,SFMono-Regular,Menlo,Consolas,monospace;white-space:pre;fill:#c9d1d9;animation:come .2s both}"
   print ".step{fill:#79c0ff;font-weight:bold}.good{fill:#7ee787}.refused{fill:#ffa657}"
