@@ -7,6 +7,7 @@ import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.backup.manifest.StoredEncoding;
 import dev.rekindle.bbolt.MetaPages;
 import dev.rekindle.bbolt.PositionalSource;
+import dev.rekindle.bbolt.SnapshotCorruptException;
 import dev.rekindle.controller.destination.OpenDestination;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.objectstore.ByteRange;
@@ -16,17 +17,16 @@ import dev.rekindle.objectstore.ObjectVersion;
 import dev.rekindle.snapshot.StreamedPages;
 import dev.rekindle.snapshot.packed.FileKind;
 import dev.rekindle.snapshot.packed.UnpackedStream;
-import java.io.ByteArrayInputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.SequenceInputStream;
 import java.io.Serial;
 import java.lang.foreign.MemorySegment;
 import java.nio.channels.Channels;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Arrays;
 import java.util.Optional;
 
 /**
@@ -56,20 +56,77 @@ final class StoredSnapshotPages {
 
     /** Opens a snapshot that another tool has compressed. Its length comes from its meta pages. */
     static PositionalSource openPacked(ObjectRanges object, FileKind kind) throws IOException {
-        ReadLimit limit = ReadLimit.within(STREAM_TIMEOUT, InstantSource.system());
-        InputStream stored =
-                limit.wrap(Channels.newInputStream(object.store().read(object.key(), object.version(), ByteRange.ALL)));
-        try {
-            InputStream snapshot = UnpackedStream.open(stored, kind);
-            byte[] head = snapshot.readNBytes(MetaPages.HEAD_BYTES);
-            long pages = MetaPages.read(MemorySegment.ofArray(head)).chosen().length();
-            return StreamedPages.open(
-                    new SequenceInputStream(new ByteArrayInputStream(head), snapshot),
-                    pages + TRAILER_BYTES,
-                    MAX_RETAINED_BYTES);
-        } catch (IOException | RuntimeException e) {
-            stored.close();
-            throw e;
+        return new PackedSnapshot(object, kind, ReadLimit.within(STREAM_TIMEOUT, InstantSource.system()));
+    }
+
+    /** One pass keeps all pages without keys. The revision takes one page with keys from each level of the tree, and so a further pass for each. */
+    private static final class PackedSnapshot implements PositionalSource {
+        /** Covers the rest of a page whose header is read first. */
+        private static final int READ_AHEAD = 2 << 20;
+
+        private final ObjectRanges object;
+        private final FileKind kind;
+        private final ReadLimit limit;
+        private final StreamedPages pages;
+        private long windowStart;
+        private byte[] window = new byte[0];
+
+        PackedSnapshot(ObjectRanges object, FileKind kind, ReadLimit limit) throws IOException {
+            this.object = object;
+            this.kind = kind;
+            this.limit = limit;
+            long length;
+            try (InputStream head = unpack()) {
+                length = MetaPages.read(MemorySegment.ofArray(head.readNBytes(MetaPages.HEAD_BYTES)))
+                        .chosen()
+                        .length();
+            }
+            this.pages = StreamedPages.open(unpack(), length + TRAILER_BYTES, MAX_RETAINED_BYTES);
+        }
+
+        private InputStream unpack() throws IOException {
+            InputStream stored = limit.wrap(
+                    Channels.newInputStream(object.store().read(object.key(), object.version(), ByteRange.ALL)));
+            try {
+                return UnpackedStream.open(stored, kind);
+            } catch (IOException | RuntimeException e) {
+                stored.close();
+                throw e;
+            }
+        }
+
+        @Override
+        public byte[] read(long position, int length) throws IOException {
+            try {
+                return pages.read(position, length);
+            } catch (SnapshotCorruptException e) {
+                if (e.kind() != SnapshotCorruptException.Kind.LIMIT || length > MAX_RETAINED_BYTES) {
+                    throw e;
+                }
+                return readAgain(position, length);
+            }
+        }
+
+        private byte[] readAgain(long position, int length) throws IOException {
+            if (position < windowStart || position + length > windowStart + window.length) {
+                try (InputStream snapshot = unpack()) {
+                    snapshot.skipNBytes(position);
+                    window = snapshot.readNBytes(Math.max(length, READ_AHEAD));
+                    windowStart = position;
+                }
+            }
+            int from = (int) (position - windowStart);
+            return Arrays.copyOfRange(window, from, Math.min(window.length, from + length));
+        }
+
+        @Override
+        public long size() {
+            return pages.size();
+        }
+
+        @Override
+        public void close() throws IOException {
+            pages.close();
         }
     }
 

@@ -24,6 +24,7 @@ import dev.rekindle.testing.store.S3Bucket;
 import dev.rekindle.testing.store.StoreServer;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -31,10 +32,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests which objects are chosen and trusted. */
 @ApiServer
@@ -66,6 +70,23 @@ class SnapshotSourcesTest {
         assertThat(chosen.origin()).isEmpty();
         assertThat(chosen.snapshot().size()).isEqualTo(Files.size(SNAPSHOT.file()));
         assertThat(chosen.warnings()).anyMatch(warning -> warning.contains("no manifest"));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"MANY_KEYS", "LARGE_VALUES", "DELETES_AND_COMPACTIONS"})
+    void readsRevisionOfLargeGzipWithoutManifest(SnapshotShape shape) throws ProblemException, IOException {
+        PreparedSnapshot snapshot = shape.of(EtcdVersion.V3_6);
+        var packed = new ByteArrayOutputStream();
+        try (var gzip = new GZIPOutputStream(packed)) {
+            Files.copy(snapshot.file(), gzip);
+        }
+        put("elsewhere/saved.db.gz", packed.toByteArray());
+
+        ChosenSnapshot chosen = fixture.sources()
+                .choose(object("packed", "elsewhere/saved.db.gz", ", manifest: Optional"), Optional.empty());
+
+        assertThat(chosen.snapshot().revision()).isEqualTo(snapshot.status().revision());
+        assertThat(chosen.snapshot().size()).isEqualTo(Files.size(snapshot.file()));
     }
 
     @Test
