@@ -412,7 +412,7 @@ class BadStoreInputTest {
         attempt(
                 "an encrypted backup with the wrong key",
                 40,
-                "is encrypted.*none",
+                "is encrypted.*but the given keys",
                 restore(object, "--decrypt-key", key("other")));
         attempt(
                 "a malformed key file",

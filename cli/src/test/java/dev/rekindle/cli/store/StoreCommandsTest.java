@@ -278,7 +278,7 @@ class StoreCommandsTest {
                 .json();
 
         assertThat(latest.exit()).as(latest.toString()).isEqualTo(40);
-        assertThat(latest.err()).contains("is ambiguous", "after-", " is at revision 0, and before-", " at 2: ");
+        assertThat(latest.err()).contains("is ambiguous", "after-", " is at revision 0, but before-", " at 2: ");
         assertThat(directory.resolve("which.etcd")).doesNotExist();
         assertThat(pruned.path("backups").findValuesAsText("outcome")).isEmpty();
         restore("--from", before, "of-before.etcd");
