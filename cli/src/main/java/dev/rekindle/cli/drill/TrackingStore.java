@@ -1,23 +1,17 @@
 package dev.rekindle.cli.drill;
 
-import dev.rekindle.objectstore.ByteRange;
+import dev.rekindle.objectstore.DelegatingStore;
 import dev.rekindle.objectstore.Metadata;
 import dev.rekindle.objectstore.ObjectKey;
-import dev.rekindle.objectstore.ObjectPage;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.ObjectStoreException.Kind;
 import dev.rekindle.objectstore.ObjectVersion;
-import dev.rekindle.objectstore.PageToken;
-import dev.rekindle.objectstore.ReadTicket;
-import dev.rekindle.objectstore.StoreProbe;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.Upload;
 import java.nio.ByteBuffer;
-import java.nio.channels.ReadableByteChannel;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +20,7 @@ import java.util.Set;
 /**
  * A store that tracks the object versions written through it, so that exactly those can be deleted. Not thread-safe.
  */
-final class TrackingStore implements ObjectStore {
+final class TrackingStore implements DelegatingStore {
     private final ObjectStore store;
     private final Set<Entry> existing = new LinkedHashSet<>();
     private final Set<ObjectKey> uncertain = new LinkedHashSet<>();
@@ -105,64 +99,14 @@ final class TrackingStore implements ObjectStore {
     }
 
     @Override
-    public String location() {
-        return store.location();
-    }
-
-    @Override
     public Upload create(ObjectKey key, Metadata metadata, long expectedBytes) throws ObjectStoreException {
         return new TrackedUpload(store.create(key, metadata, expectedBytes));
-    }
-
-    @Override
-    public Optional<StoredObject> head(ObjectKey key) throws ObjectStoreException {
-        return store.head(key);
-    }
-
-    @Override
-    public boolean stands(StoredObject seen) throws ObjectStoreException {
-        return store.stands(seen);
-    }
-
-    @Override
-    public ReadableByteChannel read(ObjectKey key, ObjectVersion version, ByteRange range) throws ObjectStoreException {
-        return store.read(key, version, range);
-    }
-
-    @Override
-    public ObjectPage list(ObjectPrefix prefix) throws ObjectStoreException {
-        return store.list(prefix);
-    }
-
-    @Override
-    public ObjectPage list(ObjectPrefix prefix, PageToken token) throws ObjectStoreException {
-        return store.list(prefix, token);
     }
 
     @Override
     public void delete(ObjectKey key, ObjectVersion version) throws ObjectStoreException {
         store.delete(key, version);
         existing.remove(new Entry(key, version));
-    }
-
-    @Override
-    public ReadTicket ticket(ObjectKey key, ObjectVersion version, Duration life) throws ObjectStoreException {
-        return store.ticket(key, version, life);
-    }
-
-    @Override
-    public StoreProbe probe(ObjectPrefix prefix) throws ObjectStoreException {
-        return store.probe(prefix);
-    }
-
-    @Override
-    public int sweep(ObjectPrefix prefix, Duration age) throws ObjectStoreException {
-        return store.sweep(prefix, age);
-    }
-
-    @Override
-    public void close() {
-        store.close();
     }
 
     /** An upload that is tracked once it completes or its outcome is unknown. */
@@ -212,5 +156,10 @@ final class TrackingStore implements ObjectStore {
         public void close() throws ObjectStoreException {
             upload.close();
         }
+    }
+
+    @Override
+    public ObjectStore delegate() {
+        return store;
     }
 }

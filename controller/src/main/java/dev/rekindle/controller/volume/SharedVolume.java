@@ -1,28 +1,20 @@
 package dev.rekindle.controller.volume;
 
 import dev.rekindle.controller.status.StatusText.Sizes;
-import dev.rekindle.objectstore.ByteRange;
+import dev.rekindle.objectstore.DelegatingStore;
 import dev.rekindle.objectstore.Metadata;
 import dev.rekindle.objectstore.ObjectKey;
-import dev.rekindle.objectstore.ObjectPage;
-import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.ObjectStoreException;
-import dev.rekindle.objectstore.ObjectVersion;
-import dev.rekindle.objectstore.PageToken;
-import dev.rekindle.objectstore.ReadTicket;
-import dev.rekindle.objectstore.StoreProbe;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.Upload;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.ReadableByteChannel;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -32,7 +24,7 @@ import java.util.Optional;
  * that use less than an equal share. While only one has backups, the last tenth stays free. Usage is measured from
  * files, so backups without an EtcdBackup count too.
  */
-record SharedVolume(ObjectStore store, Path root) implements ObjectStore {
+record SharedVolume(ObjectStore delegate, Path root) implements DelegatingStore {
     private void requireSpace(ObjectKey key, long bytes) throws ObjectStoreException {
         long free = root.toFile().getUsableSpace() - bytes;
         if (free >= root.toFile().getTotalSpace() / 4) {
@@ -80,7 +72,7 @@ record SharedVolume(ObjectStore store, Path root) implements ObjectStore {
 
     @Override
     public Upload create(ObjectKey key, Metadata metadata, long expectedBytes) throws ObjectStoreException {
-        return new LimitedUpload(store.create(key, metadata, expectedBytes), this);
+        return new LimitedUpload(delegate.create(key, metadata, expectedBytes), this);
     }
 
     /** Checks each write, since an etcd can announce any size. */
@@ -115,55 +107,5 @@ record SharedVolume(ObjectStore store, Path root) implements ObjectStore {
         public void close() throws ObjectStoreException {
             upload.close();
         }
-    }
-
-    @Override
-    public String location() {
-        return store.location();
-    }
-
-    @Override
-    public Optional<StoredObject> head(ObjectKey key) throws ObjectStoreException {
-        return store.head(key);
-    }
-
-    @Override
-    public ReadableByteChannel read(ObjectKey key, ObjectVersion version, ByteRange range) throws ObjectStoreException {
-        return store.read(key, version, range);
-    }
-
-    @Override
-    public ObjectPage list(ObjectPrefix prefix) throws ObjectStoreException {
-        return store.list(prefix);
-    }
-
-    @Override
-    public ObjectPage list(ObjectPrefix prefix, PageToken token) throws ObjectStoreException {
-        return store.list(prefix, token);
-    }
-
-    @Override
-    public void delete(ObjectKey key, ObjectVersion version) throws ObjectStoreException {
-        store.delete(key, version);
-    }
-
-    @Override
-    public ReadTicket ticket(ObjectKey key, ObjectVersion version, Duration life) throws ObjectStoreException {
-        return store.ticket(key, version, life);
-    }
-
-    @Override
-    public StoreProbe probe(ObjectPrefix prefix) throws ObjectStoreException {
-        return store.probe(prefix);
-    }
-
-    @Override
-    public int sweep(ObjectPrefix prefix, Duration age) throws ObjectStoreException {
-        return store.sweep(prefix, age);
-    }
-
-    @Override
-    public void close() {
-        store.close();
     }
 }
