@@ -53,6 +53,7 @@ record SmallSnapshot(
                 etcd.stop();
             }
             try (EtcdProcess etcd = EtcdProcess.of(VERSION).start()) {
+                etcd.awaitStorageVersion();
                 EtcdApi api = etcd.api();
                 for (int i = 0; i < 200; i++) {
                     api.put("/registry/pods/" + i % 90, "value ".repeat(i % 30) + i);

@@ -237,4 +237,17 @@ public final class EtcdProcess implements AutoCloseable {
         return "; the last lines of its log:\n"
                 + String.join("\n", lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()));
     }
+
+    /** Waits until etcd 3.6 or newer has written its storage version, which version checks read from a snapshot. */
+    public void awaitStorageVersion() {
+        if (version().atLeast(EtcdVersion.V3_6)) {
+            Await.until(
+                    "the storage version",
+                    Duration.ofMinutes(1),
+                    () -> api().maintenance()
+                            .status()
+                            .storageVersion()
+                            .startsWith(version().minor()));
+        }
+    }
 }

@@ -56,13 +56,7 @@ final class SnapshotRecipes {
 
     private ExpectedKeyspace single(Path file, Consumer<EtcdProcess> life) {
         try (EtcdProcess etcd = etcd().start()) {
-            if (version.atLeast(EtcdVersion.V3_6)) {
-                // etcd writes it shortly after the start, and tests of version checks need it in the snapshot.
-                Await.until(
-                        "the storage version",
-                        Duration.ofMinutes(1),
-                        () -> etcd.api().maintenance().status().storageVersion().startsWith(version.minor()));
-            }
+            etcd.awaitStorageVersion();
             life.accept(etcd);
             return save(etcd, file);
         }
