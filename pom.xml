@@ -7,7 +7,7 @@
 
   <groupId>dev.rekindle</groupId>
   <artifactId>rekindle</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Rekindle</name>
   <description>Restore-first backup for etcd on Kubernetes</description>
@@ -27,6 +27,7 @@
     <module>api</module>
     <module>controller</module>
     <module>cli</module>
+    <module>kubectl</module>
     <module>bench</module>
     <module>test/engine</module>
     <module>test/e2e</module>
@@ -36,6 +37,8 @@
   </modules>
 
   <properties>
+    <!-- The version of everything: jars, images, packages, chart and labels. hack/release sets it. -->
+    <revision>0.1.0-SNAPSHOT</revision>
     <java.release>25</java.release>
     <!-- JUnit tags. What is too long for every change is tagged soak, what needs a whole Kubernetes cluster is tagged cluster, what needs built
          images is tagged images. hack/soak and hack/e2e run these. -->
@@ -179,6 +182,11 @@
       <dependency>
         <groupId>dev.rekindle</groupId>
         <artifactId>rekindle-cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.rekindle</groupId>
+        <artifactId>rekindle-kubectl</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

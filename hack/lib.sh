@@ -125,3 +125,7 @@ jar_of() { # MODULE
   local jars=("$REKINDLE_ROOT/$1"/target/rekindle-"$1"-*.jar)
   printf '%s' "${jars[0]}"
 }
+
+pom_property() { sed -n "s|.*<$1>\(.*\)</$1>.*|\1|p" "$REKINDLE_ROOT/pom.xml" | head -n 1; } # NAME
+
+project_version() { pom_property revision; }
