@@ -71,6 +71,11 @@ kind_down() {
 
 kind_status() { printf 'api servers  %s\n' "$(kubectl get endpointslice kubernetes -o 'jsonpath={.endpoints[*].addresses[*]}')"; }
 
+kind_env() {
+  # shellcheck disable=SC2016 # the caller's shell expands its own PATH
+  type -P kind >/dev/null || printf 'export PATH=%q:"$PATH"\n' "$(tool kind)"
+}
+
 kind_load() { kind load image-archive "$1" --name "$KIND_NAME"; } # FILE
 
 kind_logs() { kind export logs "$1" --name "$KIND_NAME"; } # DIRECTORY

@@ -90,6 +90,8 @@ write_configuration() { # API_SERVER_ADDRESS...
       "$REKINDLE_ROOT/hack/cluster.d/local/$file" >"$DIR/$file"
   done
   mv "$DIR/10-ptp.conflist" "$DIR/cni/"
+  mkdir -p "$DIR/registries/$REGISTRY"
+  printf 'server = "http://%s"\n' "$REGISTRY" >"$DIR/registries/$REGISTRY/hosts.toml"
 }
 
 pause_image() { echo "registry.k8s.io/pause:$(pinned pause)"; }
@@ -228,6 +230,11 @@ descendants() { # PID -> it and all below it
   ps -e -o pid=,ppid= | awk -v root="$1" '
     { parent[$1] = $2 }
     END { for (pid in parent) for (at = pid; at in parent; at = parent[at]) if (at == root) { print pid; break } }'
+}
+
+local_env() {
+  # shellcheck disable=SC2016 # the caller's shell expands its own PATH
+  printf 'export CONTAINERD_ADDRESS=%q REKINDLE_CLUSTER_REGISTRY=%q PATH=%q:"$PATH"\n' "$DIR/containerd.sock" "$REGISTRY" "$(tool containerd)"
 }
 
 local_load() { # FILE

@@ -9,6 +9,9 @@ MACHINE=$NETWORK.1
 NODE=$NETWORK.2
 MAX_API_SERVERS=5
 
+# The node pulls from a registry at this address over plain HTTP. It cannot reach the machine's loopback interface.
+REGISTRY=$MACHINE:5000
+
 # These exist in the node's namespaces alone.
 PODS=10.244.0.0/16
 SERVICES=10.96.0.0/16
