@@ -1,0 +1,93 @@
+package dev.rekindle.kubectl;
+
+import dev.rekindle.kubectl.cluster.EtcdRef;
+import dev.rekindle.kubectl.console.DurationConverter;
+import dev.rekindle.kubectl.console.GlobalOptions;
+import dev.rekindle.kubectl.console.Invocation;
+import dev.rekindle.kubectl.console.PluginVersion;
+import dev.rekindle.kubectl.console.Streams;
+import dev.rekindle.kubectl.console.Subcommand;
+import dev.rekindle.kubectl.failure.ExitCode;
+import dev.rekindle.kubectl.failure.PluginException;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.logging.LogManager;
+import picocli.CommandLine;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+
+/** The entry point of {@code kubectl rekindle}. {@link RootCommand} lists the commands. */
+public final class KubectlRekindle {
+    private KubectlRekindle() {}
+
+    /** Runs a command and ends the process with its exit code. */
+    @SuppressWarnings("SystemConsoleNull") // Since JDK 25 it is null again without a terminal.
+    public static void main(String[] args) {
+        // Libraries would log stack traces, and parts of the kubeconfig.
+        LogManager.getLogManager().reset();
+        System.exit(run(
+                List.of(args),
+                new Streams(System.in, System.out, System.err, System.getenv(), System.console() != null)));
+    }
+
+    /** Runs a command in this JVM and returns the exit code. */
+    public static int run(List<String> args, Streams streams) {
+        var options = new GlobalOptions();
+        try (var invocation = new Invocation(options, streams)) {
+            try {
+                execute(commandLine(options).parseArgs(args.toArray(String[]::new)), invocation);
+                return 0;
+            } catch (IOException | InterruptedException | RuntimeException e) {
+                PluginException failure = explain(e, invocation);
+                invocation.console().error(failure);
+                return failure.exitCode().status();
+            }
+        }
+    }
+
+    static CommandLine commandLine(GlobalOptions options) {
+        return new CommandLine(new RootCommand())
+                .addMixin("global", options)
+                .registerConverter(Duration.class, new DurationConverter())
+                .registerConverter(EtcdRef.class, EtcdRef::parse)
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .setOverwrittenOptionsAllowed(true)
+                .setExpandAtFiles(false);
+    }
+
+    private static void execute(ParseResult parsed, Invocation invocation) throws IOException, InterruptedException {
+        CommandLine command = parsed.asCommandLineList().getLast();
+        boolean help = parsed.asCommandLineList().stream().anyMatch(CommandLine::isUsageHelpRequested);
+        if (parsed.isVersionHelpRequested()) {
+            invocation.console().line("kubectl-rekindle " + PluginVersion.text());
+        } else if (!help && command.getCommand() instanceof Subcommand subcommand) {
+            subcommand.run(invocation);
+        } else {
+            invocation
+                    .console()
+                    .line(command.getUsageMessage(CommandLine.Help.Ansi.OFF).stripTrailing());
+        }
+    }
+
+    private static PluginException explain(Exception failure, Invocation invocation) {
+        return switch (failure) {
+            case PluginException known -> known;
+            case Exception wrapper when wrapper.getCause() instanceof PluginException known -> known;
+            case ParameterException usage ->
+                PluginException.usage(
+                        String.valueOf(usage.getMessage()),
+                        usage.getCommandLine().getCommandSpec().qualifiedName() + " --help");
+            case KubernetesClientException request -> invocation.cluster().explain(request);
+            case InterruptedException _ ->
+                new PluginException(ExitCode.INTERRUPTED, "Interrupted", "interrupted", "kubectl rekindle status");
+            default ->
+                new PluginException(
+                        ExitCode.ENVIRONMENT,
+                        "Unexpected",
+                        failure.toString(),
+                        "try again, and report this message if it persists");
+        };
+    }
+}

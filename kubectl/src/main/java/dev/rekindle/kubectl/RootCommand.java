@@ -1,0 +1,20 @@
+package dev.rekindle.kubectl;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** The list of commands, and the help that leads from nothing to a restore. */
+@Command(
+        name = "kubectl rekindle",
+        subcommands = {
+            // Setup
+
+            // Backup and restore
+
+            // Queries
+        },
+        description = "Backs up and restores etcd on Kubernetes.")
+final class RootCommand {
+    @Option(names = "--version", versionHelp = true, order = 109, description = "Show the version.")
+    boolean version;
+}
