@@ -12,7 +12,7 @@
 
   <artifactId>rekindle-bbolt-reader</artifactId>
   <name>Rekindle: bbolt reader</name>
-  <description>Reads and proves bbolt files and the etcd schema inside them. JDK only.</description>
+  <description>Reads and verifies bbolt files and the etcd schema inside them. JDK only.</description>
 
   <dependencies>
     <dependency>
@@ -36,4 +36,31 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <version>3.12.0</version>
+            <executions>
+              <execution>
+                <phase>package</phase>
+                <goals>
+                  <goal>javadoc-no-fork</goal>
+                </goals>
+                <configuration>
+                  <doclint>all,-missing</doclint>
+                  <notimestamp>true</notimestamp>
+                  <bottom>Apache-2.0</bottom>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -101,6 +101,9 @@ image() { # REFERENCE CONFIG(JSON: the object "config" of the OCI image configur
   MANIFESTS="$MANIFESTS,{\"mediaType\":\"$OCI.manifest.v1+json\",\"digest\":\"sha256:$BLOB\",\"size\":$BLOB_SIZE,
     \"platform\":{\"architecture\":\"$ARCH\",\"os\":\"linux\"},
     \"annotations\":{\"io.containerd.image.name\":\"$(full_name "$reference")\",\"org.opencontainers.image.ref.name\":\"${reference##*:}\"}}"
+  # containerd finds an imported image only by the names in this index, and a release's pods ask for the digest.
+  [ -z "${RELEASE_OF:-}" ] || MANIFESTS="$MANIFESTS,{\"mediaType\":\"$OCI.manifest.v1+json\",\"digest\":\"sha256:$BLOB\",\"size\":$BLOB_SIZE,
+    \"annotations\":{\"io.containerd.image.name\":\"$(full_name "${reference%:*}")@sha256:$BLOB\"}}"
   LOADABLE="$LOADABLE,{\"Config\":\"blobs/sha256/$config\",\"RepoTags\":[\"$reference\"],\"Layers\":[${paths#,}]}"
   FACTS="${FACTS}image $reference sha256:$BLOB"$'\n'
 }

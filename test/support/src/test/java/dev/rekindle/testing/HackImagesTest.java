@@ -34,7 +34,7 @@ class HackImagesTest {
                     .orFail();
         }
         Files.writeString(repository.resolve("pom.xml"), """
-                <version>1</version>
+                <revision>1</revision>
                 <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
                 """);
         Path tool = Files.createDirectories(directory.resolve("writer"));
