@@ -5,3 +5,5 @@ kind: Kustomization
 resources:
 - policy.yaml
 - role.yaml
+components:
+- ../version

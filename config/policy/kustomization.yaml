@@ -1,4 +1,4 @@
-# Copies the images and the account from values.yaml into the policies. Edit values.yaml itself: a patch in an overlay is applied too late.
+# Copies the images and the account from values.yaml into the policies. An overlay changes the images with config/registry.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
@@ -11,33 +11,10 @@ resources:
 - schedule-access.yaml
 - retention-warning.yaml
 - bootstrap-guard.yaml
+components:
+- ../images
+- ../version
 replacements:
-- source:
-    kind: ConfigMap
-    name: rekindle-policy-values
-    fieldPath: data.localize
-  targets:
-  - select:
-      kind: (Mutating|Validating)AdmissionPolicy
-      name: (restore-injection|restore-gate|restore-gate-label|controller-dry-run|controller-statefulsets).rekindle.dev
-    fieldPaths:
-    - spec.variables.[name=image].expression
-    options:
-      delimiter: "'"
-      index: 1
-- source:
-    kind: ConfigMap
-    name: rekindle-policy-values
-    fieldPath: data.localize-root
-  targets:
-  - select:
-      kind: (Mutating|Validating)AdmissionPolicy
-      name: (restore-injection|restore-gate|restore-gate-label|controller-dry-run|controller-statefulsets).rekindle.dev
-    fieldPaths:
-    - spec.variables.[name=rootImage].expression
-    options:
-      delimiter: "'"
-      index: 1
 - source:
     kind: ConfigMap
     name: rekindle-policy-values

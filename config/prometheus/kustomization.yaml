@@ -6,3 +6,5 @@ resources:
 - service.yaml
 - service-monitor.yaml
 - rules.yaml
+components:
+- ../version

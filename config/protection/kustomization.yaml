@@ -7,3 +7,5 @@ resources:
 - role.yaml
 - destination.yaml
 - policy.yaml
+components:
+- ../version

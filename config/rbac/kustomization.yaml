@@ -8,3 +8,5 @@ resources:
 - api-servers.yaml
 - enabled-namespace.yaml
 - people.yaml
+components:
+- ../version

@@ -11,24 +11,6 @@ resources:
 patches:
 - target: {group: admissionregistration.k8s.io}
   patch: '{$patch: delete, apiVersion: admissionregistration.k8s.io/v1, kind: any, metadata: {name: any}}'
-replacements:
-- source: {kind: ConfigMap, name: rekindle-policy-values, fieldPath: data.cli-image}
-  targets:
-  - select: {kind: DaemonSet}
-    fieldPaths:
-    - spec.template.spec.containers.0.image
-- source: {kind: ConfigMap, name: rekindle-policy-values, fieldPath: data.pull-secret}
-  targets:
-  - select: {kind: DaemonSet}
-    fieldPaths:
-    - spec.template.spec.imagePullSecrets.0.name
-    - metadata.annotations.[rekindle.dev/pull-secret]
-    options: {create: true}
-# Removes the entry if no pull secret is set. A transformer runs after the replacements, a patch before them.
-transformers:
-- |
-  apiVersion: builtin
-  kind: PatchTransformer
-  metadata: {name: no-empty-pull-secret}
-  target: {kind: DaemonSet, annotationSelector: rekindle.dev/pull-secret=}
-  patch: '[{"op": "remove", "path": "/spec/template/spec/imagePullSecrets"}, {"op": "remove", "path": "/metadata/annotations/rekindle.dev~1pull-secret"}]'
+components:
+- ../images
+- ../version
