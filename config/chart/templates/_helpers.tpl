@@ -1,0 +1,63 @@
+{{/* Prints a file that hack/release.d/manifests rendered from config/. */}}
+{{- define "rekindle.rendered" -}}
+{{- .files.Get (print "rendered/" .name) | required "this is the chart's source, which lacks the manifests; install rekindle-VERSION.tgz of a release" -}}
+{{- end -}}
+
+{{/* Adds annotations. Takes a list: the object, then the annotations. */}}
+{{- define "rekindle.annotate" -}}
+{{- $_ := mergeOverwrite (first .).metadata (dict "annotations" (last .)) -}}
+{{- end -}}
+
+{{/* Prints an object. Helm keeps what holds or locates backups, and what the volume server of a kept destination needs. */}}
+{{- define "rekindle.object" -}}
+{{- if or (has .kind (list "CustomResourceDefinition" "Namespace" "PersistentVolumeClaim" "EtcdBackupDestination")) (eq .metadata.name "rekindle-volume") -}}
+  {{- include "rekindle.annotate" (list . (dict "helm.sh/resource-policy" "keep")) -}}
+{{- end }}
+---
+{{ toYaml . }}
+{{ end -}}
+
+{{/* Prints "true" if the API server has mutating admission policies. `helm template` knows no kinds, so there the version decides. */}}
+{{- define "rekindle.mutates" -}}
+{{- if .Capabilities.APIVersions.Has "admissionregistration.k8s.io/v1/ValidatingAdmissionPolicy" -}}
+  {{- .Capabilities.APIVersions.Has "admissionregistration.k8s.io/v1/MutatingAdmissionPolicy" -}}
+{{- else -}}
+  {{- semverCompare ">=1.36.0-0" .Capabilities.KubeVersion.Version -}}
+{{- end -}}
+{{- end -}}
+
+{{/* Prints "true" if Helm cannot adopt the namespace: somebody else created it, or --create-namespace will and Helm is too old for that. */}}
+{{- define "rekindle.foreignNamespace" -}}
+{{- with lookup "v1" "Namespace" "" "rekindle-system" -}}
+  {{- ne (dig "metadata" "annotations" "meta.helm.sh/release-name" "" .) $.Release.Name -}}
+{{- else -}}
+  {{- if lookup "v1" "Namespace" "" "kube-system" -}}
+    {{- semverCompare "<4.2.0-0" .Capabilities.HelmVersion.Version -}}
+  {{- end -}}
+{{- end -}}
+{{- end -}}
+
+{{/* Applies the values to the controller. Takes a list: the Deployment, then the values. */}}
+{{- define "rekindle.configureController" -}}
+{{- $deployment := first . -}}
+{{- $values := last . -}}
+{{- $pod := $deployment.spec.template -}}
+{{- $container := first $pod.spec.containers -}}
+{{- $_ := mergeOverwrite $container.resources (default dict $values.resources) -}}
+{{- if $values.openshift -}}
+  {{- include "rekindle.annotate" (list $pod (dict "openshift.io/required-scc" "restricted-v2")) -}}
+{{- end -}}
+{{- with $values.serviceAccount.annotations -}}
+  {{- /* A pod gets its cloud identity when it is created, so a change must replace it. */ -}}
+  {{- include "rekindle.annotate" (list $pod (dict "checksum/service-account" (toJson . | sha256sum))) -}}
+{{- end -}}
+{{- with $secret := $values.pullSecret -}}
+  {{- $_ := set $pod.spec "imagePullSecrets" (list (dict "name" $secret)) -}}
+  {{- include "rekindle.annotate" (list $deployment (dict "rekindle.dev/pull-secret" $secret)) -}}
+  {{- range $container.env -}}
+    {{- if eq .name "REKINDLE_PULL_SECRET" -}}
+      {{- $_ := set . "value" $secret -}}
+    {{- end -}}
+  {{- end -}}
+{{- end -}}
+{{- end -}}

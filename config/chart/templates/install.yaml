@@ -1,0 +1,25 @@
+{{- /* The objects in crds/ name their release. Without a cluster, as in `helm lint`, any name works. */ -}}
+{{- if and (lookup "v1" "Namespace" "" "kube-system") (ne (print .Release.Namespace "/" .Release.Name) "rekindle-system/rekindle") -}}
+  {{- fail (printf "a cluster has one Rekindle, the release rekindle in rekindle-system; run: helm install rekindle rekindle-%s.tgz --namespace rekindle-system --create-namespace" .Chart.Version) -}}
+{{- end -}}
+
+{{- range include "rekindle.rendered" (dict "files" .Files "name" "install.yaml") | splitList "\n---\n" -}}
+  {{- $object := print . "\n" | fromYaml -}}
+  {{- with trimSuffix "/" $.Values.registry -}}
+    {{- /* Images are also in environment variables and in the policies' expressions. The schema keeps quotes out of the registry. */ -}}
+    {{- $object = regexReplaceAll `(["'])(rekindle/[a-z]+:)` (toJson $object) (print "${1}" . "/${2}") | fromJson -}}
+  {{- end -}}
+  {{- $wanted := true -}}
+  {{- if hasPrefix "MutatingAdmissionPolicy" $object.kind -}}
+    {{- $wanted = eq (include "rekindle.mutates" $) "true" -}}
+  {{- else if eq $object.kind "Namespace" -}}
+    {{- $wanted = ne (include "rekindle.foreignNamespace" $) "true" -}}
+  {{- else if eq $object.kind "Deployment" -}}
+    {{- include "rekindle.configureController" (list $object $.Values) -}}
+  {{- else if and (eq $object.kind "ServiceAccount") (eq $object.metadata.name "rekindle-controller") $.Values.serviceAccount.annotations -}}
+    {{- include "rekindle.annotate" (list $object $.Values.serviceAccount.annotations) -}}
+  {{- end -}}
+  {{- if $wanted -}}
+    {{- include "rekindle.object" $object -}}
+  {{- end -}}
+{{- end -}}

@@ -1,0 +1,33 @@
+# The registry that has the images, such as registry.example.com/mirror. Leave it empty if they are loaded on the nodes. The digests are fixed.
+registry: ""
+
+# A Secret in rekindle-system to pull the images with. The init container of a restore is pulled with the secrets of etcd's pods.
+pullSecret: ""
+
+# Pins the controller's pod to the security context constraint restricted-v2.
+openshift: false
+
+# Requests and limits of the controller. Each replaces its default, for example: {limits: {memory: 2Gi}}
+resources: {}
+
+serviceAccount:
+  # For workload identity, such as eks.amazonaws.com/role-arn.
+  annotations: {}
+
+# A first EtcdBackupDestination. It is created if it has a spec, and Helm never deletes it.
+destination:
+  name: offsite
+  # For example:
+  #   s3: {bucket: acme-etcd-backups, region: eu-west-1, credentials: {from: Secret, secret: {name: offsite}}}
+  #   namespaces: {from: All}
+  spec: {}
+
+protection:
+  # Backs up every etcd hourly, to the destination above or else to a volume. The controller can then read Secrets in any namespace.
+  enabled: false
+  # Fields of the EtcdBackupPolicy's spec. Each replaces its default as a whole, for example: {retention: {keepDaily: 30}}
+  policy: {}
+  # Helm never deletes this claim. By default it has 20Gi of the default StorageClass.
+  volume:
+    size: ""
+    storageClassName: ""
