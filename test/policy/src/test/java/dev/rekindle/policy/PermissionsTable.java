@@ -32,7 +32,7 @@ record PermissionsTable(AdmissionFixture policies, Path config) {
                 "\n## What each variant of the install grants\n\n| `config/` | roles of the controller | access to nodes | open ports |\n|---|---|---|---|\n");
         for (Path file : files("kustomization.yaml")) {
             String variant = config.relativize(file).getName(0).toString();
-            if (!PARTS_OF_DEFAULT.contains(variant)) {
+            if (!PARTS_OF_DEFAULT.contains(variant) && !Files.readString(file).contains("kind: Component")) {
                 List<JsonNode> objects = documents(policies.rendered(config.resolve(variant)))
                         .map(PermissionsTable::parse)
                         .toList();
