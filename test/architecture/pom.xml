@@ -31,6 +31,11 @@
     </dependency>
     <dependency>
       <groupId>dev.rekindle</groupId>
+      <artifactId>rekindle-kubectl</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.rekindle</groupId>
       <artifactId>rekindle-test-support</artifactId>
       <scope>test</scope>
     </dependency>

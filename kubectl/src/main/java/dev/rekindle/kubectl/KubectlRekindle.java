@@ -80,8 +80,7 @@ public final class KubectlRekindle {
                         String.valueOf(usage.getMessage()),
                         usage.getCommandLine().getCommandSpec().qualifiedName() + " --help");
             case KubernetesClientException request -> invocation.cluster().explain(request);
-            case InterruptedException _ ->
-                new PluginException(ExitCode.INTERRUPTED, "Interrupted", "interrupted", "kubectl rekindle status");
+            case InterruptedException _ -> PluginException.interrupted();
             default ->
                 new PluginException(
                         ExitCode.ENVIRONMENT,

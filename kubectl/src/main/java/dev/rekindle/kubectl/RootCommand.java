@@ -1,5 +1,8 @@
 package dev.rekindle.kubectl;
 
+import dev.rekindle.kubectl.status.DestinationsCommand;
+import dev.rekindle.kubectl.status.ListCommand;
+import dev.rekindle.kubectl.status.StatusCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -12,6 +15,9 @@ import picocli.CommandLine.Option;
             // Backup and restore
 
             // Queries
+            StatusCommand.class,
+            ListCommand.class,
+            DestinationsCommand.class,
         },
         description = "Backs up and restores etcd on Kubernetes.")
 final class RootCommand {

@@ -1,28 +1,125 @@
 package dev.rekindle.kubectl.cluster;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.rekindle.kubectl.failure.ExitCode;
 import dev.rekindle.kubectl.failure.PluginException;
-import io.fabric8.kubernetes.client.Config;
-import io.fabric8.kubernetes.client.internal.KubeConfigUtils;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-final class Kubeconfig {
-    private Kubeconfig() {}
+/**
+ * The selected context of the kubeconfig files, merged as kubectl merges them. fabric8's own reader replaces an unknown
+ * context by the current one, and a missing cluster by a default host. A restore must never go to such a substitute.
+ */
+record Kubeconfig(String context, String namespace, Entry cluster, Entry user) {
+    private static final String LIST_CONTEXTS = "kubectl config get-contexts";
 
-    static Config load(ConnectionSettings settings, Map<String, String> environment) {
-        Config config = Config.empty();
-        KubeConfigUtils.merge(
-                config,
-                settings.context(),
-                KubeConfigUtils.parseConfig(Objects.requireNonNullElse(
-                                settings.kubeconfig(), Path.of(environment.getOrDefault("KUBECONFIG", "")))
-                        .toFile()));
-        if (config.getCurrentContext() == null) {
-            throw PluginException.usage("no context is selected", "kubectl config get-contexts");
+    /** A part of a kubeconfig file. */
+    record Entry(Path file, JsonNode fields) {
+        Optional<String> text(String field) {
+            return Optional.of(fields.path(field).asText("")).filter(text -> !text.isEmpty());
         }
-        config.setNamespace(Objects.requireNonNullElse(
-                settings.namespace(), Objects.requireNonNullElse(config.getNamespace(), "default")));
-        return config;
+
+        /** Reads the file that a field names. A relative path starts at the kubeconfig. */
+        Optional<String> content(String field) {
+            return text(field).map(file::resolveSibling).map(path -> {
+                try {
+                    return Files.readString(path).strip();
+                } catch (IOException _) {
+                    throw invalid("cannot read " + path + ", the " + field + " of " + file);
+                }
+            });
+        }
+
+        /** Returns PEM text from {@code FIELD-data}, or else from the file in {@code FIELD}. */
+        Optional<String> pem(String field) {
+            return text(field + "-data")
+                    .map(data -> new String(Base64.getMimeDecoder().decode(data), UTF_8))
+                    .or(() -> content(field));
+        }
+    }
+
+    static Kubeconfig read(ConnectionSettings settings, Map<String, String> environment) {
+        List<Path> paths = paths(settings, environment);
+        List<Entry> files =
+                paths.stream().filter(Files::exists).map(Kubeconfig::parse).toList();
+        if (files.isEmpty()) {
+            throw new PluginException(
+                    ExitCode.USAGE,
+                    "BadKubeconfig",
+                    "there is no kubeconfig at "
+                            + paths.stream().map(Path::toString).collect(Collectors.joining(" or ")),
+                    "name your cluster's file with --kubeconfig or KUBECONFIG");
+        }
+        String name = Optional.ofNullable(settings.context())
+                .or(() -> files.stream()
+                        .flatMap(file -> file.text("current-context").stream())
+                        .findFirst())
+                .orElseThrow(() -> new PluginException(
+                        ExitCode.USAGE,
+                        "BadKubeconfig",
+                        "the kubeconfig has no current context, and --context is not set",
+                        LIST_CONTEXTS));
+        Entry context = find(files, "context", name);
+        return new Kubeconfig(
+                name,
+                Optional.ofNullable(settings.namespace())
+                        .or(() -> context.text("namespace"))
+                        .orElse("default"),
+                find(files, "cluster", context.text("cluster").orElse("")),
+                context.text("user")
+                        .map(user -> find(files, "user", user))
+                        .orElseGet(() -> new Entry(context.file(), MissingNode.getInstance())));
+    }
+
+    private static List<Path> paths(ConnectionSettings settings, Map<String, String> environment) {
+        if (settings.kubeconfig() != null) {
+            return List.of(settings.kubeconfig());
+        }
+        List<Path> listed = Stream.of(environment.getOrDefault("KUBECONFIG", "").split(File.pathSeparator))
+                .filter(path -> !path.isEmpty())
+                .map(Path::of)
+                .toList();
+        return listed.isEmpty() ? List.of(Path.of(environment.getOrDefault("HOME", ""), ".kube", "config")) : listed;
+    }
+
+    private static Entry parse(Path file) {
+        try (InputStream in = Files.newInputStream(file)) {
+            return new Entry(file.toAbsolutePath(), new YAMLMapper().readTree(in));
+        } catch (IOException _) {
+            // The parser's message quotes the file, which holds credentials.
+            throw invalid("the kubeconfig " + file + " is not readable, or is not valid YAML");
+        }
+    }
+
+    private static Entry find(List<Entry> files, String kind, String name) {
+        return files.stream()
+                .flatMap(file -> file.fields()
+                        .path(kind + "s")
+                        .valueStream()
+                        .filter(entry -> entry.path("name").asText().equals(name))
+                        .map(entry -> new Entry(file.file(), entry.path(kind))))
+                .findFirst()
+                .orElseThrow(() -> new PluginException(
+                        ExitCode.USAGE,
+                        "BadKubeconfig",
+                        "the kubeconfig has no " + kind + " '" + name + "'",
+                        LIST_CONTEXTS));
+    }
+
+    static PluginException invalid(String message) {
+        return new PluginException(ExitCode.USAGE, "BadKubeconfig", message, "kubectl config view");
     }
 }

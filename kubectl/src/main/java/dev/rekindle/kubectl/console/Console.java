@@ -11,9 +11,13 @@ import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Prints results to stdout, and everything else to stderr. It escapes control characters. */
 public final class Console {
+    private static final Pattern KUBECTL = Pattern.compile("\\bkubectl( rekindle( [a-z]+)?| config)?(?= |$)");
+
     private final GlobalOptions options;
     private final Streams streams;
     private final PrintStream out;
@@ -46,7 +50,16 @@ public final class Console {
 
     /** Prints the next command. The user's {@code --context}, {@code --kubeconfig} and {@code --as} are added to it. */
     public void next(String command) {
-        progress("next: " + command);
+        progress("next: " + withConnection(command));
+    }
+
+    /** Keeps a pasted command in the cluster that the user chose, which may not be the current context. */
+    private String withConnection(String text) {
+        return KUBECTL.matcher(text)
+                .replaceAll(command -> Matcher.quoteReplacement(command.group()
+                        + (command.group().endsWith(" config")
+                                ? options.kubeconfigFlag()
+                                : options.connectionFlags())));
     }
 
     /** Prints a resource, record or map: as JSON with {@code -o json}, and otherwise as YAML. */
@@ -79,7 +92,10 @@ public final class Console {
             document(Map.of(
                     "error",
                     new ErrorDocument(
-                            failure.reason(), failure.exitCode().status(), failure.getMessage(), failure.next())));
+                            failure.reason(),
+                            failure.exitCode().status(),
+                            failure.getMessage(),
+                            withConnection(failure.next()))));
         }
     }
 

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
@@ -77,6 +78,22 @@ public final class GlobalOptions {
 
     Format format() {
         return format;
+    }
+
+    String kubeconfigFlag() {
+        return flag("--kubeconfig", kubeconfig);
+    }
+
+    /** Returns the given flags that select cluster and user, each after a space. */
+    String connectionFlags() {
+        return kubeconfigFlag()
+                + flag("--context", context)
+                + flag("--as", asUser)
+                + asGroups.stream().map(group -> flag("--as-group", group)).collect(Collectors.joining());
+    }
+
+    private static String flag(String name, @Nullable Object value) {
+        return value == null ? "" : " " + name + "=" + Text.shellWord(value.toString());
     }
 
     ConnectionSettings connection() {

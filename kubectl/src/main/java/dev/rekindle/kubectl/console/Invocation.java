@@ -28,7 +28,7 @@ public final class Invocation implements AutoCloseable {
 
     public Cluster cluster() {
         if (cluster == null) {
-            cluster = Cluster.connect(options.connection(), environment());
+            cluster = Cluster.connect(options.connection(), environment(), streams.interactive());
         }
         return cluster;
     }

@@ -32,6 +32,11 @@ public final class PluginException extends RuntimeException {
         return new PluginException(ExitCode.USAGE, "NotFound", message, next);
     }
 
+    /** Creates the failure for an interrupted thread. */
+    public static PluginException interrupted() {
+        return new PluginException(ExitCode.INTERRUPTED, "Interrupted", "interrupted", "kubectl rekindle status");
+    }
+
     @Override
     public String getMessage() {
         return String.valueOf(super.getMessage());

@@ -22,6 +22,7 @@ class DependencyRulesTest {
     private static final String BACKUP = "dev.rekindle.backup..";
     private static final String API = "dev.rekindle.api..";
     private static final String CONTROLLER = "dev.rekindle.controller..";
+    private static final String KUBECTL = "dev.rekindle.kubectl..";
     private static final String TESTING = "dev.rekindle.testing..";
     /** The annotations of jspecify are read by compilers only; no class of it is needed at run time. */
     private static final String[] JDK = {"java..", "javax..", "jdk..", "org.jspecify.annotations.."};
@@ -85,6 +86,33 @@ class DependencyRulesTest {
             .dependOnClassesThat()
             .resideInAPackage(CONTROLLER);
 
+    /** The plugin talks to the API server. It never contacts etcd or a store. */
+    @ArchTest
+    static final ArchRule PLUGIN_USES_ONLY_THE_API_MODULE = noClasses()
+            .that()
+            .resideInAPackage(KUBECTL)
+            .should()
+            .dependOnClassesThat(Predicates.resideInAPackage("dev.rekindle..")
+                    .and(Predicates.resideOutsideOfPackages(KUBECTL, API)));
+
+    @ArchTest
+    static final ArchRule NOTHING_USES_THE_PLUGIN = noClasses()
+            .that()
+            .resideOutsideOfPackage(KUBECTL)
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage(KUBECTL);
+
+    /** Other front ends can reuse the connection and the views. */
+    @ArchTest
+    static final ArchRule PLUGIN_VIEWS_DO_NOT_USE_THE_COMMAND_LINE = noClasses()
+            .that()
+            .resideInAnyPackage(
+                    "dev.rekindle.kubectl.cluster..", "dev.rekindle.kubectl.view..", "dev.rekindle.kubectl.failure..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("picocli..", "dev.rekindle.kubectl.console..");
+
     /** The code that checks the product must be independent of it. */
     @ArchTest
     static final ArchRule TEST_SUPPORT_DOES_NOT_USE_THE_PRODUCT = noClasses()
@@ -95,9 +123,9 @@ class DependencyRulesTest {
                     Predicates.resideInAPackage("dev.rekindle..").and(Predicates.resideOutsideOfPackage(TESTING)));
 
     @ArchTest
-    static final ArchRule ONLY_API_AND_CONTROLLER_USE_KUBERNETES = noClasses()
+    static final ArchRule ONLY_API_CONTROLLER_AND_PLUGIN_USE_KUBERNETES = noClasses()
             .that()
-            .resideOutsideOfPackages("dev.rekindle.testing.kubernetes..", API, CONTROLLER)
+            .resideOutsideOfPackages("dev.rekindle.testing.kubernetes..", API, CONTROLLER, KUBECTL)
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("io.fabric8..", "dev.rekindle.testing.kubernetes..");

@@ -17,7 +17,8 @@ class PrintedCommandsTest {
             "\\b(get|wait|describe|patch|annotate|delete|edit|label)( --\\S+)*\\s+etcd(backup|restore|cluster)[a-z]*+(?!\\.[a-z])");
 
     @ParameterizedTest
-    @ValueSource(strings = {"docs", "config", "api/src/main", "controller/src/main", "cli/src/main"})
+    @ValueSource(
+            strings = {"docs", "config", "api/src/main", "controller/src/main", "cli/src/main", "kubectl/src/main"})
     void commandsNameTheApiGroup(String directory) throws IOException {
         try (Stream<Path> files = Files.walk(Path.of("..", "..", directory))) {
             assertThat(files.filter(file -> file.toString().matches(".*\\.(java|md|yaml|json)")))

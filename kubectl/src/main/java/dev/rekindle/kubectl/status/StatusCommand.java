@@ -1,0 +1,108 @@
+package dev.rekindle.kubectl.status;
+
+import dev.rekindle.kubectl.console.Console;
+import dev.rekindle.kubectl.console.Invocation;
+import dev.rekindle.kubectl.console.Subcommand;
+import dev.rekindle.kubectl.console.Table;
+import dev.rekindle.kubectl.console.Text;
+import dev.rekindle.kubectl.view.BackupSummary;
+import dev.rekindle.kubectl.view.ClusterStatus;
+import dev.rekindle.kubectl.view.StatusQuery;
+import dev.rekindle.kubectl.view.Trouble;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Prints the {@link ClusterStatus}. */
+@Command(
+        name = "status",
+        header = "Show every etcd: last verified backup, next run and trouble.",
+        description = {
+            "Reads all namespaces, or the context's if you may not. The worst etcd comes first. The exit code is 0 even if an etcd is in trouble.",
+            "It finds EtcdClusters, StatefulSets, and whatever a backup or schedule names. It does not find the control plane's static pods."
+        },
+        footerHeading = "%nExamples:%n",
+        footer = {"  kubectl rekindle status", "  kubectl rekindle status -n team-a -o json"})
+public final class StatusCommand implements Subcommand {
+    @Option(
+            names = {"-A", "--all-namespaces"},
+            description = "Ignore -n.")
+    private boolean allNamespaces;
+
+    @Override
+    public void run(Invocation invocation) {
+        Instant now = Instant.now();
+        ClusterStatus status = StatusQuery.read(
+                invocation.cluster(), allNamespaces ? Optional.empty() : invocation.explicitNamespace(), now);
+        Console console = invocation.console();
+        if (console.isStructured()) {
+            console.document(status);
+            return;
+        }
+        String where = status.namespace() == null ? "any namespace" : "namespace " + status.namespace();
+        console.line(
+                status.etcds().isEmpty()
+                        ? "No etcd found in " + where + " of context '" + status.context() + "'."
+                        : table(status, now).toString());
+        List<String> troubles = Stream.concat(
+                        status.troubles().stream().map(trouble -> "warning: " + trouble.message()),
+                        status.etcds().stream()
+                                .flatMap(etcd -> etcd.troubles().stream()
+                                        .map(trouble ->
+                                                etcd.namespace() + " " + etcd.etcd() + ": " + trouble.message())))
+                .toList();
+        if (!troubles.isEmpty()) {
+            console.line("\n" + String.join("\n", troubles));
+        }
+        if (status.namespace() != null
+                && (allNamespaces || invocation.explicitNamespace().isEmpty())) {
+            console.progress("note: you may not read all namespaces, so this is only " + where);
+        }
+        if (!status.unreadable().isEmpty()) {
+            console.progress(
+                    "note: not checked, because you may not read them: " + String.join(", ", status.unreadable()));
+        }
+        console.next(Stream.concat(
+                        status.troubles().stream().map(Trouble::next),
+                        status.etcds().stream().map(StatusCommand::next))
+                .findFirst()
+                .orElse("kubectl rekindle backup --help"));
+    }
+
+    private static Table table(ClusterStatus status, Instant now) {
+        var table = new Table("NAMESPACE", "ETCD", "STATE", "LAST VERIFIED", "AGE", "NEXT RUN");
+        for (ClusterStatus.Etcd etcd : status.etcds()) {
+            BackupSummary last = etcd.lastVerified();
+            table.row(
+                    etcd.namespace(),
+                    etcd.etcd(),
+                    etcd.state().toString(),
+                    last == null ? "" : last.name(),
+                    last == null ? "" : Text.age(Duration.between(last.time(), now)),
+                    etcd.nextRun() == null ? "" : due(Duration.between(now, etcd.nextRun())));
+        }
+        return table;
+    }
+
+    private static String due(Duration wait) {
+        return wait.isNegative() ? Text.age(wait.negated()) + " late" : "in " + Text.age(wait);
+    }
+
+    private static String next(ClusterStatus.Etcd etcd) {
+        if (!etcd.troubles().isEmpty()) {
+            return etcd.troubles().getFirst().next();
+        }
+        boolean workload = etcd.etcd().matches("(statefulset|etcdcluster)/.*");
+        String command = switch (etcd.state()) {
+            case UNPROTECTED -> workload ? "rekindle backup " + etcd.etcd() + " --wait" : "rekindle list";
+            case UNSCHEDULED -> workload ? "rekindle schedule " + etcd.etcd() : "rekindle list";
+            case SUSPENDED -> "get etcdbackupschedules.rekindle.dev -o wide";
+            default -> "rekindle list";
+        };
+        return "kubectl " + command + " -n " + etcd.namespace();
+    }
+}

@@ -1,0 +1,156 @@
+package dev.rekindle.kubectl.view;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Collects what the cluster's resources say about one etcd, and derives its state. */
+final class EtcdFacts {
+    /** Allows for clock skew and for a restart of the controller. */
+    private static final Duration MAX_DELAY = Duration.ofMinutes(5);
+
+    final List<Resource> workloads = new ArrayList<>();
+    final List<Resource> schedules = new ArrayList<>();
+    final List<Resource> restores = new ArrayList<>();
+    final List<BackupSummary> backups = new ArrayList<>();
+    final List<Trouble> policyFailures = new ArrayList<>();
+    final List<Trouble> policyAdvice = new ArrayList<>();
+    private final String namespace;
+    private final String etcd;
+
+    EtcdFacts(String namespace, String etcd) {
+        this.namespace = namespace;
+        this.etcd = etcd;
+    }
+
+    ClusterStatus.Etcd summarize(Set<String> unreadable, Instant now) {
+        List<Trouble> failures = failures(now);
+        EtcdState state = state(!failures.isEmpty(), unreadable);
+        var troubles =
+                new ArrayList<>(runningRestores().map(this::describeRestore).toList());
+        if (state != EtcdState.DELETED) {
+            troubles.addAll(failures);
+        }
+        troubles.addAll(policyAdvice);
+        return new ClusterStatus.Etcd(
+                namespace,
+                etcd,
+                state,
+                lastVerified().orElse(null),
+                activeSchedules()
+                        .flatMap(schedule -> schedule.time("/status/nextScheduleTime").stream())
+                        .min(Comparator.naturalOrder())
+                        .orElse(null),
+                troubles);
+    }
+
+    private EtcdState state(boolean failing, Set<String> unreadable) {
+        boolean scheduled = activeSchedules().findAny().isPresent();
+        if (runningRestores().findAny().isPresent()) {
+            return EtcdState.RESTORING;
+        }
+        if (!scheduled && isDeleted(unreadable)) {
+            return EtcdState.DELETED;
+        }
+        if (failing) {
+            return EtcdState.FAILING;
+        }
+        if (!scheduled
+                && workloads.stream()
+                        .anyMatch(one -> one.text("/metadata/annotations/rekindle.dev~1backup")
+                                .equals("disabled"))) {
+            return EtcdState.OPTED_OUT;
+        }
+        if (lastVerified().isEmpty()) {
+            return awaitsFirstBackup() ? EtcdState.PENDING : EtcdState.UNPROTECTED;
+        }
+        if (schedules.isEmpty()) {
+            return unreadable.contains("etcdbackupschedules") ? EtcdState.UNKNOWN : EtcdState.UNSCHEDULED;
+        }
+        return scheduled ? EtcdState.PROTECTED : EtcdState.SUSPENDED;
+    }
+
+    private boolean isDeleted(Set<String> unreadable) {
+        return workloads.isEmpty()
+                && policyAdvice.isEmpty()
+                && policyFailures.isEmpty()
+                && Stream.of("statefulset", "etcdcluster")
+                        .anyMatch(kind -> etcd.startsWith(kind + "/") && !unreadable.contains(kind + "s"));
+    }
+
+    private boolean awaitsFirstBackup() {
+        return activeSchedules()
+                        .anyMatch(schedule ->
+                                schedule.text("/status/lastSuccess/backup").isEmpty())
+                || backups.stream()
+                        .anyMatch(
+                                backup -> Set.of("Pending", "Queued", "Running").contains(backup.phase()));
+    }
+
+    private List<Trouble> failures(Instant now) {
+        var failures = new ArrayList<Trouble>();
+        Instant lastSuccess = lastVerified().map(BackupSummary::time).orElse(Instant.MIN);
+        activeSchedules()
+                .forEach(schedule -> scheduleFailure(schedule, now)
+                        .ifPresent(message -> failures.add(new Trouble(
+                                "schedule " + schedule.name() + ": " + message,
+                                describe("etcdbackupschedules", schedule.name())))));
+        // A schedule repeats the failure of its backup, and a policy that of its schedule.
+        if (failures.isEmpty()) {
+            backups.stream()
+                    .filter(backup -> Set.of("Failed", "Retrying").contains(backup.phase())
+                            && !backup.time().isBefore(lastSuccess))
+                    .max(BackupSummary.OLDEST_FIRST)
+                    .map(backup -> new Trouble(
+                            "backup " + backup.name() + " is " + backup.phase() + ": " + backup.message(),
+                            describe("etcdbackups", backup.name())))
+                    .ifPresentOrElse(failures::add, () -> failures.addAll(policyFailures));
+        }
+        restores.stream()
+                .filter(restore -> Set.of("Failed", "Completed").contains(restore.phase()))
+                .max(Comparator.comparing(Resource::created))
+                .filter(restore -> restore.phase().equals("Failed"))
+                .ifPresent(restore -> failures.addFirst(describeRestore(restore)));
+        return failures;
+    }
+
+    private static Optional<String> scheduleFailure(Resource schedule, Instant now) {
+        Instant limit = now.minus(MAX_DELAY);
+        if (!schedule.json().has("status") && schedule.created().isBefore(limit)) {
+            return Optional.of("the controller has not processed it since " + schedule.created());
+        }
+        return schedule.condition("Ready", "False")
+                .map(condition -> condition.text("/message"))
+                .or(() -> schedule.time("/status/nextScheduleTime")
+                        .filter(limit::isAfter)
+                        .map(due -> "the run due " + due + " has not started; the controller may be down"));
+    }
+
+    private Optional<BackupSummary> lastVerified() {
+        return backups.stream().filter(BackupSummary::verified).max(BackupSummary.OLDEST_FIRST);
+    }
+
+    private Stream<Resource> activeSchedules() {
+        return schedules.stream().filter(schedule -> !schedule.is("/spec/suspend"));
+    }
+
+    private Stream<Resource> runningRestores() {
+        return restores.stream().filter(restore -> !restore.is("/status/terminal"));
+    }
+
+    private Trouble describeRestore(Resource restore) {
+        return new Trouble(
+                "restore " + restore.name() + " is " + restore.phase()
+                        + (restore.message().isEmpty() ? "" : ": " + restore.message()),
+                describe("etcdrestores", restore.name()));
+    }
+
+    private String describe(String plural, String name) {
+        return "kubectl describe " + plural + ".rekindle.dev " + name + " -n " + namespace;
+    }
+}

@@ -1,0 +1,87 @@
+package dev.rekindle.kubectl.view;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Groups resources by etcd. Namespace and name identify an etcd, as they do in a store. The first resource added decides
+ * which kind is shown.
+ */
+final class EtcdIndex {
+    private final Map<String, EtcdFacts> etcds = new TreeMap<>();
+    private final Map<String, Resource> otherStatefulSets = new HashMap<>();
+
+    void addEtcdCluster(Resource cluster) {
+        facts(cluster.namespace(), "etcdcluster/" + cluster.name()).workloads.add(cluster);
+    }
+
+    /** Adds a StatefulSet. One that does not look like etcd counts only if a later resource names it. */
+    void addStatefulSet(Resource set) {
+        if (runsEtcd(set)) {
+            facts(set.namespace(), "statefulset/" + set.name()).workloads.add(set);
+        } else {
+            otherStatefulSets.put(set.namespace() + "/" + set.name(), set);
+        }
+    }
+
+    private static boolean runsEtcd(Resource set) {
+        return set.each("/spec/template/spec/containers")
+                        .anyMatch(container -> container.text("/name").equals("etcd")
+                                || container.text("/image").matches("(.*/)?etcd([:@][^/]*)?"))
+                || Stream.of("app", "app.kubernetes.io~1name", "app.kubernetes.io~1component")
+                        .anyMatch(label -> set.text("/metadata/labels/" + label).equals("etcd")
+                                || set.text("/spec/template/metadata/labels/" + label)
+                                        .equals("etcd"));
+    }
+
+    void addSchedule(Resource schedule) {
+        facts(schedule.namespace(), schedule.etcd("/spec/template/source"))
+                .schedules
+                .add(schedule);
+    }
+
+    void addBackup(BackupSummary backup) {
+        facts(backup.namespace(), backup.etcd()).backups.add(backup);
+    }
+
+    void addRestore(Resource restore) {
+        if (!restore.is("/spec/dryRun") && !restore.phase().equals("Refused")) {
+            facts(restore.namespace(), restore.etcd("/spec/target")).restores.add(restore);
+        }
+    }
+
+    void addPolicy(Resource policy) {
+        String next = "kubectl describe etcdbackuppolicies.rekindle.dev " + policy.name();
+        policy.each("/status/troubles")
+                .forEach(entry -> facts(entry).policyFailures.add(new Trouble(entry.text("/message"), next)));
+        policy.each("/status/unprotected")
+                .forEach(entry -> facts(entry).policyAdvice.add(new Trouble(entry.text("/message"), next)));
+    }
+
+    /** Returns the etcds, worst first. */
+    Stream<ClusterStatus.Etcd> summarize(Set<String> unreadable, Instant now) {
+        return etcds.values().stream()
+                .map(facts -> facts.summarize(unreadable, now))
+                .sorted(Comparator.comparing(ClusterStatus.Etcd::state));
+    }
+
+    private EtcdFacts facts(Resource policyEntry) {
+        String[] parts = policyEntry.text("/etcd").toLowerCase(Locale.ROOT).split("/", 2);
+        return facts(parts[0], parts[parts.length - 1]);
+    }
+
+    private EtcdFacts facts(String namespace, String etcd) {
+        return etcds.computeIfAbsent(namespace + "/" + etcd.substring(etcd.indexOf('/') + 1), key -> {
+            var facts = new EtcdFacts(namespace, etcd);
+            Optional.ofNullable(otherStatefulSets.get(key)).ifPresent(facts.workloads::add);
+            return facts;
+        });
+    }
+}

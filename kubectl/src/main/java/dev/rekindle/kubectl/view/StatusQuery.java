@@ -1,0 +1,103 @@
+package dev.rekindle.kubectl.view;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.rekindle.kubectl.cluster.Cluster;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+
+/** Reads the {@link ClusterStatus}. It needs the right to list backups, and uses whatever else the user may read. */
+public final class StatusQuery {
+    private static final String APPS = "/apis/apps/v1";
+
+    private final Scope scope;
+    private final Set<String> unreadable = new TreeSet<>();
+
+    private StatusQuery(Scope scope) {
+        this.scope = scope;
+    }
+
+    /** Reads the given namespace. Without one it reads all, or the context's if the user may not. */
+    public static ClusterStatus read(Cluster cluster, Optional<String> namespace, Instant now) {
+        cluster.requireInstalled();
+        boolean all = namespace.isEmpty()
+                && Scope.ifAllowed(() -> cluster.get(Cluster.API + "/etcdbackups?limit=1"))
+                        .isPresent();
+        var scope = all ? Scope.all(cluster) : new Scope(cluster, Optional.of(namespace.orElseGet(cluster::namespace)));
+        scope.requireExists();
+        return new StatusQuery(scope).read(now);
+    }
+
+    private ClusterStatus read(Instant now) {
+        Cluster cluster = scope.cluster();
+        var index = new EtcdIndex();
+        list(scope, "/apis/operator.etcd.io/v1alpha1", "etcdclusters").forEach(index::addEtcdCluster);
+        list(scope, APPS, "statefulsets").forEach(index::addStatefulSet);
+        List<Resource> schedules = list(scope, Cluster.API, "etcdbackupschedules");
+        schedules.forEach(index::addSchedule);
+        list(scope, Cluster.API, "etcdrestores").forEach(index::addRestore);
+        List<Resource> policies = list(Scope.all(cluster), Cluster.API, "etcdbackuppolicies");
+        policies.forEach(index::addPolicy);
+        RecentBackups.read(scope, schedules).forEach(index::addBackup);
+
+        var troubles = new ArrayList<Trouble>();
+        optional(
+                        "the controller",
+                        () -> cluster.get(
+                                APPS + "/namespaces/" + Cluster.SYSTEM_NAMESPACE + "/deployments/rekindle-controller"))
+                .flatMap(StatusQuery::controllerTrouble)
+                .ifPresent(troubles::add);
+        for (Resource destination : list(Scope.all(cluster), Cluster.API, "etcdbackupdestinations")) {
+            destination
+                    .condition("Ready", "False")
+                    .or(() -> destination.condition("PoliciesEnforced", "False"))
+                    .ifPresent(condition -> troubles.add(new Trouble(
+                            "destination " + destination.name() + ": " + condition.text("/message"),
+                            "kubectl describe etcdbackupdestinations.rekindle.dev " + destination.name())));
+        }
+        policies.stream()
+                .filter(policy -> policy.condition("Stalled", "True").isPresent()
+                        && policy.json().at("/status/troubles").isEmpty())
+                .forEach(policy -> troubles.add(new Trouble(
+                        "policy " + policy.name() + ": " + policy.message(),
+                        "kubectl describe etcdbackuppolicies.rekindle.dev " + policy.name())));
+        return new ClusterStatus(
+                cluster.context(),
+                scope.namespace().orElse(null),
+                troubles,
+                List.copyOf(unreadable),
+                index.summarize(unreadable, now)
+                        .filter(etcd ->
+                                scope.namespace().map(etcd.namespace()::equals).orElse(true))
+                        .toList());
+    }
+
+    private static Optional<Trouble> controllerTrouble(JsonNode deployment) {
+        if (deployment.isMissingNode()) {
+            return Optional.of(new Trouble(
+                    "the controller is not installed in " + Cluster.SYSTEM_NAMESPACE,
+                    "kubectl rekindle install --help"));
+        }
+        return deployment.at("/status/readyReplicas").asInt() > 0
+                ? Optional.empty()
+                : Optional.of(new Trouble(
+                        "the controller has no ready pod, so no backup or restore runs",
+                        "kubectl describe deployments,pods -n " + Cluster.SYSTEM_NAMESPACE));
+    }
+
+    private List<Resource> list(Scope where, String api, String plural) {
+        return optional(plural, () -> where.list(api, plural)).orElse(List.of());
+    }
+
+    private <T> Optional<T> optional(String kind, Supplier<T> query) {
+        Optional<T> result = Scope.ifAllowed(query);
+        if (result.isEmpty()) {
+            unreadable.add(kind);
+        }
+        return result;
+    }
+}
