@@ -27,6 +27,18 @@
     </dependency>
     <dependency>
       <groupId>dev.rekindle</groupId>
+      <artifactId>rekindle-kubectl</artifactId>
+      <scope>test</scope>
+      <exclusions>
+        <!-- The controller brings Logback, and SLF4J accepts one provider. -->
+        <exclusion>
+          <groupId>org.slf4j</groupId>
+          <artifactId>slf4j-jdk14</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>dev.rekindle</groupId>
       <artifactId>rekindle-test-support</artifactId>
       <scope>test</scope>
     </dependency>

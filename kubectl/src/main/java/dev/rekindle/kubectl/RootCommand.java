@@ -1,5 +1,12 @@
 package dev.rekindle.kubectl;
 
+import dev.rekindle.kubectl.operation.cli.BackupCommand;
+import dev.rekindle.kubectl.operation.cli.CancelCommand;
+import dev.rekindle.kubectl.operation.cli.DeleteCommand;
+import dev.rekindle.kubectl.operation.cli.EnableCommand;
+import dev.rekindle.kubectl.operation.cli.RestoreCommand;
+import dev.rekindle.kubectl.operation.cli.ScheduleCommand;
+import dev.rekindle.kubectl.operation.cli.WaitCommand;
 import dev.rekindle.kubectl.status.DestinationsCommand;
 import dev.rekindle.kubectl.status.ListCommand;
 import dev.rekindle.kubectl.status.StatusCommand;
@@ -13,6 +20,13 @@ import picocli.CommandLine.Option;
             // Setup
 
             // Backup and restore
+            EnableCommand.class,
+            BackupCommand.class,
+            ScheduleCommand.class,
+            RestoreCommand.class,
+            WaitCommand.class,
+            CancelCommand.class,
+            DeleteCommand.class,
 
             // Queries
             StatusCommand.class,

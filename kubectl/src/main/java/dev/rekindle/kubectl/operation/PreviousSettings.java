@@ -1,0 +1,51 @@
+package dev.rekindle.kubectl.operation;
+
+import dev.rekindle.api.backup.BackupSource;
+import dev.rekindle.api.backup.EtcdBackup;
+import dev.rekindle.api.schedule.BackupTemplate;
+import dev.rekindle.api.schedule.EtcdBackupSchedule;
+import dev.rekindle.kubectl.cluster.EtcdRef;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** How an etcd is already backed up, so that users name their Secrets and their destination only once. */
+public record PreviousSettings(ResourceRef origin, BackupSource source, String destination) {
+    /** Returns the settings of the etcd's schedule or of its newest completed backup. A schedule wins if it works. */
+    public static Optional<PreviousSettings> find(NamespaceClient namespace, EtcdRef etcd) {
+        List<EtcdBackupSchedule> schedules = Schedules.of(namespace, etcd);
+        return schedules.stream()
+                .filter(PreviousSettings::works)
+                .findFirst()
+                .map(PreviousSettings::of)
+                .or(() -> ofNewestBackup(namespace, etcd))
+                .or(() -> schedules.stream().findFirst().map(PreviousSettings::of));
+    }
+
+    public static PreviousSettings of(EtcdBackupSchedule schedule) {
+        BackupTemplate template = schedule.getSpec().template();
+        return new PreviousSettings(
+                ResourceRef.of(schedule),
+                template.source(),
+                template.destination().name());
+    }
+
+    private static boolean works(EtcdBackupSchedule schedule) {
+        return !schedule.getSpec().suspend()
+                && OperationState.of(schedule).ready()
+                && schedule.getStatus().lastSuccess() != null;
+    }
+
+    private static Optional<PreviousSettings> ofNewestBackup(NamespaceClient namespace, EtcdRef etcd) {
+        return namespace.visible(EtcdBackup.class).stream()
+                .filter(backup -> EtcdAccess.etcdOf(backup.getSpec().source()).equals(Optional.of(etcd)))
+                // Discovery knows no Secrets, and may read a store that belongs to another cluster.
+                .filter(backup ->
+                        OperationState.of(backup).ready() && backup.getStatus().discovered() == null)
+                .max(Comparator.comparing(backup -> backup.getMetadata().getCreationTimestamp()))
+                .map(backup -> new PreviousSettings(
+                        ResourceRef.of(backup),
+                        backup.getSpec().source(),
+                        backup.getSpec().destination().name()));
+    }
+}

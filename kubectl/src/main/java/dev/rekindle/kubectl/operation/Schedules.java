@@ -1,0 +1,107 @@
+package dev.rekindle.kubectl.operation;
+
+import static java.util.Objects.requireNonNullElse;
+
+import dev.rekindle.api.schedule.Concurrency;
+import dev.rekindle.api.schedule.EtcdBackupSchedule;
+import dev.rekindle.api.schedule.EtcdBackupScheduleSpec;
+import dev.rekindle.api.schedule.Retention;
+import dev.rekindle.kubectl.cluster.EtcdRef;
+import dev.rekindle.kubectl.failure.PluginException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Finds, builds and updates schedules. */
+public final class Schedules {
+    private static final Retention DEFAULT_RETENTION = new Retention(null, 24, 7, 4, null, null, null, 1, "24h", false);
+    private static final int FAILED_HISTORY = 3;
+
+    private Schedules() {}
+
+    static List<EtcdBackupSchedule> of(NamespaceClient namespace, EtcdRef etcd) {
+        return namespace.visible(EtcdBackupSchedule.class).stream()
+                .filter(schedule -> covers(schedule, etcd))
+                .toList();
+    }
+
+    /** Returns the etcd's schedule with this name, or without a name its only one. */
+    public static Optional<EtcdBackupSchedule> find(NamespaceClient namespace, EtcdRef etcd, @Nullable String name) {
+        List<EtcdBackupSchedule> found = of(namespace, etcd).stream()
+                .filter(schedule ->
+                        name == null || name.equals(schedule.getMetadata().getName()))
+                .toList();
+        if (found.size() > 1) {
+            throw PluginException.usage(
+                    etcd + " has several schedules: "
+                            + found.stream()
+                                    .map(schedule -> schedule.getMetadata().getName())
+                                    .collect(Collectors.joining(", ")),
+                    "repeat the command with --name "
+                            + found.getFirst().getMetadata().getName());
+        }
+        return found.stream().findFirst();
+    }
+
+    private static boolean covers(EtcdBackupSchedule schedule, EtcdRef etcd) {
+        return EtcdAccess.etcdOf(schedule.getSpec().template().source()).equals(Optional.of(etcd));
+    }
+
+    /** Builds a schedule that starts at once. Each etcd gets its own minute, so that backups do not all start together. */
+    public static EtcdBackupSchedule hourly(
+            String namespace, @Nullable String name, EtcdRef etcd, BackupRequest backups) {
+        var schedule = new EtcdBackupSchedule();
+        schedule.setMetadata(ResourceNames.metadata(namespace, requireNonNullElse(name, ResourceNames.stem(etcd))));
+        String cron = Math.floorMod((namespace + "/" + etcd).hashCode(), 60) + " * * * *";
+        schedule.setSpec(new EtcdBackupScheduleSpec(
+                cron,
+                "UTC",
+                false,
+                true,
+                null,
+                Concurrency.FORBID,
+                backups.template(),
+                DEFAULT_RETENTION,
+                FAILED_HISTORY));
+        return schedule;
+    }
+
+    /** Patches the fields that differ, and so keeps those of a later version. */
+    public static EtcdBackupSchedule update(
+            NamespaceClient namespace, EtcdBackupSchedule schedule, EtcdBackupScheduleSpec spec, boolean dryRun) {
+        return namespace.client().resource(schedule).dryRun(dryRun).accept(edited -> {
+            // The controller writes the status at any time, which must not fail the patch.
+            edited.getMetadata().setResourceVersion(null);
+            edited.setSpec(spec);
+        });
+    }
+
+    /** A change of a schedule. Absent settings keep their value, except that an absent retention keeps all backups. */
+    public record Change(
+            @Nullable String cron,
+            @Nullable String timeZone,
+            @Nullable Boolean suspend,
+            BackupRequest backups,
+            @Nullable Retention retention) {
+        /** Returns the changed schedule, without status and server-side metadata. */
+        public EtcdBackupSchedule applyTo(EtcdBackupSchedule schedule) {
+            EtcdBackupScheduleSpec old = schedule.getSpec();
+            var changed = new EtcdBackupSchedule();
+            changed.setMetadata(ResourceNames.metadata(
+                    schedule.getMetadata().getNamespace(),
+                    schedule.getMetadata().getName()));
+            changed.setSpec(new EtcdBackupScheduleSpec(
+                    requireNonNullElse(cron, old.schedule()),
+                    requireNonNullElse(timeZone, old.timeZone()),
+                    requireNonNullElse(suspend, old.suspend()),
+                    old.immediate(),
+                    old.startingDeadline(),
+                    old.concurrency(),
+                    backups.applyTo(old.template()),
+                    retention,
+                    old.failedHistoryLimit()));
+            return changed;
+        }
+    }
+}

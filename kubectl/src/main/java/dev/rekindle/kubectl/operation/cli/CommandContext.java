@@ -1,0 +1,89 @@
+package dev.rekindle.kubectl.operation.cli;
+
+import dev.rekindle.kubectl.cluster.Cluster;
+import dev.rekindle.kubectl.console.Console;
+import dev.rekindle.kubectl.console.Invocation;
+import dev.rekindle.kubectl.console.Text;
+import dev.rekindle.kubectl.failure.ExitCode;
+import dev.rekindle.kubectl.failure.PluginException;
+import dev.rekindle.kubectl.operation.NamespaceClient;
+import dev.rekindle.kubectl.operation.ResourceNames;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+/** The console and the namespace of a running command, and the arguments that it was given. */
+record CommandContext(Console console, NamespaceClient namespace, CommandSpec spec) {
+    /** Connects, and fails if Rekindle is not installed. */
+    static CommandContext open(Invocation invocation, CommandSpec spec) {
+        Cluster cluster = invocation.cluster();
+        cluster.requireInstalled();
+        return new CommandContext(
+                invocation.console(),
+                new NamespaceClient(cluster.client(), ResourceNames.requireValid(cluster.namespace())),
+                spec);
+    }
+
+    /** Returns the user's command with some arguments added and some options removed. */
+    String repeat(String added, String... removed) {
+        var words = new ArrayList<>(List.of(spec.name()));
+        spec.positionalParameters().forEach(parameter -> words.addAll(parameter.originalStringValues()));
+        for (OptionSpec option : spec.commandLine().getParseResult().matchedOptionsSet()) {
+            String name = option.longestName();
+            if (option.inherited() || List.of(removed).contains(name)) {
+                continue;
+            }
+            if (option.getValue() instanceof Boolean set) {
+                words.add(set ? name : name + "=false");
+            } else if (option.arity().min() == 0) {
+                words.add(name + "=" + option.originalStringValues().getLast());
+            } else {
+                option.originalStringValues().forEach(value -> words.addAll(List.of(name, value)));
+            }
+        }
+        return namespace.command(
+                (words.stream().map(Text::shellWord).collect(Collectors.joining(" ")) + " " + added).strip());
+    }
+
+    /** Prints a resource if {@code -o} asks for it. */
+    void result(HasMetadata resource) {
+        if (console.isStructured()) {
+            print(resource);
+        }
+    }
+
+    /** Prints what a dry run would apply, and the command that applies it. */
+    void preview(HasMetadata resource) {
+        print(resource);
+        console.next(repeat("", "--dry-run"));
+    }
+
+    private void print(HasMetadata resource) {
+        resource.getMetadata().setManagedFields(List.of());
+        console.document(resource);
+    }
+
+    void next(String arguments) {
+        console.next(namespace.command(arguments));
+    }
+
+    /** Fails unless the user types the expected answer. */
+    void confirm(String action, String expected, String flag, String commandWithFlag) throws IOException {
+        Optional<String> answer = console.ask("To " + action + ", type '" + expected + "':");
+        if (!answer.equals(Optional.of(expected))) {
+            throw new PluginException(
+                    ExitCode.TARGET,
+                    "NotConfirmed",
+                    "nothing was changed: "
+                            + (answer.isPresent()
+                                    ? "the answer was not '" + expected + "'"
+                                    : "to " + action + ", confirm it on a terminal or with " + flag),
+                    answer.isPresent() ? repeat("") : commandWithFlag);
+        }
+    }
+}

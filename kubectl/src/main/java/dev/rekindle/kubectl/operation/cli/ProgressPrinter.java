@@ -1,0 +1,47 @@
+package dev.rekindle.kubectl.operation.cli;
+
+import dev.rekindle.kubectl.cluster.Cluster;
+import dev.rekindle.kubectl.console.Text;
+import dev.rekindle.kubectl.operation.OperationState;
+import dev.rekindle.kubectl.operation.ResourceFollower;
+import java.time.Duration;
+import java.util.function.Consumer;
+
+/** Prints a line for each change, so that the output suits terminals and logs alike. */
+final class ProgressPrinter implements ResourceFollower.Listener {
+    static final String CHECK_CONTROLLER = "kubectl get pods -n " + Cluster.SYSTEM_NAMESPACE;
+    private static final Duration CONTROLLER_TIMEOUT = Duration.ofSeconds(10);
+
+    private final Consumer<String> output;
+    private String last = "";
+
+    ProgressPrinter(Consumer<String> output) {
+        this.output = output;
+    }
+
+    @Override
+    public void onState(OperationState state, Duration elapsed) {
+        if (state.observed()) {
+            print(
+                    elapsed,
+                    state.reason()
+                            + state.percent()
+                                    .map(percent -> " " + percent + "%")
+                                    .orElse("") + ": " + state.message());
+        } else if (elapsed.compareTo(CONTROLLER_TIMEOUT) >= 0) {
+            print(elapsed, "No controller has reacted yet. To check that it runs: " + CHECK_CONTROLLER);
+        }
+    }
+
+    @Override
+    public void onUnreachable(Duration elapsed) {
+        print(elapsed, "The API server does not answer; retrying.");
+    }
+
+    private void print(Duration elapsed, String text) {
+        if (!text.equals(last)) {
+            output.accept("%5s  %s".formatted(Text.age(elapsed), text));
+            last = text;
+        }
+    }
+}

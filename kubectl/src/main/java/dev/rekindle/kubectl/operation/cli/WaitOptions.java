@@ -1,0 +1,68 @@
+package dev.rekindle.kubectl.operation.cli;
+
+import dev.rekindle.kubectl.console.Text;
+import dev.rekindle.kubectl.failure.ExitCode;
+import dev.rekindle.kubectl.failure.PluginException;
+import dev.rekindle.kubectl.operation.OperationState;
+import dev.rekindle.kubectl.operation.ResourceFollower;
+import dev.rekindle.kubectl.operation.ResourceRef;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.time.Duration;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** {@code --timeout}, and the waits that it limits. */
+final class WaitOptions {
+    @Option(
+            names = "--timeout",
+            paramLabel = "TIME",
+            description = "Stop waiting after this time; the work continues. 0 means never. Default: 2h.")
+    private Duration timeout = Duration.ofHours(2);
+
+    /** Waits until a backup or restore has finished, successfully or not. */
+    <T extends HasMetadata> T awaitEnd(CommandContext context, T resource) throws InterruptedException {
+        ResourceRef reference = ResourceRef.of(resource);
+        T last = follower(context)
+                .await(resource, OperationState::finished, timeout)
+                .orElseThrow(() -> new PluginException(
+                        ExitCode.TARGET,
+                        "Deleted",
+                        reference + " was deleted before it finished",
+                        context.namespace().command("status")));
+        if (!OperationState.of(last).finished()) {
+            context.result(last);
+            throw timedOut(last, " has not finished", context.namespace().command("wait " + reference));
+        }
+        return last;
+    }
+
+    /** Waits like {@link #awaitEnd}, and first says how to return after Ctrl-C. */
+    <T extends HasMetadata> T follow(CommandContext context, T resource) throws InterruptedException {
+        context.console()
+                .progress("It continues if you press Ctrl-C. To return: "
+                        + context.namespace().command("wait " + ResourceRef.of(resource)));
+        return awaitEnd(context, resource);
+    }
+
+    void awaitDeletion(CommandContext context, HasMetadata resource) throws InterruptedException {
+        Optional<HasMetadata> left = follower(context).await(resource, _ -> false, timeout);
+        if (left.isPresent()) {
+            throw timedOut(
+                    left.get(), " is still being deleted", context.namespace().command("list"));
+        }
+    }
+
+    static ResourceFollower follower(CommandContext context) {
+        return new ResourceFollower(context.namespace().client(), new ProgressPrinter(context.console()::progress));
+    }
+
+    private PluginException timedOut(HasMetadata resource, String problem, String next) {
+        OperationState state = OperationState.of(resource);
+        return new PluginException(
+                ExitCode.ENVIRONMENT,
+                "Timeout",
+                ResourceRef.of(resource) + problem + " after " + Text.age(timeout) + ", and stays in the cluster: "
+                        + (state.observed() ? state.message() : "no controller has reacted"),
+                state.observed() ? next : ProgressPrinter.CHECK_CONTROLLER);
+    }
+}
