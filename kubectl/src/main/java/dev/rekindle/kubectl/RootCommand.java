@@ -1,5 +1,7 @@
 package dev.rekindle.kubectl;
 
+import dev.rekindle.kubectl.install.InstallCommand;
+import dev.rekindle.kubectl.install.UninstallCommand;
 import dev.rekindle.kubectl.operation.cli.BackupCommand;
 import dev.rekindle.kubectl.operation.cli.CancelCommand;
 import dev.rekindle.kubectl.operation.cli.DeleteCommand;
@@ -18,6 +20,8 @@ import picocli.CommandLine.Option;
         name = "kubectl rekindle",
         subcommands = {
             // Setup
+            InstallCommand.class,
+            UninstallCommand.class,
 
             // Backup and restore
             EnableCommand.class,

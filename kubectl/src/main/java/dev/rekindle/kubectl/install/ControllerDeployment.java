@@ -1,0 +1,74 @@
+package dev.rekindle.kubectl.install;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.rekindle.kubectl.console.Text;
+import dev.rekindle.kubectl.failure.ExitCode;
+import dev.rekindle.kubectl.failure.PluginException;
+import dev.rekindle.kubectl.images.RegistryAddress;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The controller's Deployment, from the cluster or from a manifest. */
+record ControllerDeployment(ApiObject object) {
+    private static final String POD = "/spec/template/spec";
+
+    static Optional<ControllerDeployment> find(ApiObjects api) {
+        return api.get(ObjectId.CONTROLLER).map(ControllerDeployment::new);
+    }
+
+    /** Throws if Helm owns it. The function gets the release's name with its namespace flag, and returns the next step. */
+    void refuseHelm(Function<String, String> next) {
+        String release = object.annotation("meta.helm.sh/release-name");
+        if (!release.isEmpty()) {
+            throw new PluginException(
+                    ExitCode.TARGET,
+                    "ManagedByHelm",
+                    "Helm manages this install as the release " + release + ", so nothing was changed",
+                    next.apply("--namespace " + Text.shellWord(object.annotation("meta.helm.sh/release-namespace"))
+                            + " " + Text.shellWord(release)));
+        }
+    }
+
+    String image() {
+        return object.text(POD + "/containers/0/image");
+    }
+
+    Optional<RegistryAddress> registry() {
+        return RegistryAddress.parse(image().substring(0, Math.max(0, image().lastIndexOf("/rekindle/controller"))));
+    }
+
+    String pullSecret() {
+        return object.annotation("rekindle.dev/pull-secret");
+    }
+
+    boolean isRunning() {
+        return count("/spec/replicas") > 0 && count("/status/readyReplicas") > 0;
+    }
+
+    boolean isRolledOut() {
+        return count("/status/observedGeneration") >= count("/metadata/generation")
+                && Stream.of("replicas", "updatedReplicas", "availableReplicas")
+                        .allMatch(field -> count("/status/" + field) == count("/spec/replicas"));
+    }
+
+    private long count(String pointer) {
+        return object.json().at(pointer).asLong();
+    }
+
+    ApiObject withPullSecret(String name) {
+        return name.isEmpty()
+                ? object
+                : object.with(json -> {
+                    json.withObject("/metadata/annotations").put("rekindle.dev/pull-secret", name);
+                    json.withObject(POD)
+                            .putArray("imagePullSecrets")
+                            .addObject()
+                            .put("name", name);
+                    json.at(POD + "/containers/0/env")
+                            .valueStream()
+                            .filter(variable -> variable.path("name").asText().equals("REKINDLE_PULL_SECRET"))
+                            .forEach(variable -> ((ObjectNode) variable).put("value", name));
+                });
+    }
+}

@@ -1,0 +1,84 @@
+package dev.rekindle.kubectl.install;
+
+import dev.rekindle.kubectl.failure.ExitCode;
+import dev.rekindle.kubectl.failure.PluginException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The roles, claim, destination and policy that back up every etcd. */
+record Protection(List<ApiObject> objects) {
+    private static final ObjectKind STORAGE_CLASS = new ObjectKind("storage.k8s.io/v1", "StorageClass");
+
+    Protection withStorageClass(String name) {
+        return name.isEmpty()
+                ? this
+                : new Protection(objects.stream()
+                        .map(object -> object.is(ObjectKind.CLAIM)
+                                ? object.with(json -> json.withObject("/spec").put("storageClassName", name))
+                                : object)
+                        .toList());
+    }
+
+    List<ApiObject> roles() {
+        return objects.stream()
+                .filter(object -> object.kind().apiVersion().equals(ObjectKind.RBAC))
+                .toList();
+    }
+
+    boolean isGranted(ApiObjects api) {
+        return api.exists(
+                only(new ObjectKind(ObjectKind.RBAC, "ClusterRoleBinding")).id());
+    }
+
+    /** Follows the policy to its destination and claim, and returns those that are missing. What exists is the user's. */
+    List<ApiObject> missing(ApiObjects api) {
+        ApiObject policy = only(ObjectKind.POLICY);
+        ApiObject destination = only(ObjectKind.DESTINATION);
+        ApiObject claim = only(ObjectKind.CLAIM);
+        var needed = new ArrayList<>(List.of(policy));
+        if (api.get(policy.id()).orElse(policy).text("/spec/destination/name").equals(destination.name())) {
+            needed.add(destination);
+            if (api.get(destination.id())
+                    .orElse(destination)
+                    .text("/spec/pvc/claimName")
+                    .equals(claim.name())) {
+                needed.add(claim);
+            }
+        }
+        needed.removeIf(object -> api.exists(object.id()));
+        if (needed.contains(claim)) {
+            requireStorageClass(claim.text("/spec/storageClassName"), api.all(STORAGE_CLASS));
+        }
+        return needed;
+    }
+
+    private static void requireStorageClass(String wanted, List<ApiObject> classes) {
+        if (classes.stream()
+                .anyMatch(one -> wanted.isEmpty() ? isDefault(one) : one.name().equals(wanted))) {
+            return;
+        }
+        throw new PluginException(
+                ExitCode.TARGET,
+                "NoStorageClass",
+                "--protect needs a volume, and the cluster has no "
+                        + (wanted.isEmpty() ? "default StorageClass" : "StorageClass " + wanted)
+                        + "; nothing was changed",
+                classes.isEmpty()
+                        ? "install without --protect, create an EtcdBackupDestination named default for a bucket or a node directory, then run: kubectl rekindle install --protect"
+                        : "add --storage-class with one of: "
+                                + classes.stream().map(ApiObject::name).collect(Collectors.joining(", ")));
+    }
+
+    private static boolean isDefault(ApiObject storageClass) {
+        return Stream.of(
+                        "storageclass.kubernetes.io/is-default-class",
+                        "storageclass.beta.kubernetes.io/is-default-class")
+                .anyMatch(key -> storageClass.annotation(key).equals("true"));
+    }
+
+    private ApiObject only(ObjectKind kind) {
+        return objects.stream().filter(object -> object.is(kind)).findFirst().orElseThrow();
+    }
+}

@@ -1,0 +1,204 @@
+package dev.rekindle.kubectl.install;
+
+import dev.rekindle.kubectl.cluster.Cluster;
+import dev.rekindle.kubectl.console.Console;
+import dev.rekindle.kubectl.failure.PluginException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Removes Rekindle and keeps its backups. Every step can be repeated, so a second run completes an interrupted one.
+ *
+ * <p>Only the controller deletes stored backups. It has stopped before any finalizer or CRD is removed.
+ */
+record Uninstaller(ApiObjects api, Console console, Poller poller) {
+    private static final String RESTORE = "rekindle.dev/restore";
+    private static final String MONITORING = "monitoring.coreos.com/v1";
+    /** From config/final-backup and config/prometheus, which no manifest of a release contains. */
+    private static final List<ObjectId> OPTIONAL_OBJECTS = List.of(
+            new ObjectKind(ObjectKind.RBAC, "ClusterRoleBinding").named("", "rekindle-final-backup"),
+            new ObjectKind(ObjectKind.RBAC, "ClusterRole").named("", "rekindle-final-backup"),
+            new ObjectKind(MONITORING, "PrometheusRule").named(Cluster.SYSTEM_NAMESPACE, "rekindle"),
+            new ObjectKind(MONITORING, "ServiceMonitor").named(Cluster.SYSTEM_NAMESPACE, "rekindle-controller"),
+            ObjectKind.core("Service").named(Cluster.SYSTEM_NAMESPACE, "rekindle-controller-metrics"));
+
+    void uninstall(List<ApiObject> manifests, boolean definitions) throws InterruptedException {
+        ControllerDeployment.find(api).ifPresent(found -> found.refuseHelm(name -> "helm uninstall " + name));
+        UninstallBlockers.check(api, controllerRuns());
+        console.progress("setting deletionPolicy: Retain on every EtcdBackup");
+        api.all(ObjectKind.BACKUP).forEach(backup -> api.edit(backup, Uninstaller::retained));
+        poller.await(this::runningBackup);
+        stopController();
+        // Until it stopped, the controller could create backups and mark others for deletion.
+        api.all(ObjectKind.BACKUP)
+                .forEach(backup -> api.edit(backup, live -> retained(live).withoutFinalizer("rekindle.dev/backup")));
+        detachStorage();
+        removeFinalBackups();
+        removeWorkloads();
+        removeResources();
+        console.progress("removing roles and admission policies");
+        disableNamespaces();
+        removeManifests(manifests);
+        if (definitions) {
+            removeDefinitions(manifests);
+        }
+        if (Remainder.namespaceContent(api).isEmpty()) {
+            api.deleteAll(api.get(ObjectId.SYSTEM_NAMESPACE).filter(namespace -> !namespace.isDeleted()).stream());
+        }
+    }
+
+    private boolean controllerRuns() {
+        return ControllerDeployment.find(api)
+                .filter(ControllerDeployment::isRunning)
+                .isPresent();
+    }
+
+    /** Also drops retention's annotation, with which a later controller would restore the previous policy. */
+    private static ApiObject retained(ApiObject backup) {
+        return backup.with(json -> json.withObject("/spec").put("deletionPolicy", "Retain"))
+                .withoutMetadata("annotations", "rekindle.dev/retention-removes");
+    }
+
+    private Optional<Poller.Pending> runningBackup() {
+        if (!controllerRuns()) {
+            return Optional.empty();
+        }
+        return api.all(ObjectKind.BACKUP).stream()
+                .filter(backup -> backup.text("/status/phase").equals("Running"))
+                .findFirst()
+                .map(
+                        backup -> new Poller.Pending(
+                                backup.id() + " to finish",
+                                "try again later, or interrupt it first: kubectl -n rekindle-system scale deployment rekindle-controller --replicas=0"));
+    }
+
+    /** Scales down instead of deleting, so that the controller can return for a restore that has started meanwhile. */
+    private void stopController() throws InterruptedException {
+        boolean ran = controllerRuns();
+        UninstallBlockers.check(api, ran);
+        boolean stopped = scaleController(0);
+        awaitPodsGone(Workload.CONTROLLER);
+        try {
+            UninstallBlockers.check(api, ran);
+        } catch (PluginException blocked) {
+            if (stopped) {
+                scaleController(1);
+            }
+            throw blocked;
+        }
+    }
+
+    private boolean scaleController(int replicas) {
+        Optional<ApiObject> deployment = api.get(ObjectId.CONTROLLER);
+        return deployment.isPresent()
+                && api.edit(
+                        deployment.get(),
+                        live -> live.with(json -> json.withObject("/spec").put("replicas", replicas)));
+    }
+
+    private void awaitPodsGone(Workload workload) throws InterruptedException {
+        poller.await(() -> workload.pods(api)
+                .findFirst()
+                .map(pod -> new Poller.Pending(
+                        pod.id() + " to stop", "check the pod's node, then run again: kubectl rekindle uninstall")));
+    }
+
+    /** Rekindle sets no such owner, but other tools may. The garbage collector would delete claims and keys with it. */
+    private void detachStorage() {
+        Stream.of(
+                        api.inSystemNamespace(ObjectKind.CLAIM),
+                        api.inSystemNamespace(ObjectKind.SECRET),
+                        api.all(ObjectKind.BACKUP))
+                .flatMap(List::stream)
+                .filter(Remainder::belongsToUser)
+                .forEach(object -> api.edit(
+                        object,
+                        live -> live.withoutItems(
+                                "/metadata/ownerReferences",
+                                owner -> owner.path("apiVersion").asText().startsWith("rekindle.dev/")
+                                        || owner.path("name").asText().equals(ObjectId.CONTROLLER.name()))));
+    }
+
+    private void removeFinalBackups() {
+        for (ApiObject cluster : UninstallBlockers.etcdClusters(api)) {
+            if (api.edit(
+                    cluster,
+                    live -> UninstallBlockers.requireNoPendingFinalBackup(live)
+                            .withoutMetadata("annotations", UninstallBlockers.FINAL_BACKUP)
+                            .withoutFinalizer(UninstallBlockers.FINAL_BACKUP))) {
+                console.progress(cluster.id() + " no longer gets a final backup");
+            }
+        }
+    }
+
+    private void removeWorkloads() throws InterruptedException {
+        api.delete(ObjectId.CONTROLLER);
+        api.deleteAll(api.inSystemNamespace(ObjectKind.JOB).stream().filter(Workload.BACKUP_JOB::includes));
+        for (ObjectKind kind : List.of(ObjectKind.DEPLOYMENT, ObjectKind.core("Service"), ObjectKind.SECRET)) {
+            api.deleteAll(api.inSystemNamespace(kind).stream().filter(Workload.VOLUME_SERVER::includes));
+        }
+        awaitPodsGone(Workload.BACKUP_JOB);
+        awaitPodsGone(Workload.VOLUME_SERVER);
+    }
+
+    private void removeResources() {
+        for (ObjectKind kind : List.of(ObjectKind.POLICY, ObjectKind.SCHEDULE, ObjectKind.RESTORE)) {
+            for (ApiObject object : api.all(kind)) {
+                api.edit(object, live -> live.withoutFinalizer(RESTORE));
+                api.delete(object.id());
+                console.progress("deleted " + object.id());
+            }
+        }
+    }
+
+    private void disableNamespaces() {
+        api.all(ObjectKind.NAMESPACE)
+                .forEach(namespace -> api.edit(namespace, live -> live.withoutMetadata("labels", RESTORE)));
+        // The garbage collector deletes each binding's ConfigMap of destinations.
+        api.deleteAll(api.all(new ObjectKind(ObjectKind.RBAC, "RoleBinding")).stream()
+                .filter(binding -> binding.text("/roleRef/name").equals("rekindle-enabled-namespace")));
+        api.deleteAll(api.all(ObjectKind.core("ResourceQuota")).stream()
+                .filter(quota -> quota.name().equals("rekindle")
+                        && quota.json()
+                                .at("/spec/hard")
+                                .propertyStream()
+                                .allMatch(limit -> limit.getKey().endsWith(".rekindle.dev"))));
+    }
+
+    /** Removes the roles before the admission policies that restrict them, and those before the CRDs that they read. */
+    private void removeManifests(List<ApiObject> manifests) {
+        Set<ObjectKind> kept = Set.of(ObjectKind.NAMESPACE, ObjectKind.CRD, ObjectKind.CLAIM, ObjectKind.DESTINATION);
+        OPTIONAL_OBJECTS.forEach(api::delete);
+        api.deleteAll(manifests.stream()
+                .filter(object -> !kept.contains(object.kind())
+                        && !object.kind().apiVersion().equals(ObjectKind.ADMISSION)));
+        // The suffix also finds the policies of optional folders and of other releases.
+        for (String kind : List.of(
+                "ValidatingAdmissionPolicyBinding",
+                "MutatingAdmissionPolicyBinding",
+                "ValidatingAdmissionPolicy",
+                "MutatingAdmissionPolicy")) {
+            api.deleteAll(api.all(new ObjectKind(ObjectKind.ADMISSION, kind)).stream()
+                    .filter(policy -> policy.name().endsWith(".rekindle.dev")));
+        }
+    }
+
+    private void removeDefinitions(List<ApiObject> manifests) throws InterruptedException {
+        for (ApiObject destination : api.all(ObjectKind.DESTINATION)) {
+            console.line("The backups of " + destination.id() + " stay in " + Remainder.location(destination) + ".");
+        }
+        List<ObjectId> definitions = manifests.stream()
+                .filter(object -> object.is(ObjectKind.CRD))
+                .map(ApiObject::id)
+                .toList();
+        definitions.forEach(api::delete);
+        poller.await(() -> definitions.stream()
+                .filter(api::exists)
+                .findFirst()
+                .map(id -> new Poller.Pending(
+                        "the deletion of the CRDs",
+                        "look for finalizers of other tools: kubectl get " + id.name() + " --all-namespaces -o yaml")));
+    }
+}
