@@ -36,6 +36,11 @@ public final class KubernetesApi implements AutoCloseable {
         this.admin = credentials.issue("admin", List.of("system:masters"));
     }
 
+    /** Starts an API that no other test shares, for tests of a first install. The caller closes it. */
+    public static KubernetesApi startEmpty(ApiServer.Mutation mutation) {
+        return start(new ApiServerKind(ApiServer.Audit.NONE, mutation));
+    }
+
     /** Starts etcd and one server, waits until both are ready, and prints how long that took. */
     static KubernetesApi start(ApiServerKind kind) {
         return start(EtcdProcess.of(EtcdVersion.V3_6), kind);
