@@ -26,14 +26,18 @@
 {{- end -}}
 {{- end -}}
 
-{{/* Prints "true" if Helm cannot adopt the namespace: somebody else created it, or --create-namespace will and Helm is too old for that. */}}
+{{/*
+Prints "true" if Helm cannot adopt the namespace: somebody else created it, or --create-namespace will and Helm is too old for that.
+An upgrade repeats the install's decision. Another release can erase the namespace's annotations, and Helm would then delete it if it left the manifest.
+*/}}
 {{- define "rekindle.foreignNamespace" -}}
-{{- with lookup "v1" "Namespace" "" "rekindle-system" -}}
-  {{- ne (dig "metadata" "annotations" "meta.helm.sh/release-name" "" .) $.Release.Name -}}
-{{- else -}}
-  {{- if lookup "v1" "Namespace" "" "kube-system" -}}
-    {{- semverCompare "<4.2.0-0" .Capabilities.HelmVersion.Version -}}
-  {{- end -}}
+{{- $namespace := lookup "v1" "Namespace" "" "rekindle-system" -}}
+{{- if .Release.IsUpgrade -}}
+  {{- lookup "v1" "ServiceAccount" "rekindle-system" "rekindle-controller" | dig "metadata" "annotations" "rekindle.dev/foreign-namespace" "" -}}
+{{- else if $namespace -}}
+  {{- ne (dig "metadata" "annotations" "meta.helm.sh/release-name" "" $namespace) .Release.Name -}}
+{{- else if lookup "v1" "Namespace" "" "kube-system" -}}
+  {{- semverCompare "<4.2.0-0" .Capabilities.HelmVersion.Version -}}
 {{- end -}}
 {{- end -}}
 

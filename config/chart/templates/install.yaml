@@ -3,6 +3,7 @@
   {{- fail (printf "a cluster has one Rekindle, the release rekindle in rekindle-system; run: helm install rekindle rekindle-%s.tgz --namespace rekindle-system --create-namespace" .Chart.Version) -}}
 {{- end -}}
 
+{{- $foreignNamespace := eq (include "rekindle.foreignNamespace" .) "true" -}}
 {{- range include "rekindle.rendered" (dict "files" .Files "name" "install.yaml") | splitList "\n---\n" -}}
   {{- $object := print . "\n" | fromYaml -}}
   {{- with trimSuffix "/" $.Values.registry -}}
@@ -13,11 +14,16 @@
   {{- if hasPrefix "MutatingAdmissionPolicy" $object.kind -}}
     {{- $wanted = eq (include "rekindle.mutates" $) "true" -}}
   {{- else if eq $object.kind "Namespace" -}}
-    {{- $wanted = ne (include "rekindle.foreignNamespace" $) "true" -}}
+    {{- $wanted = not $foreignNamespace -}}
   {{- else if eq $object.kind "Deployment" -}}
     {{- include "rekindle.configureController" (list $object $.Values) -}}
-  {{- else if and (eq $object.kind "ServiceAccount") (eq $object.metadata.name "rekindle-controller") $.Values.serviceAccount.annotations -}}
-    {{- include "rekindle.annotate" (list $object $.Values.serviceAccount.annotations) -}}
+  {{- else if and (eq $object.kind "ServiceAccount") (eq $object.metadata.name "rekindle-controller") -}}
+    {{- with $.Values.serviceAccount.annotations -}}
+      {{- include "rekindle.annotate" (list $object .) -}}
+    {{- end -}}
+    {{- if $foreignNamespace -}}
+      {{- include "rekindle.annotate" (list $object (dict "rekindle.dev/foreign-namespace" "true")) -}}
+    {{- end -}}
   {{- end -}}
   {{- if $wanted -}}
     {{- include "rekindle.object" $object -}}

@@ -134,6 +134,22 @@ class ChartInstallTest {
         }
     }
 
+    /** Helm's --create-namespace erases the annotations that another release has put on the namespace. */
+    @Test
+    @Tag("soak")
+    void upgradeKeepsNamespaceThatAnotherReleaseCreatedAgain() throws IOException {
+        try (var api = KubernetesApi.startEmpty(ApiServer.Mutation.ENFORCED)) {
+            release.connect(api);
+            release.run(install());
+            String kept = release.run(KEPT);
+            release.run("helm create other; helm install other ./other --namespace rekindle-system --create-namespace");
+
+            release.run(release.documented("helm", "Upgrade"));
+
+            assertThat(release.run(KEPT)).isEqualTo(kept);
+        }
+    }
+
     private String install() throws IOException {
         return release.documented("helm", "Install").lines().findFirst().orElseThrow();
     }
