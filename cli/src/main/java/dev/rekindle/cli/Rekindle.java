@@ -13,6 +13,7 @@ import dev.rekindle.cli.failure.UsageErrors;
 import dev.rekindle.localize.failure.ExitCode;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.Writer;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -42,6 +43,11 @@ public final class Rekindle {
             status = run(List.of(args), Streams.ofProcess(), interrupts::setBehavior);
         }
         System.exit(status);
+    }
+
+    /** Returns all commands, from which the man pages and completions of a package are generated. */
+    static CommandLine commandLine() {
+        return CommandTree.build(new OutputOptions(), Writer.nullWriter());
     }
 
     /** Runs a command in this JVM, without terminal and environment, and returns the exit code. */

@@ -85,6 +85,7 @@ class LauncherIT {
                 Files.createDirectories(directory.resolve("copy").resolve("cli").resolve("target"));
         copy(SCRIPT, hack);
         copy(SCRIPT.resolveSibling("lib.sh"), hack);
+        copy(Path.of("..", "packaging"), directory.resolve("copy"));
         copy(Path.of("target", "launch"), target);
 
         CommandResult version = Command.of(hack.resolve("rekindle"), "--version")

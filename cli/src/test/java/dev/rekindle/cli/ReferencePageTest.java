@@ -2,8 +2,6 @@ package dev.rekindle.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rekindle.cli.console.OutputOptions;
-import java.io.Writer;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -51,7 +49,7 @@ class ReferencePageTest {
     /** Returns all commands, parents first. */
     static List<CommandLine> commands() {
         var all = new ArrayList<CommandLine>();
-        collect(CommandTree.build(new OutputOptions(), Writer.nullWriter()), all);
+        collect(Rekindle.commandLine(), all);
         return all;
     }
 
@@ -73,7 +71,7 @@ class ReferencePageTest {
                 | exit code | meaning |
                 |---|---|
                 """);
-        CommandTree.build(new OutputOptions(), Writer.nullWriter())
+        Rekindle.commandLine()
                 .getCommandSpec()
                 .usageMessage()
                 .exitCodeList()

@@ -1,0 +1,64 @@
+#!/bin/sh
+# Runs @PROGRAM@ with the Java runtime of this folder. REKINDLE_JAVA_OPTS adds options for Java, such as -Xmx4g.
+# The variables have a prefix, because assigning to an exported one would change it for the program.
+
+fail() {
+  printf '@PROGRAM@: %s\n' "$1" >&2
+  exit 10
+}
+
+# Compares the first two numbers of a version such as 5.14.0-70.el9. An unreadable version is not older.
+older() { # VERSION MINIMUM
+  set -- "${1%%.*}" "${1#*.}" "${2%%.*}" "${2#*.}"
+  [ "$1" -lt "$3" ] || { [ "$1" -eq "$3" ] && [ "${2%%[!0-9]*}" -lt "$4" ]; }
+} 2>/dev/null
+
+check_machine() { # SYSTEM KERNEL CPU
+  [ $# -eq 3 ] || return 0
+  [ "$1" = Linux ] || fail "this package is for Linux, not for $1. Use the container image rekindle/cli."
+  [ "$3" = '@CPU@' ] || fail "this package is for @ARCH@ (@CPU@), but this machine is $3. Install the package for this CPU; there are amd64 and arm64."
+  ! older "$2" '@KERNEL@' || fail "Linux $2 is too old. Use a machine with Linux @KERNEL@ or newer."
+}
+
+check_libc() {
+  if rekindle_libc=$(exec getconf GNU_LIBC_VERSION 2>/dev/null); then
+    ! older "${rekindle_libc#* }" '@GLIBC@' ||
+      fail "$rekindle_libc is too old. Use a system with glibc @GLIBC@ or newer, or the container image rekindle/cli."
+  elif [ -e '/lib/ld-musl-@CPU@.so.1' ]; then
+    fail "this system has musl instead of glibc. Use a system with glibc @GLIBC@ or newer, or the container image rekindle/cli."
+  fi
+}
+
+set -f
+# shellcheck disable=SC2046 # three words
+check_machine $(exec uname -srm 2>/dev/null)
+check_libc
+
+rekindle_home=$(exec readlink -f -- "$0" 2>/dev/null) || rekindle_home=$(command -p readlink -f -- "$0")
+rekindle_home=${rekindle_home%/*/*}
+case $rekindle_home in
+  *:*) fail "Java cannot run from a path with a colon. Move $rekindle_home to a path without one." ;;
+esac
+[ -x "$rekindle_home/runtime/bin/java" ] ||
+  fail "$rekindle_home/runtime/bin/java is missing or not executable. Keep the unpacked folder together, and link to its bin/@PROGRAM@ instead of copying that file."
+
+# Java reads arguments, variables and file names in the locale's encoding. Cron and systemd set no locale, and all beyond ASCII would be lost.
+if [ -z "${LC_ALL:-}${LC_CTYPE:-}${LANG:-}" ] || [ "$(exec locale charmap 2>&1)" != UTF-8 ]; then
+  export LC_ALL=C.UTF-8
+fi
+
+set -- -jar "$rekindle_home/lib/@PROGRAM@.jar" "$@"
+# shellcheck disable=SC2086 # options are words
+set -- ${REKINDLE_JAVA_OPTS:-} "$@"
+
+# The system's trust store is kept up to date and has the site's own CAs.
+case ${JAVA_TOOL_OPTIONS:-}${JDK_JAVA_OPTIONS:-} in
+  *javax.net.ssl.trustStore=*) ;;
+  *)
+    for rekindle_cas in /etc/pki/java/cacerts /etc/ssl/certs/java/cacerts; do
+      [ ! -r "$rekindle_cas" ] || set -- -Djavax.net.ssl.trustStore="$rekindle_cas" "$@"
+    done
+    ;;
+esac
+
+exec "$rekindle_home/runtime/bin/java" "@$rekindle_home/lib/java.options" -XX:AOTCache="$rekindle_home/lib/@PROGRAM@.aot" -Drekindle.home="$rekindle_home" "$@"

@@ -1,0 +1,127 @@
+# shellcheck shell=bash
+# Lays out the self-contained folder of both programs from the jars as built. Source it after hack/lib.sh, and call use_jdk.
+
+PACKAGING=$REKINDLE_ROOT/packaging
+# shellcheck source=packaging/cache.sh
+. "$PACKAGING/cache.sh"
+# shellcheck source=packaging/arm64.sh
+. "$PACKAGING/arm64.sh"
+
+# The stores' clients need java.sql. They refer to java.desktop too, but never load it.
+JDK_MODULES=java.base,java.logging,java.management,java.naming,java.net.http,java.security.jgss,java.sql,java.xml,jdk.httpserver,jdk.net,jdk.unsupported
+# The kernel of RHEL 7, the oldest system whose glibc can run the JDK.
+MIN_KERNEL=3.10
+PUBLIC_CAS=/usr/share/ca-certificates/mozilla
+# Every file gets this time. Java may ignore an AOT cache if a jar's time has changed.
+TIMESTAMP=$(pom_property project.build.outputTimestamp)
+declare -A CPU_OF=([amd64]=x86_64 [arm64]=aarch64)
+
+native_architecture() {
+  case $(uname -sm) in
+    'Linux x86_64') echo amd64 ;;
+    'Linux aarch64') echo arm64 ;;
+    *) die "packages are for Linux on amd64 and arm64, not for $(uname -sm); run hack/rekindle instead" ;;
+  esac
+}
+
+short_java() { LC_ALL=C.UTF-8 "$JAVA_HOME/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 "$@"; }
+
+# Copies a module's jars, and writes lib/PROGRAM.jar, whose manifest holds the program's class path in a fixed order.
+add_program() { # FOLDER PROGRAM MODULE MAIN_CLASS
+  local lib=$1/lib target=$REKINDLE_ROOT/$3/target own jar LC_ALL=C
+  own=$target/rekindle-$3-$(project_version).jar
+  [ -f "$own" ] && [ -d "$target/lib" ] || die "$3 is not built; run: mvn -Dmaven.test.skip -pl cli,kubectl -am package"
+  cp "$own" "$target"/lib/*.jar "$lib/jars/"
+  {
+    printf 'Main-Class: %s\nClass-Path: jars/%s\n' "$4" "${own##*/}"
+    for jar in "$target"/lib/*.jar; do printf '  jars/%s\n' "${jar##*/}"; done
+  } >"$lib/manifest"
+  "$JAVA_HOME/bin/jar" --create --date "$TIMESTAMP" --manifest "$lib/manifest" --file "$lib/$2.jar"
+  rm "$lib/manifest"
+  short_java -cp "$lib/$2.jar" "$PACKAGING/tools/Manuals.java" "$4" "$2" "$(project_version)" "${TIMESTAMP%T*}" "$1"
+}
+
+# Creates the part that is the same for every architecture.
+lay_out_programs() { # FOLDER
+  local doc=$1/share/doc/rekindle
+  mkdir -p "$1/bin" "$1/lib/jars" "$doc"
+  add_program "$1" rekindle cli dev.rekindle.cli.Rekindle
+  add_program "$1" kubectl-rekindle kubectl dev.rekindle.kubectl.KubectlRekindle
+  chmod +x "$1"/bin/*
+  gzip -9n "$1"/share/man/man1/*.1
+  cp "$PACKAGING/java.options" "$1/lib/"
+  cp -R "$PACKAGING/systemd" "$1/share/"
+  sed 's,keep\.env,keep-%i.env,; s,^StateDirectory=.*,&-%i,; s,^Description=.*,& (%i),' "$PACKAGING/systemd/rekindle-keep.service" \
+    >"$1/share/systemd/rekindle-keep@.service"
+  cp "$REKINDLE_ROOT/LICENSE" "$doc/"
+  short_java -cp "$1/lib/rekindle.jar" "$PACKAGING/tools/Notices.java" "$1/lib/jars" "$PACKAGING/licenses" "$REKINDLE_ROOT"/{cli,kubectl}/target/bom.json \
+    >"$doc/THIRD-PARTY-NOTICES"
+}
+
+# The modules are not compressed: they load faster, and the archives are smaller.
+link_runtime() { # DIRECTORY
+  say "linking the runtime from $TARGET_JDK"
+  "${EMULATOR[@]}" "$TARGET_JDK/bin/jlink" -J-XX:+UseSerialGC -J-XX:TieredStopAtLevel=1 --add-modules "$JDK_MODULES" --no-man-pages --no-header-files \
+    --exclude-files '**.debuginfo' --output "$1" >&2 || die "jlink failed; see above, or set JAVA_HOME to another JDK 25, such as Temurin"
+  find "$1/bin" -type f ! -name java -delete
+  # On Debian a JDK has the machine's trust store, which may include private CAs. Those must not be shipped.
+  [ ! -d "$PUBLIC_CAS" ] || short_java "$PACKAGING/tools/TrustStore.java" "$PUBLIC_CAS" "$1/lib/security/cacerts"
+}
+
+# Prints the newest symbol version of glibc that the runtime's ELF files refer to.
+min_glibc() { # FOLDER
+  LC_ALL=C grep -raoh --exclude=modules 'GLIBC_2\.[0-9]*' "$1"/runtime/{bin,lib} | cut -d_ -f2 | sort -V | tail -n 1
+}
+
+# Records a program's AOT cache (JEP 483). The empty environment keeps the builder's credentials and clusters out of it.
+train() { # FOLDER PROGRAM TRAINING_CLASS [ARGUMENT...]
+  local folder=$1 program=$2 lab=$1/training java
+  shift 2
+  java=(env -i PATH="$PATH" HOME="$lab" LC_ALL=C.UTF-8 AWS_ACCESS_KEY_ID=nobody AWS_SECRET_ACCESS_KEY=nothing AWS_REGION=us-east-1
+    "${EMULATOR[@]}" "$folder/runtime/bin/java" "@$folder/lib/java.options" -Xlog:aot=error:stderr -Duser.home="$lab" -cp "$folder/lib/$program.jar")
+  mkdir -p "$lab/store"
+  gzip -dc "$REKINDLE_ROOT/hack/images.d/training.db.gz" >"$lab/good.db"
+  # Recording and creating are separate steps, because an emulated Java cannot start another.
+  (cd "$lab" && "${java[@]}" -XX:TieredStopAtLevel=1 -XX:AOTMode=record -XX:AOTConfiguration=recorded "$@" &&
+    "${java[@]}" -XX:TieredStopAtLevel=1 -XX:AOTMode=create -XX:AOTConfiguration=recorded -XX:AOTCache="../lib/$program.aot" &&
+    "${java[@]}" -XX:AOTMode=on -XX:AOTCache="../lib/$program.aot" -jar "$folder/lib/$program.jar" --version) >"$lab/log" 2>&1 || {
+    tail -n 20 "$lab/log" >&2
+    die "the AOT cache of $program could not be created; see above"
+  }
+  rm -rf "$lab"
+}
+
+normalize() { # FOLDER
+  chmod -R u=rwX,go=rX "$1"
+  find "$1" -exec touch -h -d "$TIMESTAMP" {} +
+}
+
+# Adds the runtime, the launchers and the AOT caches to a folder of lay_out_programs.
+lay_out_runtime() { # FOLDER ARCH
+  local folder=$1 arch=$2 runtime program glibc TARGET_JDK=$JAVA_HOME EMULATOR=()
+  [ "$arch" = "$(native_architecture)" ] || use_arm64_jdk
+  runtime=$REKINDLE_CACHE/packages/runtime-$arch-$({
+    echo "$JDK_MODULES" "$PUBLIC_CAS"/*
+    declare -f link_runtime
+    cat "$TARGET_JDK/release" "$PACKAGING/tools/TrustStore.java"
+  } | sha256sum | cut -c1-16)
+  cached "$runtime" link_runtime
+  cp -RL "$runtime" "$folder/runtime"
+  glibc=$(min_glibc "$folder") || die "$TARGET_JDK is not linked to glibc; set JAVA_HOME to a JDK that is, or run hack/rekindle instead"
+  for program in rekindle kubectl-rekindle; do
+    sed "s/@PROGRAM@/$program/g; s/@ARCH@/$arch/g; s/@CPU@/${CPU_OF[$arch]}/g; s/@KERNEL@/$MIN_KERNEL/g; s/@GLIBC@/$glibc/g" \
+      "$PACKAGING/launcher.sh" >"$folder/bin/$program"
+    chmod +x "$folder/bin/$program"
+  done
+  normalize "$folder"
+  train "$folder" rekindle dev.rekindle.cli.CliAotTraining --version --help 'snapshot status -o json good.db' 'snapshot status good.db' \
+    'snapshot verify good.db' 'snapshot restore good.db --data-dir m1.etcd' 'list file:///proc/self/cwd/store/' 'list s3://nobody/?endpoint=CLOSED_URL' \
+    'backup --endpoints CLOSED_URL --to file:///proc/self/cwd/store/'
+  train "$folder" kubectl-rekindle dev.rekindle.kubectl.PluginAotTraining
+  normalize "$folder"
+}
+
+# Prints the files of a folder that belong at the same path under a prefix such as /usr.
+exported_files() { # FOLDER
+  (cd "$1" && find bin share/{man,bash-completion,zsh,doc} -type f | LC_ALL=C sort)
+}
