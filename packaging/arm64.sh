@@ -4,15 +4,6 @@
 # Delete this directory to get a newer JDK.
 ARM64_ROOT=$REKINDLE_CACHE/packages/arm64-root
 
-# Prints the Debian mirror that apt is configured with, or REKINDLE_DEBIAN_MIRROR.
-debian_mirror() {
-  local mirror=${REKINDLE_DEBIAN_MIRROR:-}
-  # shellcheck disable=SC2016 # a field of apt
-  [ -n "$mirror" ] || mirror=$(apt-get indextargets --no-release-info --format '$(REPO_URI)' 2>/dev/null | sed -n '\,/debian/$,{p;q}') || true
-  [ -n "$mirror" ] || die "apt knows no Debian mirror on this machine; set REKINDLE_DEBIAN_MIRROR, or leave out arm64 with REKINDLE_ARCHITECTURES=amd64"
-  printf '%s' "$mirror"
-}
-
 # apt verifies the signatures. It keeps its state in the new directory and installs nothing.
 unpack_arm64_jdk() { # DIRECTORY
   local state=$1/apt mirror options package link

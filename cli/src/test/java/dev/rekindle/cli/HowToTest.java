@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class HowToTest {
     private static final Path PAGES = Path.of("..", "docs", "how-to");
-    private static final Pattern COMMAND = Pattern.compile("(?:ExecStart=/usr/local/bin/)?(rekindle .*)");
+    private static final Pattern COMMAND = Pattern.compile("(rekindle .*)");
 
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w*)\n(.*?)^```$");
 
