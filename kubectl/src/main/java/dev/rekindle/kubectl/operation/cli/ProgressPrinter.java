@@ -29,7 +29,9 @@ final class ProgressPrinter implements ResourceFollower.Listener {
                                     .map(percent -> " " + percent + "%")
                                     .orElse("") + ": " + state.message());
         } else if (elapsed.compareTo(CONTROLLER_TIMEOUT) >= 0) {
-            print(elapsed, "No controller has reacted yet. To check that it runs: " + CHECK_CONTROLLER);
+            print(
+                    elapsed,
+                    "No controller has reacted yet. Check its pod in namespace " + Cluster.SYSTEM_NAMESPACE + ".");
         }
     }
 

@@ -172,7 +172,8 @@ public final class RestoreCommand implements Subcommand {
         EtcdRestore restore = context.namespace().create(resource(context, request), false);
         ResourceRef reference = ResourceRef.of(restore);
         context.console().line(reference + " created");
-        context.console().progress("To stop it: " + context.namespace().command("cancel " + reference));
+        context.console()
+                .next("only if you want to stop it: " + context.namespace().command("cancel " + reference));
         if (wait) {
             Outcomes.report(context, waiting.follow(context, restore));
         } else {

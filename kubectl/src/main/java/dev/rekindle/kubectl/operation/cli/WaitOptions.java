@@ -39,7 +39,7 @@ final class WaitOptions {
     /** Waits like {@link #awaitEnd}, and first says how to return after Ctrl-C. */
     <T extends HasMetadata> T follow(CommandContext context, T resource) throws InterruptedException {
         context.console()
-                .progress("It continues if you press Ctrl-C. To return: "
+                .next("wait here, or press Ctrl-C and return later with: "
                         + context.namespace().command("wait " + ResourceRef.of(resource)));
         return awaitEnd(context, resource);
     }
