@@ -117,8 +117,7 @@ record Uninstaller(ApiObjects api, Console console, Poller poller) {
                         object,
                         live -> live.withoutItems(
                                 "/metadata/ownerReferences",
-                                owner -> owner.path("apiVersion").asText().startsWith("rekindle.dev/")
-                                        || owner.path("name").asText().equals(ObjectId.CONTROLLER.name()))));
+                                owner -> owner.path("apiVersion").asText().startsWith("rekindle.dev/"))));
     }
 
     private void removeFinalBackups() {
