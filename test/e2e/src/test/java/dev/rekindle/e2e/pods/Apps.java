@@ -19,11 +19,11 @@ import java.util.regex.Pattern;
  * Runs the files in {@code pods/}. Each has one pod, whose {@code app} label is the file's name. Placeholders such as
  * {@code @cli@} name images of {@code hack/images}; the test supplies others, such as {@code @revision@}.
  */
-record Apps(KubernetesClient client, String namespace) {
+public record Apps(KubernetesClient client, String namespace) {
     private static final Duration DEADLINE = Duration.ofMinutes(5);
     private static final Pattern PLACEHOLDER = Pattern.compile("@([a-z0-9.-]+)@");
 
-    void create(String app, Map<String, String> values) {
+    public void create(String app, Map<String, String> values) {
         String yaml = PLACEHOLDER
                 .matcher(read(app))
                 .replaceAll(place -> Matcher.quoteReplacement(Optional.ofNullable(values.get(place.group(1)))
@@ -43,7 +43,7 @@ record Apps(KubernetesClient client, String namespace) {
     }
 
     /** Waits until the pod has succeeded and returns its log. */
-    String awaitSuccess(String app) {
+    public String awaitSuccess(String app) {
         await(app, "to end well", pod -> "Succeeded".equals(pod.getStatus().getPhase()));
         return log(app);
     }

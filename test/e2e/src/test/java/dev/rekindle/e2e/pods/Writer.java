@@ -8,17 +8,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** A pod that writes to etcd until it is stopped, and a second one that later verifies the keys. */
-record Writer(Apps apps) {
+public record Writer(Apps apps) {
     private static final Duration DEADLINE = Duration.ofMinutes(5);
     private static final Pattern ACKNOWLEDGED = Pattern.compile("(?m)^\\d+ \\d+$");
 
-    static Writer start(Apps apps) {
+    public static Writer start(Apps apps) {
         apps.create("writer", Map.of());
         return new Writer(apps);
     }
 
     /** Waits until this many more keys are acknowledged. */
-    void awaitMore(int keys) {
+    public void awaitMore(int keys) {
         long before = acknowledged();
         Await.pollSlowly(
                 keys + " more keys",
@@ -28,7 +28,7 @@ record Writer(Apps apps) {
     }
 
     /** Stops the writer and returns its log. Call it after etcd is gone, so that the log has every acknowledged key. */
-    String stop() {
+    public String stop() {
         // Drop the connection errors, because a ConfigMap holds only 1 MiB.
         String log = apps.log("writer")
                 .lines()
@@ -44,7 +44,7 @@ record Writer(Apps apps) {
      * @param log the writer's log
      * @return the result as one line of JSON
      */
-    static String check(Apps apps, String log, long revision) {
+    public static String check(Apps apps, String log, long revision) {
         apps.client()
                 .resource(new ConfigMapBuilder()
                         .withNewMetadata()

@@ -40,7 +40,7 @@ public record HowTo(String text) {
     }
 
     /** Returns all code blocks between a heading and the next. */
-    List<String> blocks(String heading) {
+    public List<String> blocks(String heading) {
         String section =
                 ("\n" + text).split(Pattern.quote("\n" + heading + "\n"), 2)[1].split("\n##", 2)[0];
         return BLOCK.matcher(section).results().map(block -> block.group(1)).toList();

@@ -46,8 +46,13 @@ public final class TcpFaultProxy implements AutoCloseable {
 
     /** Starts a proxy for a loopback port. It injects nothing until it is armed. */
     public static TcpFaultProxy inFrontOf(int target) {
+        return inFrontOf(target, InetAddress.getLoopbackAddress());
+    }
+
+    /** Starts a proxy that listens on another IPv4 address of this machine, such as one that pods reach. */
+    public static TcpFaultProxy inFrontOf(int target, InetAddress address) {
         try {
-            var proxy = new TcpFaultProxy(new ServerSocket(0, BACKLOG, InetAddress.getLoopbackAddress()), target);
+            var proxy = new TcpFaultProxy(new ServerSocket(0, BACKLOG, address), target);
             Thread.ofVirtual().name("tcp-fault-proxy").start(proxy::accept);
             return proxy;
         } catch (IOException e) {
@@ -60,7 +65,7 @@ public final class TcpFaultProxy implements AutoCloseable {
     }
 
     public String url() {
-        return "http://127.0.0.1:" + port();
+        return "http://" + listener.getInetAddress().getHostAddress() + ":" + port();
     }
 
     /** Replaces the fault and restarts the byte count. */
