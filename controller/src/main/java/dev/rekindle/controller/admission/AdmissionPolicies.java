@@ -118,7 +118,7 @@ public final class AdmissionPolicies {
                                 .map(state ->
                                         state.name() + " " + state.defect().orElseThrow())
                                 .collect(Collectors.joining(", "))
-                        + "; run: "
+                        + "; repeat the install, or if you installed from a clone, run: "
                         + defective.stream()
                                 .map(State::directory)
                                 .distinct()

@@ -86,7 +86,8 @@ final class PolicyPass {
                 .flatMap(status -> Optional.ofNullable(status.getMessage()))
                 .orElse("HTTP " + failure.getCode());
         String remedy = failure.getCode() == HttpURLConnection.HTTP_FORBIDDEN
-                ? "; to grant Rekindle access, run: kubectl apply -n " + etcd.namespace() + " -k config/namespace"
+                ? "; to grant Rekindle access, run: kubectl rekindle enable " + etcd.namespace()
+                        + "; or in a clone, run: kubectl apply -n " + etcd.namespace() + " -k config/namespace"
                 : "";
         return new ProtectionState.Troubled("the API server rejected its EtcdBackupSchedule: " + message + remedy);
     }

@@ -142,7 +142,7 @@ public final class Problems {
                                 .map(status -> " (" + status.getReason() + ")")
                                 .orElse("")
                         + (failure.getCode() == HttpURLConnection.HTTP_FORBIDDEN
-                                ? "; the controller needs the permissions in config/rbac: apply config/default again"
+                                ? "; the controller needs the permissions of this release: repeat the install, or in a clone apply config/default again"
                                 : "");
     }
 
@@ -195,8 +195,8 @@ public final class Problems {
         }
 
         private static String message(String namespace) {
-            return "Rekindle has no rights in namespace " + namespace + "; run: kubectl apply -n " + namespace
-                    + " -k config/namespace";
+            return "Rekindle has no rights in namespace " + namespace + "; run: kubectl rekindle enable " + namespace
+                    + "; or in a clone, run: kubectl apply -n " + namespace + " -k config/namespace";
         }
 
         private static Optional<String> namespace(String response) {

@@ -123,7 +123,7 @@ class ProblemsTest {
                 .contains(
                         expected == Reason.INTERNAL
                                 ? "apply config/default again"
-                                : "run: kubectl apply -n trial -k config/namespace");
+                                : "run: kubectl rekindle enable trial; or in a clone, run: kubectl apply -n trial -k config/namespace");
     }
 
     @Test
