@@ -96,27 +96,15 @@ record UpgradeLoad(KubernetesClient client, String namespace) {
         return end;
     }
 
-    /** Creates a restore into the spare etcd that waits for a Secret. */
+    /** Creates a restore into the spare etcd, and expects it to wait. */
     void startWaitingRestore(String name, String backup) {
         create("EtcdRestore", name, """
     source: {backup: {name: %s}}
-    target: {statefulSet: {name: spare}, auth: {secret: {name: %s}}}
+    target: {statefulSet: {name: spare}}
     existingData: Archive
     foreignCluster: Allow
-    """.formatted(backup, name));
+    """.formatted(backup));
         awaitRestore(name, RestorePhase.WAITING);
-    }
-
-    /** Checks that the restore still waits, and gives it its Secret. */
-    void finishRestore(String name) {
-        awaitRestore(name, RestorePhase.WAITING);
-        create("""
-    apiVersion: v1
-    kind: Secret
-    metadata: {name: %s, namespace: %s}
-    stringData: {username: root, password: unused}
-    """.formatted(name, namespace));
-        awaitRestore(name, RestorePhase.COMPLETED);
     }
 
     /** Returns the names of the backups for every minute from a schedule's creation to a time. Fails if one is missing. */
@@ -178,7 +166,7 @@ record UpgradeLoad(KubernetesClient client, String namespace) {
         return backup.require().getStatus();
     }
 
-    private void awaitRestore(String name, RestorePhase phase) {
+    void awaitRestore(String name, RestorePhase phase) {
         var restore = client.resources(EtcdRestore.class).inNamespace(namespace).withName(name);
         Await.pollSlowly(
                 "EtcdRestore/" + name + " to be " + phase,

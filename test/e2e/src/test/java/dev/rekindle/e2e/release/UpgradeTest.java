@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.EtcdBackupStatus;
+import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.e2e.EtcdPods;
 import dev.rekindle.e2e.plain.PlainEtcd;
 import dev.rekindle.e2e.pods.Apps;
@@ -156,8 +157,8 @@ class UpgradeTest {
     }
 
     /**
-     * Changes the install while a backup streams and a restore waits. The next controller has to finish both, and so
-     * restores what the previous one stored. Returns the status of that backup.
+     * Changes the install while a backup streams and a restore waits for it. A second restore is queued, so that the next
+     * controller also restores what the previous one stored. Returns the status of the streaming backup.
      */
     private EtcdBackupStatus underLoad(String name, String destination, SlowEndpoint slow, Runnable change)
             throws IOException {
@@ -166,18 +167,22 @@ class UpgradeTest {
         expected.addAll(List.of(before, during));
         etcd.member(0).call(api -> api.put(before, "written"));
         load.backUp(before, destination);
-        load.startWaitingRestore(name, before);
+
         slow.slowDown();
         load.startBackup(during, destination, slow.url());
+        load.startWaitingRestore(name + "-1", during);
+        load.startWaitingRestore(name + "-2", before);
         List<String> target = processes("spare");
 
         Instant start = Instant.now();
         change.run();
         Duration took = Duration.between(start, Instant.now());
-        slow.speedUp();
-
         assertThat(processes("spare")).isEqualTo(target);
-        load.finishRestore(name);
+        load.awaitRestore(name + "-1", RestorePhase.WAITING);
+
+        slow.speedUp();
+        load.awaitRestore(name + "-1", RestorePhase.COMPLETED);
+        load.awaitRestore(name + "-2", RestorePhase.COMPLETED);
         long restored = spare().member(0).await("to count keys", api -> api.count(before, 0), _ -> true);
         assertThat(restored).as("key %s in the restored etcd", before).isOne();
         EtcdBackupStatus backup = load.awaitCompleted(during);
