@@ -67,14 +67,6 @@ record UpgradeLoad(KubernetesClient client, String namespace) {
         }
     }
 
-    void backUp(String name, String destination) {
-        create(
-                "EtcdBackup",
-                name,
-                "{source: {statefulSet: {name: etcd}}, destination: {name: %s}}".formatted(destination));
-        awaitCompleted(name);
-    }
-
     /** Returns once the controller reports that it has received a part of the snapshot. */
     void startBackup(String name, String destination, String url) {
         create("EtcdBackup", name, """
@@ -96,15 +88,14 @@ record UpgradeLoad(KubernetesClient client, String namespace) {
         return end;
     }
 
-    /** Creates a restore into the spare etcd, and expects it to wait. */
-    void startWaitingRestore(String name, String backup) {
+    /** Creates a restore into the spare etcd. */
+    void startRestore(String name, String backup) {
         create("EtcdRestore", name, """
     source: {backup: {name: %s}}
     target: {statefulSet: {name: spare}}
     existingData: Archive
     foreignCluster: Allow
     """.formatted(backup));
-        awaitRestore(name, RestorePhase.WAITING);
     }
 
     /** Returns the names of the backups for every minute from a schedule's creation to a time. Fails if one is missing. */

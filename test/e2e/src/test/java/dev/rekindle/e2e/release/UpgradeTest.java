@@ -14,6 +14,7 @@ import dev.rekindle.e2e.pods.Apps;
 import dev.rekindle.e2e.pods.BackupStore;
 import dev.rekindle.e2e.pods.Writer;
 import dev.rekindle.e2e.restore.HowTo;
+import dev.rekindle.testing.Bytes;
 import dev.rekindle.testing.Command;
 import dev.rekindle.testing.TestCache;
 import dev.rekindle.testing.kubernetes.Cluster;
@@ -43,6 +44,7 @@ class UpgradeTest {
     private static final String OLD = "a26fbee";
     private static final String SYSTEM = "rekindle-system";
     private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(30);
+    private static final String LAST_CHANGE = "last-change";
     private static final int SOME_KEYS = 20;
     private static final String FIND_NEWER_FIELDS = "### Find what the older release cannot read";
 
@@ -96,31 +98,30 @@ class UpgradeTest {
         var apps = new Apps(client, namespace);
         prepare(old, apps);
         Writer writer = Writer.start(apps);
-        List<String> members = processes(PlainEtcd.NAME);
+        List<String> members = containers(PlainEtcd.NAME);
         String version = run(release, "helm show chart rekindle-*.tgz | sed -n 's/^version: //p'")
                 .strip();
         String released = ":" + version + "@sha256:";
 
         try (var slow = new SlowEndpoint(etcd)) {
             load.start();
-            assertInterrupted(
-                    underLoad("upgrade", UpgradeLoad.VOLUME, slow, () -> run(release, page("## With install.yaml"))));
+            underLoad("upgrade", UpgradeLoad.VOLUME, slow, () -> run(release, page("## With install.yaml")));
             assertRuns(released);
             writer.awaitMore(SOME_KEYS);
 
             findsNewerField();
-            assertInterrupted(underLoad(
-                    "downgrade", UpgradeLoad.VOLUME, slow, () -> run(old, page("### Apply the older release"))));
+            underLoad("downgrade", UpgradeLoad.VOLUME, slow, () -> run(old, page("### Apply the older release")));
             assertRuns("-" + OLD);
+            load.startRestore("from-newer-backup", "upgrade");
+            assertRestores("from-newer-backup", "upgrade");
             writer.awaitMore(SOME_KEYS);
 
-            assertInterrupted(
-                    underLoad("plugin", UpgradeLoad.BUCKET, slow, () -> run(release, page("## With the plugin"))));
+            underLoad("plugin", UpgradeLoad.BUCKET, slow, () -> run(release, page("## With the plugin")));
             assertRuns(released);
             writer.awaitMore(SOME_KEYS);
 
             run(scratch, page("## With kustomize"));
-            assertInterrupted(underLoad("helm", UpgradeLoad.BUCKET, slow, this::moveToHelm));
+            underLoad("helm", UpgradeLoad.BUCKET, slow, this::moveToHelm);
             assertRuns(released);
             writer.awaitMore(SOME_KEYS);
         }
@@ -129,7 +130,7 @@ class UpgradeTest {
         verifyAllBackups(apps);
         System.out.println(
                 "writes: " + Writer.check(apps, written, etcd.member(0).call(api -> api.revision())));
-        assertThat(processes(PlainEtcd.NAME)).hasSize(3).isEqualTo(members);
+        assertThat(containers(PlainEtcd.NAME)).hasSize(3).isEqualTo(members);
         run(release, "kubectl wait --for=condition=PoliciesEnforced etcdbackupdestinations.rekindle.dev --all");
     }
 
@@ -156,42 +157,35 @@ class UpgradeTest {
         spare().awaitVoters(1);
     }
 
-    /**
-     * Changes the install while a backup streams and a restore waits for it. A second restore is queued, so that the next
-     * controller also restores what the previous one stored. Returns the status of the streaming backup.
-     */
-    private EtcdBackupStatus underLoad(String name, String destination, SlowEndpoint slow, Runnable change)
-            throws IOException {
-        String before = "before-" + name;
-        String during = "during-" + name;
-        expected.addAll(List.of(before, during));
-        etcd.member(0).call(api -> api.put(before, "written"));
-        load.backUp(before, destination);
-
+    /** Changes the install while a backup streams and a restore waits for it. The next controller must finish both. */
+    private void underLoad(String name, String destination, SlowEndpoint slow, Runnable change) throws IOException {
+        expected.add(name);
+        etcd.member(0).call(api -> api.put(LAST_CHANGE, name));
         slow.slowDown();
-        load.startBackup(during, destination, slow.url());
-        load.startWaitingRestore(name + "-1", during);
-        load.startWaitingRestore(name + "-2", before);
-        List<String> target = processes("spare");
+        load.startBackup(name, destination, slow.url());
+        load.startRestore(name, name);
+        load.awaitRestore(name, RestorePhase.WAITING);
+        List<String> target = containers("spare");
 
         Instant start = Instant.now();
         change.run();
         Duration took = Duration.between(start, Instant.now());
-        assertThat(processes("spare")).isEqualTo(target);
-        load.awaitRestore(name + "-1", RestorePhase.WAITING);
+        assertThat(containers("spare")).isEqualTo(target);
+        load.awaitRestore(name, RestorePhase.WAITING);
 
         slow.speedUp();
-        load.awaitRestore(name + "-1", RestorePhase.COMPLETED);
-        load.awaitRestore(name + "-2", RestorePhase.COMPLETED);
-        long restored = spare().member(0).await("to count keys", api -> api.count(before, 0), _ -> true);
-        assertThat(restored).as("key %s in the restored etcd", before).isOne();
-        EtcdBackupStatus backup = load.awaitCompleted(during);
-        System.out.printf("%s: the commands took %d s; attempts: %s%n", name, took.toSeconds(), backup.attempts());
-        return backup;
+        EtcdBackupStatus backup = load.awaitCompleted(name);
+        assertThat(backup.attempts().getFirst().reason()).as("%s", backup).isEqualTo(Reason.INTERRUPTED.toString());
+        assertRestores(name, name);
+        System.out.printf(
+                "%s: the commands took %d s, the backup %d attempts%n",
+                name, took.toSeconds(), backup.attempts().size());
     }
 
-    private static void assertInterrupted(EtcdBackupStatus backup) {
-        assertThat(backup.attempts().getFirst().reason()).as("%s", backup).isEqualTo(Reason.INTERRUPTED.toString());
+    private void assertRestores(String restore, String backup) {
+        load.awaitRestore(restore, RestorePhase.COMPLETED);
+        var keys = spare().member(0).await("to list keys", api -> api.list(LAST_CHANGE), _ -> true);
+        assertThat(keys.getFirst().value()).isEqualTo(Bytes.of(backup));
     }
 
     private void findsNewerField() {
@@ -256,7 +250,7 @@ class UpgradeTest {
     }
 
     /** Returns the container IDs of an etcd. They change if a pod is replaced or restarted. */
-    private List<String> processes(String app) {
+    private List<String> containers(String app) {
         run(scratch, "kubectl -n " + namespace + " wait --for=condition=Ready pod -l app=" + app);
         return client.pods().inNamespace(namespace).withLabel("app", app).list().getItems().stream()
                 .map(pod -> pod.getStatus().getContainerStatuses().getFirst().getContainerID())
