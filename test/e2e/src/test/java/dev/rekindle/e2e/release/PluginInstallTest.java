@@ -76,7 +76,7 @@ class PluginInstallTest {
         run(deleteWithResource);
         String volume = run("kubectl -n rekindle-system get pvc/etcd-backups -o jsonpath='{.spec.volumeName}'")
                 .strip();
-        HowTo.run(HowTo.page("uninstall").commands("## With kubectl alone"));
+        HowTo.run(HowTo.page("uninstall").blocks("## With kubectl alone").getFirst());
         run("kubectl wait pv/" + volume + " --for=jsonpath='{.status.phase}'=Released");
         run("kubectl patch pv " + volume
                 + " -p '{\"spec\": {\"claimRef\": {\"uid\": null, \"resourceVersion\": null}}}'");
@@ -86,7 +86,8 @@ class PluginInstallTest {
 
     private void rediscoverAndRestore(EtcdPods etcd, String backup) {
         run(HowTo.page("uninstall")
-                .commands("## Use the backups again")
+                .blocks("## Use the backups again")
+                .getFirst()
                 .replace("--registry REGISTRY", "--load")
                 .replace("team-a", team));
         run("kubectl -n $team wait --for=create etcdbackups.rekindle.dev/" + backup + " --timeout=3m");
