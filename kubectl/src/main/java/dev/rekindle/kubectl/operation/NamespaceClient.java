@@ -2,7 +2,6 @@ package dev.rekindle.kubectl.operation;
 
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.kubectl.cluster.EtcdRef;
-import dev.rekindle.kubectl.console.Text;
 import dev.rekindle.kubectl.failure.ExitCode;
 import dev.rekindle.kubectl.failure.PluginException;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -18,6 +17,10 @@ import java.util.function.Supplier;
 
 /** The API server as a user of one namespace sees it. */
 public record NamespaceClient(KubernetesClient client, String name) {
+    public NamespaceClient {
+        ResourceNames.requireValid(name);
+    }
+
     /** Returns a resource, or fails with the command that lists its kind. */
     public <T extends HasMetadata> T require(Class<T> type, String resource) {
         return find(type, resource)
@@ -25,8 +28,7 @@ public record NamespaceClient(KubernetesClient client, String name) {
                         "there is no " + HasMetadata.getKind(type) + " '" + resource + "' in namespace " + name,
                         type == EtcdBackup.class
                                 ? command("list")
-                                : "kubectl get " + HasMetadata.getFullResourceName(type) + " -n "
-                                        + Text.shellWord(name)));
+                                : "kubectl get " + HasMetadata.getFullResourceName(type) + " -n " + name));
     }
 
     public <T extends HasMetadata> Optional<T> find(Class<T> type, String resource) {
@@ -85,7 +87,7 @@ public record NamespaceClient(KubernetesClient client, String name) {
 
     /** Returns a command of the plugin for this namespace. */
     public String command(String arguments) {
-        return "kubectl rekindle " + arguments + " -n " + Text.shellWord(name);
+        return "kubectl rekindle " + arguments + " -n " + name;
     }
 
     /** Runs a request that only improves a default or a message, so the user need not have the right to it. */

@@ -7,7 +7,6 @@ import dev.rekindle.kubectl.console.Text;
 import dev.rekindle.kubectl.failure.ExitCode;
 import dev.rekindle.kubectl.failure.PluginException;
 import dev.rekindle.kubectl.operation.NamespaceClient;
-import dev.rekindle.kubectl.operation.ResourceNames;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -24,9 +23,7 @@ record CommandContext(Console console, NamespaceClient namespace, CommandSpec sp
         Cluster cluster = invocation.cluster();
         cluster.requireInstalled();
         return new CommandContext(
-                invocation.console(),
-                new NamespaceClient(cluster.client(), ResourceNames.requireValid(cluster.namespace())),
-                spec);
+                invocation.console(), new NamespaceClient(cluster.client(), cluster.namespace()), spec);
     }
 
     /** Returns the user's command with some arguments added and some options removed. */

@@ -58,6 +58,10 @@ public final class EnableCommand implements Subcommand {
                     .withItems(NamespaceEnabling.resources(name, !backupsOnly))
                     .build());
         }
+        if (dryRun.isSet() && !backupsOnly) {
+            console.progress(
+                    "Merge the label into your own Namespace manifest: applying this one can remove other labels.");
+        }
         console.next(next);
     }
 
