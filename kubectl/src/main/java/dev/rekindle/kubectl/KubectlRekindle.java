@@ -71,14 +71,26 @@ public final class KubectlRekindle {
         }
     }
 
+    private static String describe(ParameterException usage) {
+        if (usage instanceof CommandLine.UnmatchedArgumentException unmatched
+                && !unmatched.getUnmatched().isEmpty()) {
+            // An unknown flag may carry a secret, as kubectl's --token does.
+            return "unknown argument '" + unmatched.getUnmatched().getFirst().replaceFirst("=.*", "") + "'"
+                    + unmatched.getSuggestions().stream()
+                            .findFirst()
+                            .map(word -> "; did you mean " + word + "?")
+                            .orElse("");
+        }
+        return String.valueOf(usage.getMessage());
+    }
+
     private static PluginException explain(Exception failure, Invocation invocation) {
         return switch (failure) {
             case PluginException known -> known;
             case Exception wrapper when wrapper.getCause() instanceof PluginException known -> known;
             case ParameterException usage ->
                 PluginException.usage(
-                        String.valueOf(usage.getMessage()),
-                        usage.getCommandLine().getCommandSpec().qualifiedName() + " --help");
+                        describe(usage), usage.getCommandLine().getCommandSpec().qualifiedName() + " --help");
             case KubernetesClientException request -> invocation.cluster().explain(request);
             case InterruptedException _ -> PluginException.interrupted();
             default ->

@@ -70,7 +70,7 @@ public final class Console {
                         ? Text.printable(serialization
                                 .convertValue(value, JsonNode.class)
                                 .toPrettyString())
-                        : serialization.asYaml(value).stripTrailing());
+                        : Text.printable(serialization.asYaml(value).stripTrailing()));
         printedDocument = true;
     }
 

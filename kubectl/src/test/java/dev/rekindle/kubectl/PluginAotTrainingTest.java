@@ -1,0 +1,12 @@
+package dev.rekindle.kubectl;
+
+import static org.assertj.core.api.Assertions.assertThatNoException;
+
+import org.junit.jupiter.api.Test;
+
+class PluginAotTrainingTest {
+    @Test
+    void runsWithoutCluster() {
+        assertThatNoException().isThrownBy(() -> PluginAotTraining.main(new String[0]));
+    }
+}
