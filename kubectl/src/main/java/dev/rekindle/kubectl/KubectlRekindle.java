@@ -1,7 +1,5 @@
 package dev.rekindle.kubectl;
 
-import dev.rekindle.kubectl.cluster.EtcdRef;
-import dev.rekindle.kubectl.console.DurationConverter;
 import dev.rekindle.kubectl.console.GlobalOptions;
 import dev.rekindle.kubectl.console.Invocation;
 import dev.rekindle.kubectl.console.PluginVersion;
@@ -11,9 +9,9 @@ import dev.rekindle.kubectl.failure.ExitCode;
 import dev.rekindle.kubectl.failure.PluginException;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.logging.LogManager;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
@@ -37,7 +35,7 @@ public final class KubectlRekindle {
         var options = new GlobalOptions();
         try (var invocation = new Invocation(options, streams)) {
             try {
-                execute(commandLine(options).parseArgs(args.toArray(String[]::new)), invocation);
+                execute(RootCommand.parser(options, args).parseArgs(expand(args)), invocation);
                 return 0;
             } catch (IOException | InterruptedException | RuntimeException e) {
                 PluginException failure = explain(e, invocation);
@@ -47,14 +45,14 @@ public final class KubectlRekindle {
         }
     }
 
-    static CommandLine commandLine(GlobalOptions options) {
-        return new CommandLine(new RootCommand())
-                .addMixin("global", options)
-                .registerConverter(Duration.class, new DurationConverter())
-                .registerConverter(EtcdRef.class, EtcdRef::parse)
-                .setCaseInsensitiveEnumValuesAllowed(true)
-                .setOverwrittenOptionsAllowed(true)
-                .setExpandAtFiles(false);
+    /** Translates {@code version} and {@code help status}, which kubectl accepts, to flags. */
+    private static String[] expand(List<String> args) {
+        return switch (args.isEmpty() ? "" : args.getFirst()) {
+            case "version" -> new String[] {"--version"};
+            case "help" ->
+                Stream.concat(args.stream().skip(1), Stream.of("--help")).toArray(String[]::new);
+            default -> args.toArray(String[]::new);
+        };
     }
 
     private static void execute(ParseResult parsed, Invocation invocation) throws IOException, InterruptedException {

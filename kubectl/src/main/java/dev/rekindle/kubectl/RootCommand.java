@@ -1,5 +1,9 @@
 package dev.rekindle.kubectl;
 
+import dev.rekindle.kubectl.cluster.EtcdRef;
+import dev.rekindle.kubectl.console.DurationConverter;
+import dev.rekindle.kubectl.console.GlobalOptions;
+import dev.rekindle.kubectl.console.Subcommand;
 import dev.rekindle.kubectl.install.InstallCommand;
 import dev.rekindle.kubectl.install.UninstallCommand;
 import dev.rekindle.kubectl.operation.cli.BackupCommand;
@@ -12,33 +16,73 @@ import dev.rekindle.kubectl.operation.cli.WaitCommand;
 import dev.rekindle.kubectl.status.DestinationsCommand;
 import dev.rekindle.kubectl.status.ListCommand;
 import dev.rekindle.kubectl.status.StatusCommand;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** The list of commands, and the help that leads from nothing to a restore. */
 @Command(
         name = "kubectl rekindle",
-        subcommands = {
-            // Setup
+        customSynopsis = "kubectl rekindle COMMAND [OPTIONS]",
+        description = {
+            "Backs up and restores etcd on Kubernetes.",
+            "",
+            "From nothing to a restore:",
+            "  1. Install the operator, and back up every etcd hourly to a volume.",
+            "     On a test cluster, use --load instead of --registry.",
+            "     kubectl rekindle install --registry registry.example.com/team --protect",
+            "  2. Find your etcd, and allow restores in its namespace.",
+            "     kubectl rekindle status",
+            "     kubectl rekindle enable team-a",
+            "  3. Take a backup now.",
+            "     kubectl rekindle backup statefulset/etcd --wait -n team-a",
+            "  4. Restore it. The command asks before it replaces data.",
+            "     kubectl rekindle restore --latest --into statefulset/etcd -n team-a"
+        },
+        optionListHeading = "%nOptions:%n",
+        commandListHeading = "%nCommands:%n",
+        footer = "%nEach command has its own --help, with examples.")
+final class RootCommand {
+    private static final List<Class<? extends Subcommand>> COMMANDS = List.of(
             InstallCommand.class,
-            UninstallCommand.class,
-
-            // Backup and restore
             EnableCommand.class,
+            StatusCommand.class,
             BackupCommand.class,
             ScheduleCommand.class,
+            ListCommand.class,
+            DestinationsCommand.class,
             RestoreCommand.class,
             WaitCommand.class,
             CancelCommand.class,
             DeleteCommand.class,
+            UninstallCommand.class);
 
-            // Queries
-            StatusCommand.class,
-            ListCommand.class,
-            DestinationsCommand.class,
-        },
-        description = "Backs up and restores etcd on Kubernetes.")
-final class RootCommand {
     @Option(names = "--version", versionHelp = true, order = 109, description = "Show the version.")
     boolean version;
+
+    /** Builds the parser for these arguments. If they begin with a command, it omits the others to start faster. */
+    static CommandLine parser(GlobalOptions options, List<String> args) {
+        var root = new CommandLine(new RootCommand()).addMixin("global", options);
+        COMMANDS.stream()
+                .filter(type -> args.indexOf(Objects.requireNonNull(type.getAnnotation(Command.class))
+                                .name())
+                        == 0)
+                .findFirst()
+                .ifPresentOrElse(root::addSubcommand, () -> COMMANDS.forEach(root::addSubcommand));
+        root.getCommandSpec().usageMessage().sortOptions(false);
+        root.getSubcommands()
+                .values()
+                .forEach(command -> command.getCommandSpec()
+                        .usageMessage()
+                        .sortOptions(false)
+                        .abbreviateSynopsis(true));
+        return root.registerConverter(Duration.class, new DurationConverter())
+                .registerConverter(EtcdRef.class, EtcdRef::parse)
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .setOverwrittenOptionsAllowed(true)
+                .setExpandAtFiles(false);
+    }
 }

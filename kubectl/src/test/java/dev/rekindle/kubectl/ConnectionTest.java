@@ -14,6 +14,8 @@ import dev.rekindle.testing.TestCa;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.internal.CertUtils;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -23,7 +25,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -147,6 +151,36 @@ class ConnectionTest {
         assertFails(run(config -> cluster(config).retain("server")), 10, "TLS with the API server");
         run(config -> cluster(config).retain("server").put("insecure-skip-tls-verify", true))
                 .orFail();
+    }
+
+    /** Java's default CAs are a setting of the process, so the plugin gets its own. */
+    @Test
+    @Tag("soak")
+    void trustsDefaultCasOnlyIfTheKubeconfigHasNoCa() throws Exception {
+        Config server = api.server().config(api.admin());
+        Path defaults = directory.resolve("cacerts");
+        try (var out = Files.newOutputStream(defaults)) {
+            CertUtils.createTrustStore(server.getCaCertData(), server.getCaCertFile(), null, null)
+                    .store(out, "changeit".toCharArray());
+        }
+        Function<String, CommandResult> runWithCa = ca -> Command.of(
+                        Path.of(System.getProperty("java.home"), "bin", "java"),
+                        "-Djavax.net.ssl.trustStore=" + defaults,
+                        "-Djavax.net.ssl.trustStorePassword=changeit",
+                        "-cp",
+                        "target/classes:" + System.getProperty("java.class.path"),
+                        KubectlRekindle.class.getName(),
+                        "list",
+                        "--kubeconfig="
+                                + plugin.kubeconfig(
+                                        api.admin(),
+                                        config ->
+                                                cluster(config).retain("server").put("certificate-authority", ca)))
+                .run();
+
+        runWithCa.apply("").orFail();
+        assertFails(
+                runWithCa.apply(TestCa.create("stranger").write(directory).toString()), 10, "TLS with the API server");
     }
 
     @Test

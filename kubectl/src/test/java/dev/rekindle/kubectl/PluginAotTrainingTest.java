@@ -2,8 +2,10 @@ package dev.rekindle.kubectl;
 
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("soak")
 class PluginAotTrainingTest {
     @Test
     void runsWithoutCluster() {

@@ -12,6 +12,10 @@ import java.util.stream.Stream;
 
 /** Creates resources with the status that a controller would report. The API server validates both. */
 record Reports(PluginFixture plugin) {
+    Reports {
+        plugin.kubectl("create", "--validate=false", "-n", plugin.namespace(), "-k", "../config/namespace");
+    }
+
     static String minutesAgo(int minutes) {
         return "'" + Instant.now().truncatedTo(ChronoUnit.SECONDS).minus(Duration.ofMinutes(minutes)) + "'";
     }

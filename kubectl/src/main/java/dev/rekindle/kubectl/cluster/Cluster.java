@@ -8,7 +8,6 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.http.HttpResponse;
-import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
@@ -51,7 +50,7 @@ public final class Cluster implements AutoCloseable {
             return new Cluster(
                     new KubernetesClientBuilder()
                             .withConfig(ClientConfig.of(kubeconfig, settings, environment, interactive))
-                            .withHttpClientFactory(new JdkHttpClientFactory())
+                            .withHttpClientFactory(new KubeconfigTrust())
                             .withKubernetesSerialization(new KubernetesSerialization(mapper, true))
                             .build(),
                     kubeconfig.context());

@@ -1,0 +1,42 @@
+package dev.rekindle.kubectl.cluster;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.http.HttpClient;
+import io.fabric8.kubernetes.client.http.StandardHttpClientBuilder;
+import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.CertificateFactory;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.TrustManagerFactory;
+
+/** Trusts only the CA of the kubeconfig if it has one, as kubectl does. fabric8 would also trust every public CA. */
+final class KubeconfigTrust extends JdkHttpClientFactory {
+    @Override
+    public HttpClient.Builder newBuilder(Config config) {
+        var builder = (StandardHttpClientBuilder<?, ?, ?>) super.newBuilder(config);
+        return config.getCaCertData() == null
+                ? builder
+                : builder.sslContext(builder.getKeyManagers(), trusting(config.getCaCertData()));
+    }
+
+    private static TrustManager[] trusting(String pem) {
+        try {
+            var store = KeyStore.getInstance(KeyStore.getDefaultType());
+            store.load(null, null);
+            for (var certificate : CertificateFactory.getInstance("X.509")
+                    .generateCertificates(new ByteArrayInputStream(pem.getBytes(UTF_8)))) {
+                store.setCertificateEntry("ca-" + store.size(), certificate);
+            }
+            var factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            factory.init(store);
+            return factory.getTrustManagers();
+        } catch (GeneralSecurityException | IOException e) {
+            throw new IllegalArgumentException("invalid CA", e);
+        }
+    }
+}

@@ -1,0 +1,120 @@
+package dev.rekindle.kubectl;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rekindle.kubectl.console.GlobalOptions;
+import dev.rekindle.kubectl.failure.ExitCode;
+import dev.rekindle.kubectl.view.EtcdState;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+
+/** Checks the help texts, and generates {@code docs/reference/kubectl.md} from them. */
+class KubectlPageTest {
+    private static final Path PAGE = Path.of("..", "docs", "reference", "kubectl.md");
+    private static final Pattern WORD = Pattern.compile("'[^']*'|\\S+");
+
+    @Test
+    void isUpToDate() throws IOException {
+        if (System.getProperty("rekindle.docs", "").equals("write")) {
+            Files.writeString(PAGE, page());
+        }
+        assertThat(PAGE)
+                .as("out of date; regenerate it with hack/test -Drekindle.docs=write '*PageTest'")
+                .content(UTF_8)
+                .isEqualTo(page());
+    }
+
+    @Test
+    void examplesParse() {
+        assertThat(page().lines().filter(line -> line.matches(" {2,5}kubectl rekindle .*")))
+                .hasSizeGreaterThan(20)
+                .allSatisfy(line -> {
+                    List<String> args = WORD.matcher(line)
+                            .results()
+                            .skip(2)
+                            .map(word -> word.group().replace("'", ""))
+                            .toList();
+                    assertThat(RootCommand.parser(new GlobalOptions(), args)
+                                    .parseArgs(args.toArray(String[]::new))
+                                    .hasSubcommand())
+                            .isTrue();
+                });
+    }
+
+    @Test
+    void helpAndVersionNeedNoCluster() {
+        assertThat(output()).isEqualTo(output("--help")).contains("From nothing to a restore");
+        assertThat(output("help", "backup")).isEqualTo(output("backup", "-h")).contains("--to");
+        assertThat(output("version")).isEqualTo(output("--version")).startsWith("kubectl-rekindle ");
+    }
+
+    private static String output(String... args) {
+        return PluginFixture.runWith(Map.of(), "", args).orFail().out();
+    }
+
+    private static String page() {
+        var page = new StringBuilder("""
+                # kubectl rekindle: commands
+
+                Generated from the commands' own `--help`; do not edit.
+
+                ```
+                %s```
+
+                ## Connection
+
+                The plugin reads `--kubeconfig`, or the files in `KUBECONFIG`, or `~/.kube/config`. It logs in with a client certificate, a token or an `exec` program.
+                It differs from kubectl in these ways:
+
+                - It needs a kubeconfig, also in a pod. There, `tokenFile` can name the ServiceAccount's token.
+                - It ignores `tls-server-name`, `as-uid` and `as-user-extra`, supports only HTTP proxies, and does not renew the token of an `auth-provider`.
+
+                ## Output and exit codes
+
+                Results go to stdout. Progress, errors and the next command go to stderr.
+                With `-o json` or `-o yaml`, stdout has the result, or else `{"error": {"reason", "exitCode", "message", "next"}}`.
+
+                | exit code | meaning |
+                |---|---|
+                | 0 | Done. |
+                %s
+                ## States of an etcd
+
+                `status` sorts by these states. A failed restore counts until a later one completes or you delete it.
+
+                | state | meaning |
+                |---|---|
+                %s""".formatted(
+                        output("--help"),
+                        Stream.of(ExitCode.values())
+                                .map(code -> row(code.status(), code.meaning()))
+                                .collect(Collectors.joining()),
+                        Stream.of(EtcdState.values())
+                                .map(state -> row(state, state.meaning()))
+                                .collect(Collectors.joining())));
+        RootCommand.parser(new GlobalOptions(), List.of()).getSubcommands().forEach((name, command) -> {
+            // The options of all commands are listed once, at the top.
+            CommandLine.Help help = new CommandLine.Help(
+                    command.getCommandSpec(), CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF));
+            String options = help.optionListExcludingGroups(command.getCommandSpec().options().stream()
+                    .filter(option -> !option.inherited())
+                    .toList());
+            command.getHelpSectionMap().put(CommandLine.Model.UsageMessageSpec.SECTION_KEY_OPTION_LIST, _ -> options);
+            page.append("\n## %s\n\n```\n%s```\n".formatted(name, command.getUsageMessage(CommandLine.Help.Ansi.OFF)));
+        });
+        return page.toString();
+    }
+
+    private static String row(Object key, String meaning) {
+        return "| " + key + " | " + meaning + " |\n";
+    }
+}
