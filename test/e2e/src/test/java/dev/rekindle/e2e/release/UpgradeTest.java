@@ -116,7 +116,11 @@ class UpgradeTest {
             assertRestores("from-newer-backup", "upgrade");
             writer.awaitMore(SOME_KEYS);
 
-            underLoad("plugin", UpgradeLoad.BUCKET, slow, () -> run(release, page("## With the plugin")));
+            underLoad(
+                    "plugin",
+                    UpgradeLoad.BUCKET,
+                    slow,
+                    () -> run(release, page("## With the plugin").replace("--registry REGISTRY", "--load")));
             assertRuns(released);
             writer.awaitMore(SOME_KEYS);
 
