@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
  */
 @ApiServer
 class UninstallTest {
-    private static final Path PAGE = Path.of("..", "docs", "how-to", "install.md");
+    private static final Path PAGE = Path.of("..", "docs", "how-to", "uninstall.md");
     private static final String SOURCE = "{statefulSet: {name: etcd}}";
 
     @Test
@@ -108,7 +108,7 @@ class UninstallTest {
     /** Returns the arguments of the first uninstall command. */
     private static String[] deleteArguments() throws IOException {
         String command = Files.readString(PAGE)
-                .split("## Uninstall", 2)[1]
+                .split("## With kubectl alone", 2)[1]
                 .lines()
                 .filter(line -> line.startsWith("kubectl delete "))
                 .findFirst()

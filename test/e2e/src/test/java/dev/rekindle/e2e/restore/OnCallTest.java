@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Cluster
 class OnCallTest {
-    private static final HowTo INSTALL = HowTo.page("install");
+    private static final HowTo INSTALL = HowTo.page("install-from-source");
     private static final HowTo BACK_UP = HowTo.page("back-up");
     private static final HowTo RESTORE = HowTo.page("restore");
     private static final HowTo RECOVERY = HowTo.page("disaster-recovery");
@@ -89,7 +89,7 @@ class OnCallTest {
 
     private void install() {
         type(SHOP, INSTALL.commands("## Install the operator")).orFail();
-        List<String> blocks = INSTALL.blocks("## Create a destination");
+        List<String> blocks = HowTo.page("install").blocks("## Create a destination");
         write(
                 SHOP,
                 "destination.yaml",
@@ -194,7 +194,8 @@ class OnCallTest {
 
     private void remove() {
         List<String> stored = store.keys();
-        type(SHOP, INSTALL.blocks("## Uninstall").getFirst()).orFail();
+        type(SHOP, HowTo.page("uninstall").blocks("## With kubectl alone").getFirst())
+                .orFail();
         assertThat(client.namespaces().withName("rekindle-system").get()).isNull();
         assertThat(store.keys()).isNotEmpty().isEqualTo(stored);
     }

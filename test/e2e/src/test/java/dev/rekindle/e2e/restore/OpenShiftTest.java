@@ -23,12 +23,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Cluster
 class OpenShiftTest {
     private static final String RULES = "test/e2e/src/test/resources/openshift.yaml";
-    private static final HowTo INSTALL = HowTo.page("install");
+    private static final HowTo INSTALL = HowTo.page("install-from-source");
     private static final long ASSIGNED = 1000680000;
 
     @AfterEach
     void uninstall() {
-        HowTo.tryRun(INSTALL.blocks("## Uninstall").getFirst());
+        HowTo.tryRun(HowTo.page("uninstall").blocks("## With kubectl alone").getFirst());
         HowTo.run("kubectl delete -f " + RULES);
     }
 
