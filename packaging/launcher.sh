@@ -7,6 +7,12 @@ fail() {
   exit 10
 }
 
+# Replaces a subshell with a standard tool, even if the PATH lacks it.
+tool() {
+  PATH=${PATH:+$PATH:}/usr/bin:/bin
+  exec "$@"
+}
+
 # Compares the first two numbers of a version such as 5.14.0-70.el9. An unreadable version is not older.
 older() { # VERSION MINIMUM
   set -- "${1%%.*}" "${1#*.}" "${2%%.*}" "${2#*.}"
@@ -21,7 +27,7 @@ check_machine() { # SYSTEM KERNEL CPU
 }
 
 check_libc() {
-  if rekindle_libc=$(exec getconf GNU_LIBC_VERSION 2>/dev/null); then
+  if rekindle_libc=$(tool getconf GNU_LIBC_VERSION 2>/dev/null); then
     ! older "${rekindle_libc#* }" '@GLIBC@' ||
       fail "$rekindle_libc is too old. Use a system with glibc @GLIBC@ or newer, or the container image rekindle/cli."
   elif [ -e '/lib/ld-musl-@CPU@.so.1' ]; then
@@ -31,10 +37,10 @@ check_libc() {
 
 set -f
 # shellcheck disable=SC2046 # three words
-check_machine $(exec uname -srm 2>/dev/null)
+check_machine $(tool uname -srm 2>/dev/null)
 check_libc
 
-rekindle_home=$(exec readlink -f -- "$0" 2>/dev/null) || rekindle_home=$(command -p readlink -f -- "$0")
+rekindle_home=$(tool readlink -f -- "$0")
 rekindle_home=${rekindle_home%/*/*}
 case $rekindle_home in
   *:*) fail "Java cannot run from a path with a colon. Move $rekindle_home to a path without one." ;;
@@ -42,8 +48,17 @@ esac
 [ -x "$rekindle_home/runtime/bin/java" ] ||
   fail "$rekindle_home/runtime/bin/java is missing or not executable. Keep the unpacked folder together, and link to its bin/@PROGRAM@ instead of copying that file."
 
+# A plain copy gives the files new times, and Java then ignores its AOT cache. All files were packed with the same time.
+restore_times() { # FILE OTHER_FILE
+  # shellcheck disable=SC3013 # POSIX has -nt since 2024
+  if [ -w "$1" ] && { [ "$1" -nt "$2" ] || [ "$2" -nt "$1" ]; }; then
+    (set +f && tool touch -c -d '@TIMESTAMP@' "$rekindle_home"/lib/*.jar "$rekindle_home"/lib/jars/*.jar "$1" "$2") 2>/dev/null
+  fi
+}
+restore_times "$rekindle_home/lib/rekindle.aot" "$rekindle_home/runtime/lib/modules"
+
 # Java reads arguments, variables and file names in the locale's encoding. Cron and systemd set no locale, and all beyond ASCII would be lost.
-if [ -z "${LC_ALL:-}${LC_CTYPE:-}${LANG:-}" ] || [ "$(exec locale charmap 2>&1)" != UTF-8 ]; then
+if [ -z "${LC_ALL:-}${LC_CTYPE:-}${LANG:-}" ] || [ "$(tool locale charmap 2>&1)" != UTF-8 ]; then
   export LC_ALL=C.UTF-8
 fi
 

@@ -12,7 +12,7 @@ JDK_MODULES=java.base,java.logging,java.management,java.naming,java.net.http,jav
 # The kernel of RHEL 7, the oldest system whose glibc can run the JDK.
 MIN_KERNEL=3.10
 PUBLIC_CAS=/usr/share/ca-certificates/mozilla
-# Every file gets this time. Java may ignore an AOT cache if a jar's time has changed.
+# Every file gets this time. Java ignores an AOT cache if a jar's time has changed.
 TIMESTAMP=$(pom_property project.build.outputTimestamp)
 declare -A CPU_OF=([amd64]=x86_64 [arm64]=aarch64)
 
@@ -34,7 +34,8 @@ add_program() { # FOLDER PROGRAM MODULE MAIN_CLASS
   cp "$own" "$target"/lib/*.jar "$lib/jars/"
   {
     printf 'Main-Class: %s\nClass-Path: jars/%s\n' "$4" "${own##*/}"
-    for jar in "$target"/lib/*.jar; do printf '  jars/%s\n' "${jar##*/}"; done
+    # Java opens the jars in this order until it finds a class that is not in the cache.
+    for jar in "$target"/lib/{picocli-,rekindle-,}*.jar; do printf '  jars/%s\n' "${jar##*/}"; done | awk '!seen[$0]++'
   } >"$lib/manifest"
   "$JAVA_HOME/bin/jar" --create --date "$TIMESTAMP" --manifest "$lib/manifest" --file "$lib/$2.jar"
   rm "$lib/manifest"
@@ -73,17 +74,21 @@ min_glibc() { # FOLDER
   LC_ALL=C grep -raoh --exclude=modules 'GLIBC_2\.[0-9]*' "$1"/runtime/{bin,lib} | cut -d_ -f2 | sort -V | tail -n 1
 }
 
-# Records a program's AOT cache (JEP 483). The empty environment keeps the builder's credentials and clusters out of it.
+# Sorts a recorded list, and drops the entries that would link picocli. Its class files are for Java 5, and JDK 25 caches those only while they are not linked.
+class_list() {
+  sed '/^#/d; /^@cp /d; /^@lambda-proxy .*picocli/d; / source: /d; s/ id: .*//; s/^@/~@/' | LC_ALL=C sort -u | sed 's/^~//'
+}
+
+# Records a program's AOT cache. The empty environment keeps the builder's credentials and clusters out of it.
 train() { # FOLDER PROGRAM TRAINING_CLASS [ARGUMENT...]
   local folder=$1 program=$2 lab=$1/training java
   shift 2
   java=(env -i PATH="$PATH" HOME="$lab" LC_ALL=C.UTF-8 AWS_ACCESS_KEY_ID=nobody AWS_SECRET_ACCESS_KEY=nothing AWS_REGION=us-east-1
-    "${EMULATOR[@]}" "$folder/runtime/bin/java" "@$folder/lib/java.options" -Xlog:aot=error:stderr -Duser.home="$lab" -cp "$folder/lib/$program.jar")
+    "${EMULATOR[@]}" "$folder/runtime/bin/java" "@$folder/lib/java.options" -Xlog:aot=error,cds=error:stderr -Duser.home="$lab" -cp "$folder/lib/$program.jar")
   mkdir -p "$lab/store"
   gzip -dc "$REKINDLE_ROOT/hack/images.d/training.db.gz" >"$lab/good.db"
-  # Recording and creating are separate steps, because an emulated Java cannot start another.
-  (cd "$lab" && "${java[@]}" -XX:TieredStopAtLevel=1 -XX:AOTMode=record -XX:AOTConfiguration=recorded "$@" &&
-    "${java[@]}" -XX:TieredStopAtLevel=1 -XX:AOTMode=create -XX:AOTConfiguration=recorded -XX:AOTCache="../lib/$program.aot" &&
+  (cd "$lab" && "${java[@]}" -XX:TieredStopAtLevel=1 -XX:DumpLoadedClassList=recorded "$@" && class_list <recorded >classes &&
+    "${java[@]}" -Xshare:dump -XX:SharedClassListFile=classes -XX:SharedArchiveFile="../lib/$program.aot" &&
     "${java[@]}" -XX:AOTMode=on -XX:AOTCache="../lib/$program.aot" -jar "$folder/lib/$program.jar" --version) >"$lab/log" 2>&1 || {
     tail -n 20 "$lab/log" >&2
     die "the AOT cache of $program could not be created; see above"
@@ -109,12 +114,12 @@ lay_out_runtime() { # FOLDER ARCH
   cp -RL "$runtime" "$folder/runtime"
   glibc=$(min_glibc "$folder") || die "$TARGET_JDK is not linked to glibc; set JAVA_HOME to a JDK that is, or run hack/rekindle instead"
   for program in rekindle kubectl-rekindle; do
-    sed "s/@PROGRAM@/$program/g; s/@ARCH@/$arch/g; s/@CPU@/${CPU_OF[$arch]}/g; s/@KERNEL@/$MIN_KERNEL/g; s/@GLIBC@/$glibc/g" \
+    sed "s/@PROGRAM@/$program/g; s/@ARCH@/$arch/g; s/@CPU@/${CPU_OF[$arch]}/g; s/@KERNEL@/$MIN_KERNEL/g; s/@GLIBC@/$glibc/g; s/@TIMESTAMP@/$TIMESTAMP/g" \
       "$PACKAGING/launcher.sh" >"$folder/bin/$program"
     chmod +x "$folder/bin/$program"
   done
   normalize "$folder"
-  train "$folder" rekindle dev.rekindle.cli.CliAotTraining --version --help 'snapshot status -o json good.db' 'snapshot status good.db' \
+  train "$folder" rekindle dev.rekindle.cli.CliAotTraining --help 'snapshot status -o json good.db' 'snapshot status good.db' \
     'snapshot verify good.db' 'snapshot restore good.db --data-dir m1.etcd' 'list file:///proc/self/cwd/store/' 'list s3://nobody/?endpoint=CLOSED_URL' \
     'backup --endpoints CLOSED_URL --to file:///proc/self/cwd/store/'
   train "$folder" kubectl-rekindle dev.rekindle.kubectl.PluginAotTraining

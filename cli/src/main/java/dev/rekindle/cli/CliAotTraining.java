@@ -32,5 +32,7 @@ public final class CliAotTraining {
                         OutputStream.nullOutputStream());
             }
         }
+        // The real entry point loads a few more classes, and ends the process.
+        Rekindle.main(new String[] {"--version"});
     }
 }

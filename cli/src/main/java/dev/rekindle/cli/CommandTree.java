@@ -1,6 +1,7 @@
 package dev.rekindle.cli;
 
 import dev.rekindle.cli.archive.ArchiveCommand;
+import dev.rekindle.cli.console.CommandGroup;
 import dev.rekindle.cli.console.OutputOptions;
 import dev.rekindle.cli.console.PathConverter;
 import dev.rekindle.cli.console.ToolVersion;
@@ -11,7 +12,10 @@ import dev.rekindle.cli.store.StoreCommands;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import picocli.CommandLine;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
 
 /** Registers all commands of {@code rekindle}. */
@@ -20,16 +24,16 @@ final class CommandTree {
 
     private CommandTree() {}
 
-    /** Builds the command tree for one run. Help is printed to {@code out}. */
-    static CommandLine build(OutputOptions options, Writer out) {
+    /**
+     * Builds the commands that these arguments can reach, since building all of them takes most of the start-up time.
+     * Help is printed to {@code out}.
+     */
+    static CommandLine build(OutputOptions options, Writer out, List<String> args) {
         var root = new CommandLine(new RootCommand(options));
-        // Top-down, because a command inherits options and --help from its parent when it is added.
-        StoreCommands.addTo(root);
-        root.addSubcommand(new KeepCommand());
-        SnapshotCommand.addTo(root);
-        ArchiveCommand.addTo(root);
-        root.addSubcommand(new DrillCommand(ToolVersion.text()));
-        root.addSubcommand(new CompletionCommand());
+        if (!args.equals(List.of("--version"))) {
+            // A completion script describes all commands.
+            add(root, topLevel(), args.contains("completion") ? List.of() : args);
+        }
         RootCommand.describe(root.getCommandSpec().usageMessage());
 
         root.registerConverter(Path.class, new PathConverter());
@@ -39,5 +43,37 @@ final class CommandTree {
         root.setCaseInsensitiveEnumValuesAllowed(true);
         root.setExpandAtFiles(false);
         return root;
+    }
+
+    private static List<Object> topLevel() {
+        var commands = new ArrayList<>(StoreCommands.all());
+        commands.addAll(List.of(
+                new KeepCommand(),
+                new SnapshotCommand(),
+                new ArchiveCommand(),
+                new DrillCommand(ToolVersion.text()),
+                new CompletionCommand()));
+        return commands;
+    }
+
+    /** Adds the command that the first word names, or else all. */
+    private static void add(CommandLine parent, List<Object> commands, List<String> words) {
+        for (Object command : commands) {
+            if (!words.isEmpty()
+                    && command.getClass().getAnnotation(Command.class).name().equals(words.getFirst())) {
+                addWithSubcommands(parent, command, words.subList(1, words.size()));
+                return;
+            }
+        }
+        commands.forEach(command -> addWithSubcommands(parent, command, List.of()));
+    }
+
+    private static void addWithSubcommands(CommandLine parent, Object command, List<String> words) {
+        var child = new CommandLine(command);
+        // Top-down, because a command inherits options and --help from its parent when it is added.
+        parent.addSubcommand(child);
+        if (command instanceof CommandGroup group) {
+            add(child, group.subcommands(), words);
+        }
     }
 }

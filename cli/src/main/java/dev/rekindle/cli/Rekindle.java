@@ -47,7 +47,7 @@ public final class Rekindle {
 
     /** Returns all commands, from which the man pages and completions of a package are generated. */
     static CommandLine commandLine() {
-        return CommandTree.build(new OutputOptions(), Writer.nullWriter());
+        return CommandTree.build(new OutputOptions(), Writer.nullWriter(), List.of());
     }
 
     /** Runs a command in this JVM, without terminal and environment, and returns the exit code. */
@@ -63,7 +63,7 @@ public final class Rekindle {
     private static int run(List<String> args, Streams streams, Consumer<InterruptBehavior> interrupts) {
         var options = new OutputOptions();
         var console = new Console(streams, options);
-        CommandLine root = CommandTree.build(options, console.writer());
+        CommandLine root = CommandTree.build(options, console.writer(), expandHelpAndVersion(args));
         try {
             requireReadable(args);
             Optional<Subcommand> subcommand = parse(root, args);

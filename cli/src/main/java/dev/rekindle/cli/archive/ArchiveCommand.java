@@ -1,6 +1,7 @@
 package dev.rekindle.cli.archive;
 
-import picocli.CommandLine;
+import dev.rekindle.cli.console.CommandGroup;
+import java.util.List;
 import picocli.CommandLine.Command;
 
 /** The {@code rekindle archive} command group. */
@@ -18,14 +19,10 @@ import picocli.CommandLine.Command;
             "  rekindle archive list /var/lib/etcd",
             "  rekindle archive delete /var/lib/etcd/.rekindle/archive-cli-4f1d2c3b5a697887"
         })
-public final class ArchiveCommand {
-    private ArchiveCommand() {}
+public final class ArchiveCommand implements CommandGroup {
 
-    /** Adds this group to the root command. */
-    public static void addTo(CommandLine root) {
-        var archive = new CommandLine(new ArchiveCommand());
-        root.addSubcommand(archive);
-        archive.addSubcommand(new ArchiveListCommand());
-        archive.addSubcommand(new ArchiveDeleteCommand());
+    @Override
+    public List<Object> subcommands() {
+        return List.of(new ArchiveListCommand(), new ArchiveDeleteCommand());
     }
 }

@@ -23,7 +23,13 @@ record FreeSpaceCheck(Volume volume, long minimum) {
 
     /** Creates a check for the volume of a directory. */
     static FreeSpaceCheck of(Path directory, long minimum) {
-        return new FreeSpaceCheck(() -> Files.getFileStore(directory).getUsableSpace(), minimum);
+        return new FreeSpaceCheck(() -> usableSpace(directory), minimum);
+    }
+
+    /** A FileStore needs a mount point, which a chroot may lack. It is asked only to tell a full disk from an error. */
+    private static long usableSpace(Path directory) throws IOException {
+        long bytes = directory.toFile().getUsableSpace();
+        return bytes > 0 ? bytes : Files.getFileStore(directory).getUsableSpace();
     }
 
     /** Returns whether a backup of this size leaves enough space. */

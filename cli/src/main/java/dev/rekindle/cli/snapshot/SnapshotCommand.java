@@ -1,7 +1,7 @@
 package dev.rekindle.cli.snapshot;
 
+import dev.rekindle.cli.console.CommandGroup;
 import java.util.List;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /** The {@code rekindle snapshot} command group. */
@@ -11,24 +11,20 @@ import picocli.CommandLine.Command;
         header = "Saves, verifies, restores and inspects snapshot files.",
         description = "A snapshot is the file that etcd streams: its database, followed by the database's SHA-256.",
         footer = {"  rekindle snapshot verify backup.db", "  rekindle snapshot ls backup.db /registry/secrets/"})
-public final class SnapshotCommand {
-    private SnapshotCommand() {}
+public final class SnapshotCommand implements CommandGroup {
 
-    /** Adds this group to the root command. */
-    public static void addTo(CommandLine root) {
-        var snapshot = new CommandLine(new SnapshotCommand());
-        root.addSubcommand(snapshot);
-        List.of(
-                        new SnapshotSaveCommand(),
-                        new SnapshotVerifyCommand(),
-                        new SnapshotRestoreCommand(),
-                        new SnapshotStatusCommand(),
-                        new SnapshotHashKvCommand(),
-                        new SnapshotListCommand(),
-                        new SnapshotGetCommand(),
-                        new SnapshotCountCommand(),
-                        new SnapshotHistoryCommand(),
-                        new SnapshotDiffCommand())
-                .forEach(snapshot::addSubcommand);
+    @Override
+    public List<Object> subcommands() {
+        return List.of(
+                new SnapshotSaveCommand(),
+                new SnapshotVerifyCommand(),
+                new SnapshotRestoreCommand(),
+                new SnapshotStatusCommand(),
+                new SnapshotHashKvCommand(),
+                new SnapshotListCommand(),
+                new SnapshotGetCommand(),
+                new SnapshotCountCommand(),
+                new SnapshotHistoryCommand(),
+                new SnapshotDiffCommand());
     }
 }

@@ -1,6 +1,7 @@
 package dev.rekindle.cli.store;
 
-import picocli.CommandLine;
+import dev.rekindle.cli.console.CommandGroup;
+import java.util.List;
 import picocli.CommandLine.Command;
 
 /** The {@code rekindle key} command group. */
@@ -20,12 +21,10 @@ import picocli.CommandLine.Command;
             "  rekindle key generate --private operator.key --public operator.pub",
             "  rekindle key generate --signing --private backup.key --public backup.pub"
         })
-final class KeyCommand {
-    private KeyCommand() {}
+final class KeyCommand implements CommandGroup {
 
-    static void addTo(CommandLine root) {
-        var key = new CommandLine(new KeyCommand());
-        root.addSubcommand(key);
-        key.addSubcommand(new KeyGenerateCommand());
+    @Override
+    public List<Object> subcommands() {
+        return List.of(new KeyGenerateCommand());
     }
 }

@@ -47,6 +47,12 @@ record DebianRoot(Path directory) {
     Command script(String script) {
         return Command.of(
                 Path.of("unshare"),
+                // The root is a mount point, as on a real machine.
+                "--mount",
+                "sh",
+                "-c",
+                "mount --bind \"$0\" \"$0\" && exec unshare \"$@\"",
+                directory.toString(),
                 "--pid",
                 "--kill-child",
                 "--mount-proc",

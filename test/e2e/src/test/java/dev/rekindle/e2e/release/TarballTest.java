@@ -39,11 +39,11 @@ class TarballTest {
     void usesItsCachesInACopyBehindLinks() {
         assertThat(root.run("""
                 copy=$'a c\\303\\266py *'
-                cp -a /opt "$copy"
+                cp -r /opt "$copy"
                 for program in rekindle kubectl-rekindle; do
                   ln -sf "$copy/bin/$program" one
                   ln -sf one two
-                  PATH=/nowhere REKINDLE_JAVA_OPTS=-Xlog:class+load ./two --version | grep 'Rekindle source'
+                  PATH=/nowhere REKINDLE_JAVA_OPTS=-Xlog:class+load ./two --version | grep 'RootCommand source'
                 done
                 """).lines()).hasSize(2).allMatch(line -> line.endsWith("shared objects file"));
     }
@@ -100,7 +100,7 @@ class TarballTest {
     void hasValidManPages() {
         Path pages = root.file("opt/share/man/man1");
 
-        onHost("sh", "-c", "mandoc -T lint -W warning \"$0\"/*", pages);
+        onHost("sh", "-c", "for page in \"$0\"/*; do mandoc -T lint -W warning \"$page\" || exit; done", pages);
 
         assertThat(onHost("mandoc", "-T", "html", pages.resolve("rekindle-keep.1.gz")))
                 .contains("--schedule=TIMES", "EXAMPLES")
