@@ -44,10 +44,13 @@ add_program() { # FOLDER PROGRAM MODULE MAIN_CLASS
 
 # Creates the part that is the same for every architecture.
 lay_out_programs() { # FOLDER
-  local doc=$1/share/doc/rekindle
+  local doc=$1/share/doc/rekindle jar
   mkdir -p "$1/bin" "$1/lib/jars" "$doc"
   add_program "$1" rekindle cli dev.rekindle.cli.Rekindle
   add_program "$1" kubectl-rekindle kubectl dev.rekindle.kubectl.KubectlRekindle
+  for jar in "$REKINDLE_ROOT"/cli/target/lib/picocli-*.jar; do
+    short_java -cp "$jar" "$PACKAGING/tools/StackMaps.java" "$jar" "$1/lib/jars/${jar##*/}"
+  done
   chmod +x "$1"/bin/*
   gzip -9n "$1"/share/man/man1/*.1
   cp "$PACKAGING/java.options" "$1/lib/"
@@ -74,9 +77,9 @@ min_glibc() { # FOLDER
   LC_ALL=C grep -raoh --exclude=modules 'GLIBC_2\.[0-9]*' "$1"/runtime/{bin,lib} | cut -d_ -f2 | sort -V | tail -n 1
 }
 
-# Sorts a recorded list, and drops the entries that would link picocli. Its class files are for Java 5, and JDK 25 caches those only while they are not linked.
+# Sorts a recorded list, whose order depends on threads. Directives, which start with @, come after the classes.
 class_list() {
-  sed '/^#/d; /^@cp /d; /^@lambda-proxy .*picocli/d; / source: /d; s/ id: .*//; s/^@/~@/' | LC_ALL=C sort -u | sed 's/^~//'
+  sed '/^#/d; / source: /d; s/ id: .*//; s/^@/~@/' | LC_ALL=C sort -u | sed 's/^~//'
 }
 
 # Records a program's AOT cache. The empty environment keeps the builder's credentials and clusters out of it.

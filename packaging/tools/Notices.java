@@ -26,7 +26,8 @@ class Notices {
 
     public static void main(String[] arguments) throws IOException {
         System.out.println("Rekindle includes OpenJDK (GPL-2.0 with the Classpath Exception; see runtime/legal; sources: https://github.com/openjdk/jdk25u),");
-        System.out.println("Mozilla's CA certificates (MPL-2.0), and these unmodified libraries. The file LICENSE has the text of Apache-2.0.\n");
+        System.out.println("Mozilla's CA certificates (MPL-2.0), and these libraries. The file LICENSE has the text of Apache-2.0.");
+        System.out.println("The class files of picocli are converted to a newer format. All other libraries are unmodified.\n");
         libraries(List.of(arguments).subList(2, arguments.length)).forEach(System.out::println);
         for (Path text : files(arguments[1])) {
             print(text.getFileName().toString(), Files.readString(text));
