@@ -23,3 +23,5 @@ volumePluginDir: @DIR@/volume-plugins
 # Nothing is evicted for a full disk, and no image is collected: there is no registry to pull it from again.
 imageGCHighThresholdPercent: 100
 evictionHard: {nodefs.available: "0%", nodefs.inodesFree: "0%", imagefs.available: "0%", imagefs.inodesFree: "0%"}
+# By default an image that one test pulled from a registry would need a pull under every other name too, even after it was loaded.
+imagePullCredentialsVerificationPolicy: NeverVerify

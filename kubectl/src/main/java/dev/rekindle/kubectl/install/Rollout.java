@@ -43,7 +43,9 @@ final class Rollout {
         if (lacksImage(pod)) {
             return pending(
                     "the node cannot pull its image: " + pod.text(WAITING + "/message"),
-                    "let the nodes reach and trust the registry; if it needs a login, run: kubectl rekindle install --pull-secret NAME");
+                    pod.text("/spec/containers/0/image").startsWith("rekindle/")
+                            ? "run install with --load, or with --registry REGISTRY if the node has ever pulled this image from a registry"
+                            : "let the nodes reach and trust the registry; if it needs a login, run: kubectl rekindle install --pull-secret NAME");
         }
         if (!pod.text(LAST_EXIT + "/exitCode").isEmpty()) {
             return pending(

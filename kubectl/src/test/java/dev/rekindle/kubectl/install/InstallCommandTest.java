@@ -140,7 +140,10 @@ class InstallCommandTest extends InstallFixture {
         setStatus(
                 pod,
                 "{containerStatuses: [{name: controller, state: {waiting: {reason: ImagePullBackOff, message: unauthorized}}}]}");
-        assertThat(Rollout.explain(get(pod)).toString()).contains("unauthorized", "--pull-secret");
+        assertThat(Rollout.explain(get(pod)).toString()).contains("unauthorized", "--load");
+        ApiObject fromRegistry = get(pod).with(
+                        json -> json.withObject("/spec/containers/0").put("image", "r.example/rekindle/controller"));
+        assertThat(Rollout.explain(fromRegistry).next()).contains("--pull-secret");
         markControllerReady();
         assertThat(plugin.run("install").orFail().err()).endsWith("next: kubectl rekindle install --protect\n");
         assertThat(api.get(pod)).isEmpty();
