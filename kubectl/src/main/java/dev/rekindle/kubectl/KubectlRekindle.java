@@ -25,9 +25,16 @@ public final class KubectlRekindle {
     public static void main(String[] args) {
         // Libraries would log stack traces, and parts of the kubeconfig.
         LogManager.getLogManager().reset();
-        System.exit(run(
+        // fabric8 encrypts the client key into a key store that exists only in memory.
+        System.setProperty("keystore.pkcs12.keyPbeIterationCount", "1");
+        int status = run(
                 List.of(args),
-                new Streams(System.in, System.out, System.err, System.getenv(), System.console() != null)));
+                new Streams(System.in, System.out, System.err, System.getenv(), System.console() != null));
+        // fabric8 leaves the HTTP client's selector running, and the JVM would wait 300 ms for it.
+        Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().startsWith("HttpClient-"))
+                .forEach(Thread::interrupt);
+        System.exit(status);
     }
 
     /** Runs a command in this JVM and returns the exit code. */
