@@ -66,6 +66,9 @@ set -- -jar "$rekindle_home/lib/@PROGRAM@.jar" "$@"
 # shellcheck disable=SC2086 # options are words
 set -- ${REKINDLE_JAVA_OPTS:-} "$@"
 
+# The plugin mostly waits for the API server, and the second compiler would double its CPU time.
+[ '@PROGRAM@' = rekindle ] || set -- -XX:TieredStopAtLevel=1 "$@"
+
 # The system's trust store is kept up to date and has the site's own CAs.
 case ${JAVA_TOOL_OPTIONS:-}${JDK_JAVA_OPTIONS:-} in
   *javax.net.ssl.trustStore=*) ;;

@@ -106,4 +106,9 @@ public final class KubectlRekindle {
                         "try again, and report this message if it persists");
         };
     }
+
+    /** Returns all commands. The packages' man pages and completions are generated from this method. */
+    static CommandLine commandLine() {
+        return RootCommand.parser(new GlobalOptions(), List.of());
+    }
 }

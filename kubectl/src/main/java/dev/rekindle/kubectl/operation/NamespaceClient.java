@@ -85,6 +85,11 @@ public record NamespaceClient(KubernetesClient client, String name) {
         }
     }
 
+    /** Fails if the backup does not exist, unless the user may not read it. */
+    public void checkBackupExists(String backup) {
+        var _ = ifPermitted(() -> require(EtcdBackup.class, backup));
+    }
+
     /** Returns a command of the plugin for this namespace. */
     public String command(String arguments) {
         return "kubectl rekindle " + arguments + " -n " + name;

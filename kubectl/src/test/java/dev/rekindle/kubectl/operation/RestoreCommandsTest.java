@@ -36,6 +36,7 @@ class RestoreCommandsTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "\n", "yes\n"})
     void replacesNothingWithoutTheTypedName(String typed) {
+        fixture.completedBackup("good");
         var running = fixture.start(RESTORER, "restore good --into sts/etcd", typed);
         passPreflight();
         assertFails(running.join(), 30, "keys lost 50", "nothing was changed");
@@ -72,6 +73,7 @@ class RestoreCommandsTest {
 
     @Test
     void dryRunShowsEveryObstacle() {
+        fixture.completedBackup("good");
         var running = fixture.start(RESTORER, "restore --dry-run good --into sts/etcd", "");
         fixture.finish(EtcdRestore.class, Reason.NAMESPACE_NOT_ENABLED, """
                 phase: Refused, preflight: {clear: false, warnings: [third],
@@ -88,6 +90,7 @@ class RestoreCommandsTest {
 
     @Test
     void rollbackIsAFailure() {
+        fixture.completedBackup("good");
         var running = fixture.start(RESTORER, "restore good --into sts/etcd --replace --wait", "");
         fixture.finish(EtcdRestore.class, Reason.BOOT_FAILED, "phase: RolledBack");
         assertFails(running.join(), 30, "was rolled back: the report");
@@ -130,6 +133,8 @@ class RestoreCommandsTest {
                         "not an EtcdBackup",
                         "good --reset-password",
                         "--auth-secret",
+                        "typo",
+                        "there is no EtcdBackup 'typo'",
                         "Good?",
                         "not a valid name")
                 .forEach((arguments, text) ->

@@ -108,7 +108,10 @@ class DependencyRulesTest {
     static final ArchRule PLUGIN_VIEWS_DO_NOT_USE_THE_COMMAND_LINE = noClasses()
             .that()
             .resideInAnyPackage(
-                    "dev.rekindle.kubectl.cluster..", "dev.rekindle.kubectl.view..", "dev.rekindle.kubectl.failure..")
+                    "dev.rekindle.kubectl.cluster..",
+                    "dev.rekindle.kubectl.view..",
+                    "dev.rekindle.kubectl.operation",
+                    "dev.rekindle.kubectl.failure..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("picocli..", "dev.rekindle.kubectl.console..");

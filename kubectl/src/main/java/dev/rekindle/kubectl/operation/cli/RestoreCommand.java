@@ -108,6 +108,9 @@ public final class RestoreCommand implements Subcommand {
             context.preview(resource(context, request));
             return;
         }
+        if (request.source().backup() != null) {
+            context.namespace().checkBackupExists(request.source().backup().name());
+        }
         if (dryRun.isSet() || !(replace || ifEmpty)) {
             EtcdRestore checked = preflight(context, request);
             request = request.pinnedTo(checked, context.namespace());
