@@ -169,7 +169,9 @@ public final class PosixDisk implements Disk {
 
     @Override
     public long usableSpace(Path path) throws IOException {
-        return Files.getFileStore(path).getUsableSpace();
+        // A FileStore needs a mount point, which a chroot may lack. It is asked only to tell a full disk from an error.
+        long bytes = path.toFile().getUsableSpace();
+        return bytes > 0 ? bytes : Files.getFileStore(path).getUsableSpace();
     }
 
     /**
