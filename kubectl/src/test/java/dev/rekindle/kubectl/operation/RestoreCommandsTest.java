@@ -73,7 +73,6 @@ class RestoreCommandsTest {
 
     @Test
     void dryRunShowsEveryObstacle() {
-        fixture.completedBackup("good");
         var running = fixture.start(RESTORER, "restore --dry-run good --into sts/etcd", "");
         fixture.finish(EtcdRestore.class, Reason.NAMESPACE_NOT_ENABLED, """
                 phase: Refused, preflight: {clear: false, warnings: [third],

@@ -108,7 +108,8 @@ public final class RestoreCommand implements Subcommand {
             context.preview(resource(context, request));
             return;
         }
-        if (request.source().backup() != null) {
+        // A dry run reports a missing backup together with the other obstacles.
+        if (!dryRun.isSet() && request.source().backup() != null) {
             context.namespace().checkBackupExists(request.source().backup().name());
         }
         if (dryRun.isSet() || !(replace || ifEmpty)) {

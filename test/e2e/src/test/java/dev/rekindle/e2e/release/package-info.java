@@ -1,0 +1,2 @@
+/** Installs and uses the files of a release. */
+package dev.rekindle.e2e.release;
