@@ -44,7 +44,9 @@ class Manuals {
 
     /** Wraps the script for zsh, which loads the file at the first completion and expects it to complete at once. */
     private static String zsh(String program, String bash) {
-        return "#compdef %1$s\nautoload -U +X bashcompinit && bashcompinit\n%2$s\n_bash_complete -o default -F _complete_%1$s\n".formatted(program, bash);
+        // zsh has no compopt, and the script's alias for it has no effect in a file that is parsed as a whole.
+        String script = bash.replace("compopt ", ": ");
+        return "#compdef %1$s\nautoload -U +X bashcompinit && bashcompinit\n%2$s\n_bash_complete -o default -F _complete_%1$s\n".formatted(program, script);
     }
 
     static Stream<CommandSpec> children(CommandSpec command) {

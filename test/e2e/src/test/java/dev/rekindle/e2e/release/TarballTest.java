@@ -93,6 +93,9 @@ class TarballTest {
                 /opt/bin/kubectl_complete-rekindle -n prod stat
                 /opt/bin/kubectl_complete-rekindle backup --wai
                 """).lines()).containsExactly("verify", "status", ":4", "--wait", ":4");
+        assertThat(root.file("opt/share/zsh/site-functions/_rekindle"))
+                .content()
+                .doesNotContain("compopt ");
         onHost("zsh", "-n", root.file("opt/share/zsh/site-functions/_rekindle"));
     }
 
