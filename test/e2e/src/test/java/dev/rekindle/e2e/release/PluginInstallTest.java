@@ -54,8 +54,7 @@ class PluginInstallTest {
     void backupOnVolumeRestoresAfterEachKindOfUninstall(@TempDir Path scratch) {
         EtcdPods etcd = PlainEtcd.FLAGS.start(client, team, scratch);
         etcd.write(KEYS);
-        run(
-                "kubectl rekindle install --load --protect; kubectl wait --for=condition=Ready etcdbackuppolicies.rekindle.dev/default --timeout=5m");
+        run(HowTo.page("install").commands("## Protect every etcd").replace("--registry REGISTRY", "--load"));
         String backup =
                 run("kubectl -n $team get etcdbackupschedules.rekindle.dev/etcd -o jsonpath='{.status.lastSuccess.backup}'")
                         .strip();
