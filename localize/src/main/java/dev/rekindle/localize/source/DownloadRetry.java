@@ -3,8 +3,8 @@ package dev.rekindle.localize.source;
 import dev.rekindle.localize.failure.EnvironmentException;
 import dev.rekindle.localize.failure.Reason;
 import java.time.Duration;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.random.RandomGenerator;
 
 /**
  * The retry policy of one download, shared by its threads. Any completed range resets the timeout for all of them.
@@ -17,7 +17,6 @@ final class DownloadRetry {
     private final String what;
     private final Duration timeout;
     private final AtomicLong lastSuccess = new AtomicLong(System.nanoTime());
-    private final RandomGenerator random = RandomGenerator.of("L64X128MixRandom");
 
     DownloadRetry(String what, Duration timeout) {
         this.what = what;
@@ -31,7 +30,7 @@ final class DownloadRetry {
     /** Waits before the next attempt, or throws if the wait would exceed the timeout. */
     void backOff(int failures, TransientDownloadException last) throws EnvironmentException, InterruptedException {
         long grown = Math.min(MAX_BACKOFF_MILLIS, INITIAL_BACKOFF_MILLIS << Math.min(failures, 20));
-        long jittered = grown / 2 + jitter(grown / 2);
+        long jittered = grown / 2 + ThreadLocalRandom.current().nextLong(grown / 2 + 1);
         long millis =
                 Math.max(jittered, last.retryAfter().map(Duration::toMillis).orElse(0L));
         long end = System.nanoTime() + Duration.ofMillis(millis).toNanos() - lastSuccess.get();
@@ -44,9 +43,5 @@ final class DownloadRetry {
                             + last.getMessage() + ". Check the network and the object store, then run again");
         }
         Thread.sleep(millis);
-    }
-
-    private synchronized long jitter(long bound) {
-        return random.nextLong(bound + 1);
     }
 }

@@ -154,6 +154,5 @@ final class FullDownloadStream implements SnapshotStream {
     public void close() {
         failure.compareAndSet(null, new InterruptedException("the download was closed"));
         reader.interrupt();
-        object.close();
     }
 }

@@ -1,7 +1,6 @@
 package dev.rekindle.localize.source;
 
 import dev.rekindle.localize.failure.RestoreException;
-import java.net.http.HttpHeaders;
 import java.util.Optional;
 
 /** Interprets the response to a GET of the whole object. */
@@ -9,7 +8,7 @@ record FullResponseCheck(String object, Optional<ObjectHead> pinned) implements 
     private static final int OK = 200;
 
     @Override
-    public Body body(int status, HttpHeaders headers) {
+    public Body body(int status, ResponseHeaders headers) {
         if (status != OK) {
             return Body.ERROR;
         }
@@ -17,7 +16,7 @@ record FullResponseCheck(String object, Optional<ObjectHead> pinned) implements 
     }
 
     @Override
-    public ObjectHead validate(int status, HttpHeaders headers, Optional<String> errorCode)
+    public ObjectHead validate(int status, ResponseHeaders headers, Optional<String> errorCode)
             throws TransientDownloadException, RestoreException {
         if (status != OK) {
             throw HttpStatusTranslator.failure(object, status, headers, errorCode);
@@ -29,10 +28,10 @@ record FullResponseCheck(String object, Optional<ObjectHead> pinned) implements 
         return head;
     }
 
-    private static ObjectHead head(HttpHeaders headers) {
+    private static ObjectHead head(ResponseHeaders headers) {
         return new ObjectHead(
                 ObjectHead.Ranges.IGNORED,
-                headers.firstValueAsLong("Content-Length"),
+                headers.contentLength(),
                 HttpStatusTranslator.entityTag(headers),
                 headers.firstValue("Last-Modified"));
     }

@@ -3,53 +3,40 @@ package dev.rekindle.localize.source;
 import dev.rekindle.localize.failure.EnvironmentException;
 import dev.rekindle.localize.failure.Reason;
 import dev.rekindle.localize.failure.RestoreException;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodySubscriber;
-import java.net.http.HttpResponse.ResponseInfo;
+import dev.rekindle.localize.source.BlockingGet.Response;
+import java.net.URI;
 import java.security.cert.CertificateException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
+import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import javax.net.ssl.SSLSocketFactory;
 
 /**
  * One object at a URL. Sends single GETs, detects stalls, and separates transient from permanent failures. Thread-safe.
  */
-final class HttpObject implements AutoCloseable {
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
-
+final class HttpObject {
     private static final Duration UNLIMITED = Duration.ofDays(365);
-    private static final int ERROR_BYTES = 4 << 10;
 
     /** Stores answer an expired signature, session or token with one of these. */
     private static final Set<Integer> AUTH_FAILURE_STATUSES = Set.of(400, 401, 403);
 
     private final HttpSource source;
     private final CurrentTicket ticket;
-    private final ExecutorService executor;
-    private final HttpClient client;
+    private final SSLSocketFactory tls;
 
     HttpObject(HttpSource source) {
+        RequestLogger.silence();
         this.source = source;
         this.ticket = new CurrentTicket(source);
-        this.executor = Executors.newCachedThreadPool(
-                Thread.ofPlatform().name("restore-http-", 0).daemon().factory());
-        // One connection per range: HTTP/2 would put all of them on one, with one congestion window.
-        HttpClient.Builder builder = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .followRedirects(HttpClient.Redirect.NEVER)
-                .connectTimeout(CONNECT_TIMEOUT)
-                .executor(executor);
-        source.trustStore().map(SourceTrustStore::context).ifPresent(builder::sslContext);
-        this.client = builder.build();
+        this.tls = new BufferedTlsSocketFactory(source.trustStore());
     }
 
     String describe() {
@@ -65,7 +52,7 @@ final class HttpObject implements AutoCloseable {
     ObjectHead range(long first, long last, Optional<ObjectHead> pinned, ByteSink sink)
             throws TransientDownloadException, RestoreException, InterruptedException {
         return exchange(
-                used -> request(used, pinned).header("Range", "bytes=" + first + "-" + last),
+                used -> headers(used, pinned, Optional.of("bytes=" + first + "-" + last)),
                 new RangeResponseCheck(source.describe(), first, last, pinned),
                 sink,
                 source.limits().progressTimeout());
@@ -75,54 +62,57 @@ final class HttpObject implements AutoCloseable {
     ObjectHead whole(Optional<ObjectHead> pinned, ByteSink sink)
             throws TransientDownloadException, RestoreException, InterruptedException {
         return exchange(
-                used -> request(used, pinned), new FullResponseCheck(source.describe(), pinned), sink, UNLIMITED);
+                used -> headers(used, pinned, Optional.empty()),
+                new FullResponseCheck(source.describe(), pinned),
+                sink,
+                UNLIMITED);
     }
 
-    private static HttpRequest.Builder request(HttpSource used, Optional<ObjectHead> pinned) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(used.url()).GET();
-        used.headers().forEach(request::setHeader);
-        request.setHeader("Accept-Encoding", "identity");
-        pinned.flatMap(ObjectHead::entityTag).ifPresent(tag -> request.setHeader("If-Match", tag));
-        return request;
+    private static Map<String, String> headers(HttpSource used, Optional<ObjectHead> pinned, Optional<String> range) {
+        Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        headers.putAll(used.headers());
+        headers.put("Accept-Encoding", "identity");
+        pinned.flatMap(ObjectHead::entityTag).ifPresent(tag -> headers.put("If-Match", tag));
+        range.ifPresent(bytes -> headers.put("Range", bytes));
+        return headers;
     }
 
     /** Sends a request. A rejection writes nothing to the sink, so the request can be repeated with the next ticket. */
     private ObjectHead exchange(
-            Function<HttpSource, HttpRequest.Builder> request, ResponseCheck check, ByteSink sink, Duration timeout)
+            Function<HttpSource, Map<String, String>> headers, ResponseCheck check, ByteSink sink, Duration timeout)
             throws TransientDownloadException, RestoreException, InterruptedException {
         while (true) {
             HttpSource used = ticket.get();
-            ErrorBody error = new ErrorBody(ERROR_BYTES);
-            HttpResponse<Void> response =
-                    send(request.apply(used).build(), check, new BodyReceiver(sink), error, timeout);
-            if (!AUTH_FAILURE_STATUSES.contains(response.statusCode())) {
+            Response response = send(used.url(), headers.apply(used), check, new BodyReceiver(sink), timeout);
+            if (!AUTH_FAILURE_STATUSES.contains(response.status())) {
                 ticket.markAccepted();
             } else if (ticket.replace(used)) {
                 continue;
             } else {
                 requireUnexpired(used, response);
             }
-            return check.validate(response.statusCode(), response.headers(), error.code());
+            return check.validate(response.status(), response.headers(), response.errorCode());
         }
     }
 
-    private HttpResponse<Void> send(
-            HttpRequest request, ResponseCheck check, BodyReceiver receiver, ErrorBody error, Duration timeout)
+    private Response send(
+            URI url, Map<String, String> headers, ResponseCheck check, BodyReceiver receiver, Duration timeout)
             throws TransientDownloadException, RestoreException, InterruptedException {
-        CompletableFuture<HttpResponse<Void>> future =
-                client.sendAsync(request, info -> body(check, info, receiver, error));
+        var future = new FutureTask<>(() -> new BlockingGet(url, headers, tls).send(check, receiver));
+        // An interrupt closes the socket that a virtual thread waits for. A platform thread would keep waiting.
+        Thread.ofVirtual().name("restore-http").start(future);
         try {
             return await(future, receiver, timeout);
         } catch (ExecutionException e) {
-            throw failure(e.getCause() == null ? e : e.getCause());
+            throw failure(url, e.getCause() == null ? e : e.getCause());
         } finally {
             future.cancel(true);
             receiver.abandon();
         }
     }
 
-    private void requireUnexpired(HttpSource used, HttpResponse<Void> response) throws EnvironmentException {
-        int status = response.statusCode();
+    private void requireUnexpired(HttpSource used, Response response) throws EnvironmentException {
+        int status = response.status();
         Optional<SignedUrlExpiry> expiry = SignedUrlExpiry.of(used.url());
         if (expiry.isPresent() && expiry.get().expiredBefore(response.headers())) {
             throw new EnvironmentException(
@@ -134,17 +124,7 @@ final class HttpObject implements AutoCloseable {
         }
     }
 
-    private static BodySubscriber<Void> body(
-            ResponseCheck check, ResponseInfo info, BodyReceiver receiver, ErrorBody error) {
-        return switch (check.body(info.statusCode(), info.headers())) {
-            case WANTED -> receiver;
-            case UNWANTED -> new ErrorBody(0);
-            case ERROR -> error;
-        };
-    }
-
-    private HttpResponse<Void> await(
-            CompletableFuture<HttpResponse<Void>> future, BodyReceiver receiver, Duration timeout)
+    private Response await(Future<Response> future, BodyReceiver receiver, Duration timeout)
             throws ExecutionException, TransientDownloadException, InterruptedException {
         long stall = source.limits().stall().toNanos();
         long start = System.nanoTime();
@@ -163,7 +143,7 @@ final class HttpObject implements AutoCloseable {
         }
     }
 
-    private TransientDownloadException failure(Throwable cause)
+    private TransientDownloadException failure(URI url, Throwable cause)
             throws EnvironmentException, TransientDownloadException {
         for (Throwable deeper = cause; deeper != null; deeper = deeper.getCause()) {
             if (deeper instanceof TransientDownloadException transientFailure) {
@@ -176,14 +156,11 @@ final class HttpObject implements AutoCloseable {
                                 + "; configure the right CA, or correct the host name");
             }
         }
-        // Safe to report: the client's messages mention hosts, ports and lengths, but never the request line.
         String message = cause.getMessage() == null ? "" : ": " + cause.getMessage();
+        if (url.getRawQuery() != null && message.contains("?")) {
+            // Some messages of HttpURLConnection quote the URL or a proxy's answer.
+            message = message.substring(0, message.indexOf('?'));
+        }
         return new TransientDownloadException(cause.getClass().getSimpleName() + message);
-    }
-
-    @Override
-    public void close() {
-        client.shutdownNow();
-        executor.shutdownNow();
     }
 }

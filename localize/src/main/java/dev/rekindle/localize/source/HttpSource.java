@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * A snapshot at an {@code http} or {@code https} URL, usually a presigned object store URL. It is read with ranged GETs
@@ -39,6 +40,11 @@ public record HttpSource(
             "range",
             "transfer-encoding",
             "upgrade");
+
+    /** Headers that {@code HttpURLConnection} would drop silently. */
+    private static final Pattern RESTRICTED = Pattern.compile(
+            "access-control-request-(headers|method)|content-transfer-encoding|keep-alive|origin|sec-.*|trailer|via",
+            Pattern.CASE_INSENSITIVE);
 
     /** Rejects a URL or header that cannot be sent. The message names it but never quotes its value. */
     public HttpSource {
@@ -84,7 +90,9 @@ public record HttpSource(
 
     private static void requireHeader(String name, String value) {
         boolean token = !name.isEmpty() && name.chars().allMatch(HttpSource::isTokenCharacter);
-        if (!token || RESERVED.contains(name.toLowerCase(Locale.ROOT))) {
+        if (!token
+                || RESERVED.contains(name.toLowerCase(Locale.ROOT))
+                || RESTRICTED.matcher(name).matches()) {
             throw new IllegalArgumentException("header." + name + ": not a header that can be set");
         }
         if (!value.chars().allMatch(unit -> unit == '\t' || (unit >= ' ' && unit < 0x7f))) {
@@ -102,13 +110,7 @@ public record HttpSource(
 
     @Override
     public SnapshotStream open() throws RestoreException, InterruptedException {
-        HttpObject object = new HttpObject(this);
-        try {
-            return RangedStream.open(object, limits);
-        } catch (RestoreException | InterruptedException | RuntimeException e) {
-            object.close();
-            throw e;
-        }
+        return RangedStream.open(new HttpObject(this), limits);
     }
 
     /** Returns scheme, host and path. Omits the query, which may contain a signature. */

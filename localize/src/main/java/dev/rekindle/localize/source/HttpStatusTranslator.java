@@ -2,7 +2,6 @@ package dev.rekindle.localize.source;
 
 import dev.rekindle.localize.failure.EnvironmentException;
 import dev.rekindle.localize.failure.Reason;
-import java.net.http.HttpHeaders;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,7 +14,7 @@ final class HttpStatusTranslator {
     private HttpStatusTranslator() {}
 
     /** Returns the failure for an error status if it is transient, and throws it if it is permanent. */
-    static TransientDownloadException failure(String object, int status, HttpHeaders headers, Optional<String> code)
+    static TransientDownloadException failure(String object, int status, ResponseHeaders headers, Optional<String> code)
             throws EnvironmentException {
         String answer =
                 "HTTP status " + status + code.map(text -> " (" + text + ")").orElse("");
@@ -58,14 +57,14 @@ final class HttpStatusTranslator {
     }
 
     /** Returns the ETag if it is strong, as {@code If-Match} requires (RFC 9110, section 13.1.1). */
-    static Optional<String> entityTag(HttpHeaders headers) {
+    static Optional<String> entityTag(ResponseHeaders headers) {
         return headers.firstValue("ETag").filter(tag -> tag.startsWith("\"") && tag.endsWith("\"") && tag.length() > 2);
     }
 
     /**
      * Parses seconds or a date. A date is taken relative to the response's {@code Date}, so clock skew does not matter.
      */
-    private static Optional<Duration> retryAfter(HttpHeaders headers) {
+    private static Optional<Duration> retryAfter(ResponseHeaders headers) {
         String value = headers.firstValue("Retry-After").orElse("").strip();
         if (!value.isEmpty() && value.length() < 8 && value.chars().allMatch(unit -> unit >= '0' && unit <= '9')) {
             return Optional.of(Duration.ofSeconds(Long.parseLong(value)));

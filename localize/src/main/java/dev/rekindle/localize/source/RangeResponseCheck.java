@@ -1,7 +1,6 @@
 package dev.rekindle.localize.source;
 
 import dev.rekindle.localize.failure.RestoreException;
-import java.net.http.HttpHeaders;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
@@ -14,7 +13,7 @@ record RangeResponseCheck(String object, long first, long last, Optional<ObjectH
     private static final int NOT_SATISFIABLE = 416;
 
     @Override
-    public Body body(int status, HttpHeaders headers) {
+    public Body body(int status, ResponseHeaders headers) {
         if (status == PARTIAL) {
             Optional<ContentRange> range = ContentRange.of(headers);
             boolean exact = range.isPresent() && range.get().satisfies(first, last);
@@ -25,7 +24,7 @@ record RangeResponseCheck(String object, long first, long last, Optional<ObjectH
     }
 
     @Override
-    public ObjectHead validate(int status, HttpHeaders headers, Optional<String> errorCode)
+    public ObjectHead validate(int status, ResponseHeaders headers, Optional<String> errorCode)
             throws TransientDownloadException, RestoreException {
         if (status == PARTIAL) {
             Optional<ContentRange> range = ContentRange.of(headers);
@@ -42,7 +41,7 @@ record RangeResponseCheck(String object, long first, long last, Optional<ObjectH
         if (status == OK && pinned.isEmpty()) {
             return new ObjectHead(
                     ObjectHead.Ranges.IGNORED,
-                    headers.firstValueAsLong("Content-Length"),
+                    headers.contentLength(),
                     HttpStatusTranslator.entityTag(headers),
                     headers.firstValue("Last-Modified"));
         }
@@ -55,7 +54,7 @@ record RangeResponseCheck(String object, long first, long last, Optional<ObjectH
         throw HttpStatusTranslator.failure(object, status, headers, errorCode);
     }
 
-    private static ObjectHead head(ContentRange range, HttpHeaders headers) {
+    private static ObjectHead head(ContentRange range, ResponseHeaders headers) {
         return new ObjectHead(
                 ObjectHead.Ranges.SUPPORTED,
                 OptionalLong.of(range.total()),
@@ -68,7 +67,7 @@ record RangeResponseCheck(String object, long first, long last, Optional<ObjectH
         private static final Pattern FORM = Pattern.compile("bytes (\\d{1,18})-(\\d{1,18})/(\\d{1,18})");
 
         /** Parses the header. Returns empty if it is missing, malformed or inconsistent. */
-        static Optional<ContentRange> of(HttpHeaders headers) {
+        static Optional<ContentRange> of(ResponseHeaders headers) {
             Matcher matcher = FORM.matcher(headers.firstValue("Content-Range").orElse(""));
             if (!matcher.matches()) {
                 return Optional.empty();
@@ -77,7 +76,7 @@ record RangeResponseCheck(String object, long first, long last, Optional<ObjectH
                     Long.parseLong(matcher.group(1)),
                     Long.parseLong(matcher.group(2)),
                     Long.parseLong(matcher.group(3)));
-            OptionalLong length = headers.firstValueAsLong("Content-Length");
+            OptionalLong length = headers.contentLength();
             boolean agrees = length.isEmpty() || length.getAsLong() == range.last - range.first + 1;
             return agrees && range.first <= range.last && range.last < range.total
                     ? Optional.of(range)

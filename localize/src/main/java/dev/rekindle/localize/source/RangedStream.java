@@ -182,7 +182,6 @@ final class RangedStream implements SnapshotStream {
     public void close() {
         fail(new InterruptedException("the download was closed"));
         readers.forEach(Thread::interrupt);
-        object.close();
     }
 
     /** Collects one range. Keeps the bytes received before a connection broke, so that the retry requests only the rest. */

@@ -1,7 +1,6 @@
 package dev.rekindle.localize.source;
 
 import dev.rekindle.localize.failure.RestoreException;
-import java.net.http.HttpHeaders;
 import java.util.Optional;
 
 /** Interprets the response to one request. */
@@ -17,9 +16,9 @@ sealed interface ResponseCheck permits RangeResponseCheck, FullResponseCheck {
     }
 
     /** Classifies the body from status and headers, before it arrives. */
-    Body body(int status, HttpHeaders headers);
+    Body body(int status, ResponseHeaders headers);
 
     /** Validates the response after the body has been handled. */
-    ObjectHead validate(int status, HttpHeaders headers, Optional<String> errorCode)
+    ObjectHead validate(int status, ResponseHeaders headers, Optional<String> errorCode)
             throws TransientDownloadException, RestoreException;
 }

@@ -1,7 +1,6 @@
 package dev.rekindle.localize.source;
 
 import java.net.URI;
-import java.net.http.HttpHeaders;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -54,7 +53,7 @@ record SignedUrlExpiry(Instant expiresAt) {
     }
 
     /** Returns whether the URL had expired at the time of this response, by the server's clock. */
-    boolean expiredBefore(HttpHeaders response) {
+    boolean expiredBefore(ResponseHeaders response) {
         try {
             String date = response.firstValue("Date").orElse("");
             return ZonedDateTime.parse(date, DateTimeFormatter.RFC_1123_DATE_TIME)

@@ -230,7 +230,7 @@ class HttpSourceTest {
 
     @Test
     void doesNotFollowRedirects() {
-        server.next(new InjectedFault.Status(302, "Location", "http://169.254.169.254/", ""));
+        server.next(new InjectedFault.Status(302, "Location", server.url().toString(), ""));
 
         assertThatExceptionOfType(EnvironmentException.class)
                 .isThrownBy(() -> read(server))
@@ -334,6 +334,7 @@ class HttpSourceTest {
 
         assertThatIllegalArgumentException().isThrownBy(() -> HttpSource.of(url, Map.of("Range", "bytes=0-1")));
         assertThatIllegalArgumentException().isThrownBy(() -> HttpSource.of(url, Map.of("X Y", "1")));
+        assertThatIllegalArgumentException().isThrownBy(() -> HttpSource.of(url, Map.of("Via", "1")));
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> HttpSource.of(url, Map.of("Authorization", "secret\r\nX: y")))
                 .withMessageNotContaining("secret");

@@ -3,9 +3,7 @@ package dev.rekindle.localize.source;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;
-import java.net.http.HttpHeaders;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,7 +46,7 @@ class SignedUrlExpiryTest {
         assertThat(life.expiredBefore(answeredAt("soon"))).isFalse();
     }
 
-    private static HttpHeaders answeredAt(String date) {
-        return HttpHeaders.of(Map.of("Date", List.of(date)), (_, _) -> true);
+    private static ResponseHeaders answeredAt(String date) {
+        return new ResponseHeaders(Map.of("date", date));
     }
 }
