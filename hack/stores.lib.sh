@@ -55,16 +55,29 @@ start_store() { # NAME
 }
 
 start_s3() {
-  local port
   need curl curl
   "$REKINDLE_ROOT/hack/tools" minio || die "MinIO did not build; see above"
-  port=$(free_port)
   export AWS_ACCESS_KEY_ID=hack-stores AWS_SECRET_ACCESS_KEY=$RANDOM$RANDOM$RANDOM$RANDOM AWS_REGION=us-east-1
-  mkdir -p "$work/minio/backups" # a directory is a bucket to a MinIO that starts
+  start_minio http
+}
+
+# Starts a second MinIO, with TLS and the credentials of start_s3. Its CA goes into the environment.
+start_s3_tls() {
+  mkdir -p "$work/certs"
+  export AWS_CA_BUNDLE=$work/certs/public.crt
+  openssl req -x509 -newkey rsa:2048 -nodes -days 2 -subj /CN=localhost -addext subjectAltName=IP:127.0.0.1 \
+    -keyout "$work/certs/private.key" -out "$AWS_CA_BUNDLE" 2>"$work/openssl.log" || die "openssl created no certificate: $(cat "$work/openssl.log")"
+  CURL_CA_BUNDLE=$AWS_CA_BUNDLE start_minio https --certs-dir "$work/certs"
+}
+
+start_minio() { # SCHEME [OPTION...]
+  local address data=$work/minio-$1
+  address=127.0.0.1:$(free_port)
+  mkdir -p "$data/backups" # a directory is a bucket to a MinIO that starts
   MINIO_ROOT_USER=$AWS_ACCESS_KEY_ID MINIO_ROOT_PASSWORD=$AWS_SECRET_ACCESS_KEY \
-    serve "$work/minio.log" "$("$REKINDLE_ROOT/hack/tools" --print minio)/minio" server --address "127.0.0.1:$port" --quiet "$work/minio"
-  await MinIO curl -sf "http://127.0.0.1:$port/minio/health/ready"
-  url="s3://backups/prod/?endpoint=http://127.0.0.1:$port"
+    serve "$data.log" "$("$REKINDLE_ROOT/hack/tools" --print minio)/minio" server --address "$address" --quiet "${@:2}" "$data"
+  await MinIO curl -sf "$1://$address/minio/health/ready"
+  url="s3://backups/prod/?endpoint=$1://$address"
 }
 
 start_gcs() {

@@ -85,5 +85,6 @@ func get(endpoint, bucket, key, file string) error {
 	if _, err := d.Download(context.Background(), f, &s3.GetObjectInput{Bucket: &bucket, Key: &key}); err != nil {
 		return err
 	}
-	return f.Sync()
+	// hack/bench times the sync separately.
+	return f.Close()
 }

@@ -1,147 +1,88 @@
 package dev.rekindle.bench;
 
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
+import java.util.TreeMap;
 
-/** Runs the commands in alternating rounds, so that background noise affects them equally. */
+/** Measures whole processes and collects the results of one part. */
 final class BenchmarkRunner {
-    private final Path scratch;
-    private final int rounds;
-    private final UnaryOperator<Path> extraDirectory;
+    private final Workspace workspace;
+    private final Part part;
+    private final List<Measurement> runs = new ArrayList<>();
 
-    /** @param scratch the parent of the working directories, on the disk to measure */
-    BenchmarkRunner(Path scratch, int rounds) {
-        this(scratch, rounds, UnaryOperator.identity());
+    /** What one side of a comparison does in a round. */
+    interface Turn {
+        void run() throws IOException, InterruptedException;
     }
 
-    /** @param extraDirectory maps a run's working directory to another directory to delete after the run */
-    BenchmarkRunner(Path scratch, int rounds, UnaryOperator<Path> extraDirectory) {
-        this.scratch = scratch;
-        this.rounds = rounds;
-        this.extraDirectory = extraDirectory;
+    BenchmarkRunner(Workspace workspace, Part part) {
+        this.workspace = workspace;
+        this.part = part;
     }
 
-    /**
-     * Measures each command once per round.
-     *
-     * @param input a file or directory that is read into the page cache before a warm run
-     * @throws IOException if a command fails; the message includes its output
-     */
-    Map<String, List<Measurement>> run(String title, Condition condition, Path input, List<BenchmarkCommand> subjects)
-            throws IOException, InterruptedException {
-        Map<String, List<Measurement>> results = new LinkedHashMap<>();
-        for (int round = 1; round <= rounds; round++) {
-            for (BenchmarkCommand subject : subjects) {
-                Measurement measured = once(condition, input, subject);
-                results.computeIfAbsent(subject.name(), name -> new ArrayList<>())
-                        .add(measured);
-                System.err.printf(
-                        "%-8s %-15s round %d/%d  %-34s %8.2f s  %6d MiB%n",
-                        title,
-                        condition.title(),
-                        round,
-                        rounds,
-                        subject.name(),
-                        measured.seconds(),
-                        measured.peakRss() >> 20);
+    /** Runs each turn on an empty volume. Every second round is reversed, so that no side always goes first. */
+    void alternate(int rounds, Turn... turns) throws IOException, InterruptedException {
+        for (int round = 0; round < rounds; round++) {
+            for (Turn turn : round % 2 == 0 ? List.of(turns) : List.of(turns).reversed()) {
+                workspace.emptyVolume();
+                turn.run();
             }
         }
-        return results;
     }
 
-    private Measurement once(Condition condition, Path input, BenchmarkCommand subject)
-            throws IOException, InterruptedException {
-        Path dir = Files.createTempDirectory(scratch, "run-");
-        try {
-            // Flush the previous run's writes so that they do not count against this one.
-            new ProcessBuilder("sync").inheritIO().start().waitFor();
-            List<String> command = subject.command().apply(dir);
-            switch (condition) {
-                case WARM -> readThrough(input);
-                case COLD -> MemoryControl.dropPageCache();
-                case CONFINED -> {
-                    MemoryControl.dropPageCache();
-                    command = MemoryControl.confine(command, Condition.CONFINED_BYTES);
-                }
-                case LINKED -> {
-                    readThrough(input);
-                    return linked(dir, subject.name(), command);
-                }
-            }
-            return time(dir, subject.name(), command);
-        } finally {
-            delete(dir);
-            delete(extraDirectory.apply(dir));
-        }
+    /** Measures a command that works on a snapshot, or on a copy of it. */
+    void measure(Step step, Path snapshot, Invocation command) throws IOException, InterruptedException {
+        measure(step, Map.of(Metric.SNAPSHOT_GB, Files.size(snapshot) / 1e9), command);
     }
 
-    private static Measurement linked(Path dir, String name, List<String> command)
-            throws IOException, InterruptedException {
-        LoopbackThrottle.enable();
-        try {
-            return time(dir, name, command);
-        } finally {
-            LoopbackThrottle.disable();
-        }
+    void measure(Step step, Invocation command) throws IOException, InterruptedException {
+        measure(step, Map.of(), command);
     }
 
-    private static Measurement time(Path dir, String name, List<String> command)
+    private void measure(Step step, Map<Metric, Double> known, Invocation command)
             throws IOException, InterruptedException {
-        Path usage = dir.resolveSibling(dir.getFileName() + ".usage");
-        Path output = dir.resolveSibling(dir.getFileName() + ".out");
-        List<String> timed = new ArrayList<>(List.of("time", "-q", "-f", "%M", "-o", usage.toString()));
-        timed.addAll(command);
-        long before = System.nanoTime();
-        Process process = new ProcessBuilder(timed)
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
+        Path usage = workspace.root().resolve("usage");
+        Invocation timed = Invocation.of("time", "-f", "%U %S %M", "-o", usage).wrap(command);
+        long start = System.nanoTime();
+        Process process = timed.start(workspace.log());
+        // Sampling takes CPU time, so it stays out of the comparisons.
+        Map<String, Double> threads = part == Part.THREADS ? ThreadSampler.sampleChild(process) : Map.of();
         int exit = process.waitFor();
-        double seconds = (System.nanoTime() - before) / 1e9;
-        try {
-            if (exit != 0) {
-                throw new IOException(name + " exited with " + exit + ": " + Files.readString(output));
-            }
-            return new Measurement(
-                    seconds, Long.parseLong(Files.readString(usage).strip()) << 10);
-        } finally {
-            Files.deleteIfExists(usage);
-            Files.deleteIfExists(output);
+        double seconds = (System.nanoTime() - start) / 1e9;
+        command.requireSuccess(exit, Files.readString(workspace.log()));
+
+        String[] used = Files.readString(usage).strip().split(" ", 3);
+        Map<Metric, Double> metrics = new TreeMap<>(known);
+        metrics.put(Metric.SECONDS, seconds);
+        metrics.put(Metric.CPU_SECONDS, Double.parseDouble(used[0]) + Double.parseDouble(used[1]));
+        metrics.put(Metric.PEAK_MIB, Long.parseLong(used[2]) / 1024.0);
+        Path database = workspace.data().resolve("member/snap/db");
+        if (Files.exists(database)) {
+            metrics.put(Metric.CACHED_PERCENT, PageCache.cachedPercent(database));
         }
+        add(step, metrics, threads);
     }
 
-    private static void readThrough(Path input) throws IOException {
-        try (Stream<Path> tree = Files.walk(input)) {
-            for (Path file : tree.filter(Files::isRegularFile).toList()) {
-                try (var in = Files.newInputStream(file)) {
-                    in.transferTo(OutputStream.nullOutputStream());
-                }
-            }
-        }
+    /** Records the time until an event in a process that keeps running. */
+    void record(Step step, double seconds) {
+        add(step, Map.of(Metric.SECONDS, seconds), Map.of());
     }
 
-    private static void delete(Path dir) throws IOException {
-        if (!Files.exists(dir)) {
-            return;
-        }
-        try (Stream<Path> tree = Files.walk(dir)) {
-            tree.sorted(Comparator.reverseOrder()).forEach(path -> {
-                try {
-                    Files.delete(path);
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e);
-                }
-            });
-        }
+    private void add(Step step, Map<Metric, Double> metrics, Map<String, Double> threads) {
+        Map<Metric, Double> rounded = new TreeMap<>(metrics);
+        rounded.replaceAll((_, value) -> Math.rint(value * 1000) / 1000);
+        runs.add(new Measurement(step, rounded, threads));
+        System.err.printf(
+                "%-13s %-52s %s%n",
+                part, step.title().replace("`", ""), rounded.toString().toLowerCase(Locale.ROOT));
+    }
+
+    Results results() throws IOException {
+        return new Results(Machine.describe(), List.copyOf(runs));
     }
 }

@@ -1,112 +1,64 @@
 package dev.rekindle.bench;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.concurrent.TimeUnit;
 
-/** An etcd that serves the benchmark's data, so that saving a snapshot can be measured; it is stopped when closed. */
-final class LiveEtcd implements AutoCloseable {
-    private static final Duration BOOT = Duration.ofMinutes(3);
+/**
+ * An etcd on a restored data directory.
+ *
+ * @param secondsToFirstWrite from the start of the process to the first acknowledged put
+ */
+record LiveEtcd(Process process, double secondsToFirstWrite) implements AutoCloseable {
+    /** The port is free, because the network namespace is private. */
+    static final String ENDPOINT = "http://127.0.0.1:12379";
 
-    private final Process process;
-    private final String endpoint;
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(10);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
-    private LiveEtcd(Process process, String endpoint) {
-        this.process = process;
-        this.endpoint = endpoint;
-    }
-
-    /** Restores {@code snapshot} with etcdutl below {@code dir}, starts etcd on it and waits until it is healthy. */
-    static LiveEtcd serve(Path binaries, Path snapshot, Path dir) throws IOException, InterruptedException {
-        Path data = dir.resolve("live");
-        Path log = dir.resolve("live.log");
-        Process restore = new ProcessBuilder(
-                        binaries.resolve("etcdutl").toString(),
-                        "snapshot",
-                        "restore",
-                        snapshot.toString(),
-                        "--data-dir",
-                        data.toString())
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start();
-        if (restore.waitFor() != 0) {
-            throw new IOException("etcdutl could not restore " + snapshot + ": " + Files.readString(log));
-        }
-        String client = "http://127.0.0.1:" + freePort();
-        Process etcd = new ProcessBuilder(
-                        binaries.resolve("etcd").toString(),
-                        "--data-dir",
-                        data.toString(),
-                        "--listen-client-urls",
-                        client,
-                        "--advertise-client-urls",
-                        client,
-                        "--listen-peer-urls",
-                        "http://127.0.0.1:" + freePort(),
-                        "--quota-backend-bytes",
-                        Long.toString(16L << 30))
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start();
-        var live = new LiveEtcd(etcd, client);
-        try {
-            live.awaitHealth(log);
-            return live;
-        } catch (IOException | InterruptedException e) {
-            live.close();
-            throw e;
-        }
-    }
-
-    String endpoint() {
-        return endpoint;
-    }
-
-    private void awaitHealth(Path log) throws IOException, InterruptedException {
-        Instant deadline = Instant.now().plus(BOOT);
-        HttpRequest health =
-                HttpRequest.newBuilder(URI.create(endpoint + "/health")).build();
-        try (HttpClient http = HttpClient.newHttpClient()) {
-            while (process.isAlive() && Instant.now().isBefore(deadline)) {
-                try {
-                    if (http.send(health, BodyHandlers.ofString()).body().contains("true")) {
-                        return;
-                    }
-                } catch (IOException notYet) {
-                    // etcd listens only after loading its data. Retry until the deadline.
-                }
-                process.waitFor(200, TimeUnit.MILLISECONDS);
+    /** Starts etcd and waits until it accepts a write. */
+    static LiveEtcd start(Path binaries, Path data) throws IOException, InterruptedException {
+        Path log = data.resolveSibling("etcd.log");
+        long start = System.nanoTime();
+        Process process = Invocation.of(
+                        binaries.resolve("etcd"),
+                        "--data-dir=" + data,
+                        "--listen-client-urls=" + ENDPOINT,
+                        "--advertise-client-urls=" + ENDPOINT,
+                        "--listen-peer-urls=http://127.0.0.1:12380",
+                        "--quota-backend-bytes=" + (64L << 30))
+                .start(log);
+        while (!put()) {
+            if (process.waitFor(POLL_INTERVAL) || System.nanoTime() - start > START_TIMEOUT.toNanos()) {
+                process.destroyForcibly();
+                throw new IOException("etcd accepted no write: " + Files.readString(log));
             }
         }
-        throw new IOException("etcd did not become healthy within " + BOOT + ": " + Files.readString(log));
+        return new LiveEtcd(process, (System.nanoTime() - start) / 1e9);
     }
 
-    private static int freePort() throws IOException {
-        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
+    private static boolean put() throws IOException {
+        var request =
+                (HttpURLConnection) URI.create(ENDPOINT + "/v3/kv/put").toURL().openConnection(Proxy.NO_PROXY);
+        request.setDoOutput(true);
+        request.setReadTimeout((int) START_TIMEOUT.toMillis());
+        try {
+            request.getOutputStream().write("{\"key\":\"YmVuY2g=\"}".getBytes(StandardCharsets.UTF_8));
+            return request.getResponseCode() == HttpURLConnection.HTTP_OK;
+        } catch (IOException notListening) {
+            return false;
+        } finally {
+            request.disconnect();
         }
     }
 
     @Override
     public void close() {
-        process.destroy();
-        try {
-            if (!process.waitFor(20, TimeUnit.SECONDS)) {
-                process.destroyForcibly();
-            }
-        } catch (InterruptedException e) {
-            process.destroyForcibly();
-            Thread.currentThread().interrupt();
-        }
+        process.destroyForcibly().onExit().join();
     }
 }

@@ -1,35 +1,31 @@
 package dev.rekindle.bench;
 
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
 
-/**
- * Throttles the loopback interface of a private network namespace to simulate a remote store. Needs root and {@code tc}
- * from iproute2.
- */
+/** Throttles the loopback interface of the private network namespace that {@code hack/bench} creates. */
 final class LoopbackThrottle {
-    /** In {@code tc} syntax. */
-    static final String SPEED = "1gbit";
-
     private LoopbackThrottle() {}
 
-    /** Throttles loopback until {@link #disable} is called. */
-    static void enable() throws IOException, InterruptedException {
-        tc("add", "dev", "lo", "root", "tbf", "rate", SPEED, "burst", "256kb", "latency", "50ms");
+    static void enable(long bytesPerSecond) throws IOException, InterruptedException {
+        // The queue holds the windows of all connections, so the link is slow but loses nothing.
+        Invocation.of(
+                        "tc",
+                        "qdisc",
+                        "add",
+                        "dev",
+                        "lo",
+                        "root",
+                        "tbf",
+                        "rate",
+                        8 * bytesPerSecond + "bit",
+                        "burst",
+                        "256kb",
+                        "limit",
+                        "64mb")
+                .run();
     }
 
-    /** Removes the limit. */
     static void disable() throws IOException, InterruptedException {
-        tc("del", "dev", "lo", "root");
-    }
-
-    private static void tc(String... words) throws IOException, InterruptedException {
-        var command = new ArrayList<>(List.of("tc", "qdisc"));
-        command.addAll(List.of(words));
-        int exit = new ProcessBuilder(command).inheritIO().start().waitFor();
-        if (exit != 0) {
-            throw new IOException(String.join(" ", command) + " exited with " + exit);
-        }
+        Invocation.of("tc", "qdisc", "del", "dev", "lo", "root").run();
     }
 }

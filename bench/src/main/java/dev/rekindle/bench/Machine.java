@@ -16,9 +16,13 @@ final class Machine {
                 "%s, %d cores, %.0f GiB of memory, Linux %s, Java %s",
                 value(Path.of("/proc/cpuinfo"), "model name"),
                 Runtime.getRuntime().availableProcessors(),
-                Long.parseLong(value(Path.of("/proc/meminfo"), "MemTotal").replaceAll("\\D", "")) / (1024.0 * 1024),
+                memoryBytes() / (double) (1 << 30),
                 System.getProperty("os.version"),
                 Runtime.version());
+    }
+
+    static long memoryBytes() throws IOException {
+        return Long.parseLong(value(Path.of("/proc/meminfo"), "MemTotal").replaceAll("\\D", "")) << 10;
     }
 
     private static String value(Path file, String key) throws IOException {

@@ -1,9 +1,10 @@
 package dev.rekindle.bench;
 
+import java.util.Map;
+
 /**
  * One run of one process.
  *
- * @param seconds wall time from start to exit
- * @param peakRss the largest resident set in bytes, mapped file pages included (getrusage's ru_maxrss)
+ * @param threads CPU-seconds by thread name; empty unless the run was sampled
  */
-record Measurement(double seconds, long peakRss) {}
+record Measurement(Step step, Map<Metric, Double> metrics, Map<String, Double> threads) {}

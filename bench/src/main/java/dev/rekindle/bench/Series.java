@@ -1,33 +1,30 @@
 package dev.rekindle.bench;
 
 import java.util.List;
-import java.util.Locale;
+import java.util.Optional;
+import java.util.function.DoubleBinaryOperator;
+import java.util.stream.IntStream;
 
-/** The measurements of one command under one condition. */
-record Series(String subject, List<Measurement> runs) {
-    Series {
-        runs = List.copyOf(runs);
-        if (runs.isEmpty()) {
-            throw new IllegalArgumentException("a series needs a run");
-        }
+/** One value for each round. */
+record Series(List<Double> values) {
+    /** Combines the values of the rounds that both series have. */
+    Series combine(Series other, DoubleBinaryOperator operator) {
+        return new Series(IntStream.range(0, Math.min(values.size(), other.values.size()))
+                .mapToObj(i -> operator.applyAsDouble(values.get(i), other.values.get(i)))
+                .toList());
     }
 
-    /** Returns the median wall time in seconds. */
-    double median() {
-        double[] sorted =
-                runs.stream().mapToDouble(Measurement::seconds).sorted().toArray();
-        int half = sorted.length / 2;
-        return sorted.length % 2 == 1 ? sorted[half] : (sorted[half - 1] + sorted[half]) / 2;
+    Optional<Double> median() {
+        List<Double> sorted = values.stream().sorted().toList();
+        int size = sorted.size();
+        return size == 0 ? Optional.empty() : Optional.of((sorted.get((size - 1) / 2) + sorted.get(size / 2)) / 2);
     }
 
-    /** Returns the peak RSS of all runs, in bytes. */
-    long peakRss() {
-        return runs.stream().mapToLong(Measurement::peakRss).max().orElseThrow();
+    Optional<Double> min() {
+        return values.stream().min(Double::compare);
     }
 
-    /** Formats the fastest and slowest run, such as {@code 4.1–4.6}. */
-    String spread() {
-        var seconds = runs.stream().mapToDouble(Measurement::seconds).summaryStatistics();
-        return String.format(Locale.ROOT, "%.2f–%.2f", seconds.getMin(), seconds.getMax());
+    Optional<Double> max() {
+        return values.stream().max(Double::compare);
     }
 }

@@ -1,0 +1,119 @@
+package dev.rekindle.bench;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The figures of the page, with their goals. */
+final class Figures {
+    static final List<Figure> MAIN = List.of(
+            Figure.timeRatio(
+                            "restore of a local file / `etcdutl`",
+                            Part.RESTORE,
+                            Step.RESTORE_FILE,
+                            Step.ETCDUTL_RESTORE)
+                    .withGoal("file-etcdutl", 0.71),
+            Figure.timeRatio("restore of a local file / `cp` and `sync`", Part.RESTORE, Step.RESTORE_FILE, Step.COPY)
+                    .withGoal("file-copy", 1.15),
+            Figure.timeRatio(
+                            "restore from S3 / parallel download",
+                            Part.RESTORE,
+                            Step.RESTORE_TLS,
+                            Step.DOWNLOAD_TLS,
+                            Step.SYNC_TLS)
+                    .withGoal("s3-download", 1.25),
+            Figure.timeRatio("… over plain HTTP", Part.RESTORE, Step.RESTORE_HTTP, Step.DOWNLOAD_HTTP),
+            Figure.timeRatio(
+                            "restore from S3 / download, then `etcdutl`",
+                            Part.RESTORE,
+                            Step.RESTORE_TLS,
+                            Step.DOWNLOAD_TLS,
+                            Step.SYNC_TLS,
+                            Step.ETCDUTL_RESTORE)
+                    .withGoal("s3-etcdutl", 0.6),
+            Figure.timeRatio(
+                    "… over plain HTTP", Part.RESTORE, Step.RESTORE_HTTP, Step.DOWNLOAD_HTTP, Step.ETCDUTL_RESTORE),
+            Figure.timeRatio(
+                    "… not counting the download's `sync`",
+                    Part.RESTORE,
+                    Step.RESTORE_TLS,
+                    Step.DOWNLOAD_TLS,
+                    Step.ETCDUTL_RESTORE),
+            firstWrite(
+                            "empty volume to etcd's first write, from S3 / stock tools",
+                            Step.RESTORE_TLS,
+                            Step.DOWNLOAD_TLS,
+                            Step.SYNC_TLS)
+                    .withGoal("first-write", 0.65),
+            firstWrite("… over plain HTTP", Step.RESTORE_HTTP, Step.DOWNLOAD_HTTP),
+            firstWrite("… not counting the download's `sync`", Step.RESTORE_TLS, Step.DOWNLOAD_TLS),
+            Figure.ratio(
+                            "CPU-seconds of a local restore / `etcdutl`",
+                            Part.RESTORE,
+                            Metric.CPU_SECONDS,
+                            List.of(Step.RESTORE_FILE),
+                            List.of(Step.ETCDUTL_RESTORE))
+                    .withGoal("cpu", 1),
+            Figure.timeRatio("status / `etcdutl snapshot status`", Part.VERIFY, Step.STATUS, Step.ETCDUTL_STATUS)
+                    .withGoal("status", 1),
+            Figure.timeRatio("verify / `etcdutl snapshot status`", Part.VERIFY, Step.VERIFY, Step.ETCDUTL_STATUS)
+                    .withGoal("verify", 1),
+            Figure.timeRatio(
+                            "verified backup to a file / `etcdctl snapshot save`",
+                            Part.BACKUP,
+                            Step.SAVE,
+                            Step.ETCDCTL_SAVE)
+                    .withGoal("backup-file", 1.1),
+            Figure.timeRatio(
+                            "verified backup to S3 / `etcdctl snapshot save`, then upload (one pair)",
+                            Part.BACKUP,
+                            Step.BACKUP_TLS,
+                            Step.ETCDCTL_SAVE,
+                            Step.UPLOAD_TLS)
+                    .withGoal("backup-s3", 1.1),
+            Figure.timeRatio("… not counting the upload", Part.BACKUP, Step.BACKUP_TLS, Step.ETCDCTL_SAVE),
+            Figure.peakMemory("peak memory of a local restore", Step.RESTORE_FILE)
+                    .withGoal("memory-file", 128),
+            Figure.peakMemory("peak memory of a restore from S3", Step.RESTORE_TLS)
+                    .withGoal("memory-s3", 128),
+            Figure.peakMemory("… over plain HTTP", Step.RESTORE_HTTP),
+            Figure.cached("database in the page cache after a local restore", Step.RESTORE_FILE),
+            Figure.cached("database in the page cache after a restore from S3", Step.RESTORE_TLS));
+
+    static final List<Figure> START = List.of(
+            Figure.startTime("`restore-localize`, start to first request, with the TLS handshake", Step.LOCALIZE_TLS)
+                    .withGoal("localize", 0.25),
+            Figure.startTime("… over plain HTTP", Step.LOCALIZE_HTTP),
+            Figure.startTime("`rekindle --version`", Step.VERSION).withGoal("version", 0.25));
+
+    static final List<Figure> LIMITS = List.of(
+            Figure.timeRatio(
+                            "restore from S3 at 50 MB/s / earlier build",
+                            Part.LIMITS,
+                            Step.SLOW_STORE,
+                            Step.SLOW_STORE_BEFORE)
+                    .withGoal("slow-store", 1),
+            Figure.timeRatio(
+                            "restore from tmpfs to a disk of 100 MB/s / earlier build",
+                            Part.LIMITS,
+                            Step.SLOW_DISK,
+                            Step.SLOW_DISK_BEFORE)
+                    .withGoal("slow-disk", 1),
+            Figure.timeRatio(
+                            "cold restore with 512 MiB of memory / earlier build",
+                            Part.LIMITS,
+                            Step.CONFINED,
+                            Step.CONFINED_BEFORE)
+                    .withGoal("little-memory", 1),
+            Figure.timeRatio(
+                    "cold restore with 512 MiB of memory / `etcdutl`", Part.COLD, Step.CONFINED, Step.ETCDUTL_CONFINED),
+            Figure.timeRatio("cold restore / `etcdutl`", Part.COLD, Step.RESTORE_FILE, Step.ETCDUTL_RESTORE),
+            Figure.timeRatio("cold status / `etcdutl`", Part.COLD, Step.STATUS, Step.ETCDUTL_STATUS));
+
+    private Figures() {}
+
+    private static Figure firstWrite(String title, Step restore, Step... download) {
+        List<Step> stock = Stream.concat(Stream.of(download), Stream.of(Step.ETCDUTL_RESTORE, Step.ETCDUTL_FIRST_WRITE))
+                .toList();
+        return Figure.ratio(title, Part.RESTORE, Metric.SECONDS, List.of(restore, Step.FIRST_WRITE), stock);
+    }
+}

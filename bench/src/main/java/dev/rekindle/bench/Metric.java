@@ -1,0 +1,13 @@
+package dev.rekindle.bench;
+
+/** A quantity that a run records. Stored results use the constants' names. */
+enum Metric {
+    SECONDS,
+    /** User and system time, including child processes. */
+    CPU_SECONDS,
+    /** The largest resident set, including mapped file pages. */
+    PEAK_MIB,
+    /** The share of the restored database that is in the page cache afterwards. */
+    CACHED_PERCENT,
+    SNAPSHOT_GB
+}

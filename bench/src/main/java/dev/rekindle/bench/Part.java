@@ -1,0 +1,34 @@
+package dev.rekindle.bench;
+
+import java.util.Locale;
+import java.util.Optional;
+
+/** A group of measurements that runs and is stored on its own. */
+enum Part {
+    START,
+    VERIFY,
+    RESTORE,
+    BACKUP,
+    THREADS,
+    LIMITS,
+    COLD,
+    LARGE_VERIFY,
+    LARGE_RESTORE,
+    LARGE_BACKUP;
+
+    /** Returns the part that repeats this one with the large snapshot. */
+    Optional<Part> large() {
+        return switch (this) {
+            case VERIFY -> Optional.of(LARGE_VERIFY);
+            case RESTORE -> Optional.of(LARGE_RESTORE);
+            case BACKUP -> Optional.of(LARGE_BACKUP);
+            default -> Optional.empty();
+        };
+    }
+
+    /** Returns the name for {@code --only}. */
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}
