@@ -1,43 +1,36 @@
 package dev.rekindle.snapshot;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
-
 /**
- * Unsigned integers in byte arrays, at any alignment. The scan works on arrays and not on memory segments, because its loops must stay fast when
- * the same process also reads mapped or native segments.
+ * Unsigned integers in byte arrays, at any alignment. The scan uses neither memory segments nor var handles: it lasts
+ * seconds, and they cost more to interpret and compile than they save.
  */
 final class Bytes {
-    private static final VarHandle SHORT = view(short[].class, ByteOrder.LITTLE_ENDIAN);
-    private static final VarHandle INT = view(int[].class, ByteOrder.LITTLE_ENDIAN);
-    private static final VarHandle LONG = view(long[].class, ByteOrder.LITTLE_ENDIAN);
-    private static final VarHandle BIG_LONG = view(long[].class, ByteOrder.BIG_ENDIAN);
-
     private Bytes() {}
 
     static int u16(byte[] bytes, int at) {
-        return Short.toUnsignedInt((short) SHORT.get(bytes, at));
+        return (bytes[at] & 0xFF) | (bytes[at + 1] & 0xFF) << 8;
     }
 
     static long u32(byte[] bytes, int at) {
-        return Integer.toUnsignedLong((int) INT.get(bytes, at));
+        return Integer.toUnsignedLong(i32(bytes, at));
     }
 
     static int i32(byte[] bytes, int at) {
-        return (int) INT.get(bytes, at);
+        return (bytes[at] & 0xFF) | (bytes[at + 1] & 0xFF) << 8 | (bytes[at + 2] & 0xFF) << 16 | bytes[at + 3] << 24;
     }
 
     static long u64(byte[] bytes, int at) {
-        return (long) LONG.get(bytes, at);
+        return u32(bytes, at) | (long) i32(bytes, at + Integer.BYTES) << Integer.SIZE;
     }
 
     /** Reads a big-endian number, as etcd writes it in keys. */
     static long bigEndian(byte[] bytes, int at) {
-        return (long) BIG_LONG.get(bytes, at);
+        return Long.reverseBytes(u64(bytes, at));
     }
 
-    private static VarHandle view(Class<?> type, ByteOrder order) {
-        return MethodHandles.byteArrayViewVarHandle(type, order);
+    static void putBigEndian(byte[] bytes, int at, long value) {
+        for (int i = 0; i < Long.BYTES; i++) {
+            bytes[at + i] = (byte) (value >>> ((Long.BYTES - 1 - i) * Byte.SIZE));
+        }
     }
 }

@@ -1,22 +1,24 @@
 package dev.rekindle.snapshot;
 
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 
 /**
  * An appendable, random-access byte buffer. Grows in 64 KiB chunks, so full chunks are never copied. Not thread-safe.
  */
 final class ChunkedBuffer {
+    static final int POINTER_BYTES = 5;
+
     private static final int CHUNK_BITS = 16;
     private static final int CHUNK = 1 << CHUNK_BITS;
     private static final int IN_CHUNK = CHUNK - 1;
     private static final int FIRST_CHUNK = 1 << 10;
-    private static final int POINTER_BYTES = 5;
+    private static final byte[] EMPTY = new byte[0];
     private static final long MAX_POINTER = (1L << (POINTER_BYTES * Byte.SIZE)) - 1;
 
-    private final List<byte[]> chunks = new ArrayList<>();
-    private byte[] tail = new byte[0];
+    /** Not a list, because the compiler would inline its checks into every read of a byte. */
+    private byte[][] chunks = new byte[1][];
+
+    private byte[] tail = EMPTY;
     private int used;
     private long before;
 
@@ -27,7 +29,7 @@ final class ChunkedBuffer {
 
     /** Returns the memory used, in bytes. */
     long memory() {
-        return (chunks.isEmpty() ? 0 : (chunks.size() - 1L) * CHUNK) + tail.length;
+        return before + tail.length;
     }
 
     void put(int value) {
@@ -87,20 +89,17 @@ final class ChunkedBuffer {
 
     /** Appends the content of another buffer. */
     void putAll(ChunkedBuffer other) {
-        long rest = other.size();
-        for (byte[] chunk : other.chunks) {
-            int n = (int) Math.min(rest, chunk.length);
-            put(chunk, 0, n);
-            rest -= n;
+        for (long at = 0; at < other.size(); at += CHUNK) {
+            put(other.chunk(at), 0, (int) Math.min(other.size() - at, CHUNK));
         }
     }
 
     /** Discards everything from {@code size} on, which must not exceed {@link #size}. */
     void truncate(long size) {
         while (size < before) {
-            chunks.removeLast();
-            tail = chunks.getLast();
+            chunks[index(before)] = EMPTY;
             before -= CHUNK;
+            tail = chunk(before);
         }
         used = (int) (size - before);
     }
@@ -111,19 +110,25 @@ final class ChunkedBuffer {
     }
 
     private void grow() {
-        if (tail.length == CHUNK || chunks.isEmpty()) {
+        if (tail.length == CHUNK) {
             before += used;
             used = 0;
-            tail = new byte[chunks.isEmpty() ? FIRST_CHUNK : CHUNK];
-            chunks.add(tail);
+            tail = new byte[CHUNK];
         } else {
-            tail = Arrays.copyOf(tail, Math.min(CHUNK, tail.length * 2));
-            chunks.set(chunks.size() - 1, tail);
+            tail = Arrays.copyOf(tail, Math.clamp(tail.length * 2L, FIRST_CHUNK, CHUNK));
         }
+        if (index(before) == chunks.length) {
+            chunks = Arrays.copyOf(chunks, chunks.length * 2);
+        }
+        chunks[index(before)] = tail;
     }
 
     private byte[] chunk(long at) {
-        return chunks.get((int) (at >>> CHUNK_BITS));
+        return chunks[index(at)];
+    }
+
+    private static int index(long at) {
+        return (int) (at >>> CHUNK_BITS);
     }
 
     private static void checkPointer(long value) {

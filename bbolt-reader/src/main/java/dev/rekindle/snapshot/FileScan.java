@@ -54,9 +54,8 @@ final class FileScan implements AutoCloseable {
         while (true) {
             ByteBuffer buffer = free.take().clear();
             ahead.reading(done);
-            while (buffer.hasRemaining() && channel.read(buffer) >= 0) {
-                done = channel.position();
-            }
+            fill(channel, buffer);
+            done += buffer.position();
             if (!buffer.flip().hasRemaining()) {
                 break;
             }
@@ -67,6 +66,13 @@ final class FileScan implements AutoCloseable {
         filled.put(ByteBuffer.allocate(0));
         digest.join();
         return scanner.finish();
+    }
+
+    private static void fill(FileChannel channel, ByteBuffer buffer) throws IOException {
+        int count = 0;
+        while (count >= 0 && buffer.hasRemaining()) {
+            count = channel.read(buffer);
+        }
     }
 
     /**

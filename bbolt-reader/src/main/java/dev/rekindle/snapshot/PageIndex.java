@@ -22,7 +22,6 @@ final class PageIndex {
     private static final int LATE = 8;
     private static final int HAS_POINTER = 0x10;
     private static final int INDEX_EVERY = 16;
-    private static final int INDEX_BYTES = 5;
     private static final Key NO_KEY = new Key(new byte[0]);
 
     private final ChunkedBuffer records = new ChunkedBuffer();
@@ -95,8 +94,8 @@ final class PageIndex {
 
     /** Returns the record of page {@code id}, which must be below {@link #pages}. */
     PageRecord read(long id) {
-        ChunkedBuffer.Reader reader =
-                records.read(index.read(id / INDEX_EVERY * INDEX_BYTES).getPointer());
+        ChunkedBuffer.Reader reader = records.read(
+                index.read(id / INDEX_EVERY * ChunkedBuffer.POINTER_BYTES).getPointer());
         for (long skipped = id % INDEX_EVERY; skipped > 0; skipped--) {
             skip(reader);
         }
@@ -174,7 +173,7 @@ final class PageIndex {
         int type = reader.get();
         switch (type) {
             case UNKNOWN, DAMAGED -> {}
-            case LATE -> reader.getPointer();
+            case LATE -> reader.skip(ChunkedBuffer.POINTER_BYTES);
             case BRANCH -> {
                 reader.getVarint();
                 reader.getVarint();

@@ -174,7 +174,7 @@ final class PageScanner implements SpanningPages.Outcome, AutoCloseable {
         }
         long size = (image.overflow() + 1) * meta.pageSize();
         if (size <= MAX_IN_MEMORY_PAGE_BYTES) {
-            return new WholePage(image.page(), image.overflow(), meta.pageSize());
+            return new WholePage(image.page(), image.overflow(), meta.pageSize(), spanning.buffer((int) size));
         }
         if (image.flags() == PageLayout.FLAG_BRANCH) {
             throw image.damage(LIMIT, "branch", PageLayout.PAGE_OVERFLOW)

@@ -1,7 +1,5 @@
 package dev.rekindle.snapshot;
 
-import java.nio.ByteBuffer;
-
 /**
  * A decoded key of bucket {@code key}. Decoding is lossless, so any key of this form can be stored compactly, even a
  * user name that only happens to look like a revision.
@@ -27,8 +25,8 @@ record RowKey(long main, long sub, Mark deletion) {
         return (length == Revision.KEY_LENGTH
                         || (length == Revision.TOMBSTONE_LENGTH && bytes[from + MARK_OFFSET] == 't'))
                 && bytes[from + SEPARATOR_OFFSET] == '_'
-                && Bytes.bigEndian(bytes, from) >= 0
-                && Bytes.bigEndian(bytes, from + SUB_OFFSET) >= 0;
+                && bytes[from] >= 0
+                && bytes[from + SUB_OFFSET] >= 0;
     }
 
     /** Returns the main revision of the row key at {@code from}. */
@@ -66,11 +64,13 @@ record RowKey(long main, long sub, Mark deletion) {
 
     /** Returns the original bytes. */
     byte[] encode() {
-        var bytes = ByteBuffer.allocate(deletion == Mark.DELETION ? Revision.TOMBSTONE_LENGTH : Revision.KEY_LENGTH);
-        bytes.putLong(main).put((byte) '_').putLong(sub);
+        var bytes = new byte[deletion == Mark.DELETION ? Revision.TOMBSTONE_LENGTH : Revision.KEY_LENGTH];
+        Bytes.putBigEndian(bytes, 0, main);
+        bytes[SEPARATOR_OFFSET] = '_';
+        Bytes.putBigEndian(bytes, SUB_OFFSET, sub);
         if (deletion == Mark.DELETION) {
-            bytes.put((byte) 't');
+            bytes[MARK_OFFSET] = 't';
         }
-        return bytes.array();
+        return bytes;
     }
 }

@@ -9,11 +9,12 @@ import org.jspecify.annotations.Nullable;
  * row's bytes may arrive in pieces. Not thread-safe.
  */
 final class RowScan {
-    private final KeyValueValidator values;
+    private KeyValueValidator values;
     private final @Nullable KeyFingerprint userKey;
     private final @Nullable RowBuffer buffer;
     private final CRC32C crc = new CRC32C();
 
+    private boolean collecting;
     private boolean valid = true;
     private long start;
     private long count;
@@ -27,6 +28,7 @@ final class RowScan {
         this.values = new KeyValueValidator(userKey);
         this.userKey = userKey;
         this.buffer = buffer;
+        this.collecting = buffer != null;
     }
 
     /** Creates a scan that only verifies. */
@@ -50,6 +52,11 @@ final class RowScan {
 
     /** Starts the next leaf. */
     void startLeaf() {
+        if (collecting && buffer != null && buffer.isOverBudget()) {
+            // The rows were dropped, so nothing needs their fingerprints and checksums.
+            collecting = false;
+            values = new KeyValueValidator(null);
+        }
         valid = true;
         count = 0;
         lastMain = 0;
@@ -63,7 +70,7 @@ final class RowScan {
         keyTo = to;
         valueLength = lengthOfValue;
         values.start(lengthOfValue);
-        if (buffer != null) {
+        if (collecting) {
             crc.reset();
             crc.update(bytes, from, to - from);
         }
@@ -72,7 +79,7 @@ final class RowScan {
     /** Consumes the next bytes of the row's value. */
     void update(byte[] bytes, int from, int to) {
         values.update(bytes, from, to);
-        if (buffer != null) {
+        if (collecting) {
             crc.update(bytes, from, to - from);
         }
     }

@@ -18,6 +18,7 @@ final class SpanningPages {
 
     private final List<Open> open = new ArrayList<>();
     private long memory;
+    private byte[] reused = new byte[0];
 
     /** A page and its handle in the {@link PageIndex}. */
     private record Open(SpanningPage page, long handle) {}
@@ -33,6 +34,20 @@ final class SpanningPages {
 
     boolean isEmpty() {
         return open.isEmpty();
+    }
+
+    /**
+     * Returns at least {@code size} bytes for the page that is added next. Pages that do not overlap share one array,
+     * because a snapshot with large values would otherwise allocate its own size in garbage.
+     */
+    byte[] buffer(int size) {
+        if (!open.isEmpty()) {
+            return new byte[size];
+        }
+        if (reused.length < size) {
+            reused = new byte[size];
+        }
+        return reused;
     }
 
     /** Starts tracking a page that has not consumed any bytes yet. */

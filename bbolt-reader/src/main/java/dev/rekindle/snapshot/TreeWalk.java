@@ -132,11 +132,13 @@ final class TreeWalk {
     private void claim(long page, long overflow) throws SnapshotCorruptException {
         int from = Math.toIntExact(page);
         int to = Math.toIntExact(page + overflow + 1);
-        int twice = used.nextSetBit(from);
-        if (twice >= 0 && twice < to) {
-            throw damage(PAGE_REFERENCED_TWICE, "page in a tree", page)
-                    .expected("pages " + from + " to " + (to - 1) + " used once")
-                    .found("page " + twice + " used a second time");
+        // BitSet.nextSetBit would search beyond this page, up to the end of the file.
+        for (int each = from; each < to; each++) {
+            if (used.get(each)) {
+                throw damage(PAGE_REFERENCED_TWICE, "page in a tree", page)
+                        .expected("pages " + from + " to " + (to - 1) + " used once")
+                        .found("page " + each + " used a second time");
+            }
         }
         used.set(from, to);
     }

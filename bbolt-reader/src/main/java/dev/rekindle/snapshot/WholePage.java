@@ -5,15 +5,17 @@ final class WholePage implements SpanningPage {
     private final long page;
     private final long overflow;
     private final long offset;
+    private final long size;
     private final byte[] bytes;
     private int filled;
 
-    /** Allocates the buffer. The page and its overflow must fit in one array. */
-    WholePage(long page, long overflow, int pageSize) {
+    /** Assembles the page at the start of {@code bytes}, which must have room for all its overflow. */
+    WholePage(long page, long overflow, int pageSize, byte[] bytes) {
         this.page = page;
         this.overflow = overflow;
         this.offset = page * pageSize;
-        this.bytes = new byte[Math.toIntExact((overflow + 1) * pageSize)];
+        this.size = (overflow + 1) * pageSize;
+        this.bytes = bytes;
     }
 
     @Override
@@ -28,7 +30,7 @@ final class WholePage implements SpanningPage {
 
     @Override
     public long memory() {
-        return bytes.length;
+        return size;
     }
 
     @Override
@@ -39,6 +41,6 @@ final class WholePage implements SpanningPage {
 
     /** Returns the page, once it is complete. */
     PageImage image() {
-        return new PageImage(bytes, 0, bytes.length, page, offset);
+        return new PageImage(bytes, 0, size, page, offset);
     }
 }

@@ -3,6 +3,7 @@ package dev.rekindle.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rekindle.bbolt.BboltImage;
 import dev.rekindle.bbolt.SnapshotCorruptException;
 import dev.rekindle.bbolt.SnapshotCorruptException.Kind;
 import java.nio.ByteBuffer;
@@ -99,6 +100,19 @@ class SnapshotScannerTest {
         assertThat(scanner.announcedLength()).isEmpty();
         scanner.update(ByteBuffer.wrap(large, 0, 70_000));
         assertThat(scanner.announcedLength()).isEqualTo(OptionalLong.of(large.length));
+    }
+
+    @Test
+    void rejectsMalformedRowWhenOverBudget() {
+        byte[] snapshot = SnapshotImage.withTrailer(new BboltImage(SnapshotImage.PAGE_SIZE)
+                .leaf(3, BboltImage.bucket("key", 5), BboltImage.inline("meta", SnapshotImage.meta(9, 1, 0, 0)))
+                .leaf(4, BboltImage.entry(SnapshotImage.rowKey(2, 0), SnapshotImage.keyValue("k", 2, 2, 1, "v", 0)))
+                .leaf(5, BboltImage.entry(SnapshotImage.rowKey(3, 0), "\0"))
+                .root(3)
+                .bytes());
+
+        assertThatThrownBy(() -> Scans.scan(snapshot, ScanOptions.snapshot().collectingRows(0)))
+                .hasMessageContaining("mvccpb.KeyValue");
     }
 
     @Test
