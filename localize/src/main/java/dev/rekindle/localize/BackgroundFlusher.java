@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Flushes a file in the background while it is being written. Every {@code boundary} bytes a flush starts on its own
  * thread, after the previous one has finished. This keeps the disk busy, limits dirty pages to two intervals (more
- * would stall a small memory cgroup), and leaves little for the final sync. Only for the writing thread.
+ * would stall a small memory cgroup), and leaves little for the final sync. Not thread-safe.
  */
 final class BackgroundFlusher {
     private final DiskFile file;
@@ -29,7 +29,14 @@ final class BackgroundFlusher {
     /** Waits for any running flush and starts the next. A flush failure is fatal and is thrown by the next call. */
     void start() throws IOException {
         await();
+        enqueue();
+    }
+
+    /** Returns at once, and flushes after any running flush. {@link #await} throws the failure of either. */
+    void enqueue() {
+        FutureTask<Void> previous = running;
         var flush = new FutureTask<Void>(() -> {
+            join(previous);
             file.flush();
             return null;
         });
@@ -40,10 +47,14 @@ final class BackgroundFlusher {
     /** Waits for any running flush. Afterwards only the caller accesses the file. */
     void await() throws IOException {
         FutureTask<Void> flush = running;
+        running = null;
+        join(flush);
+    }
+
+    private static void join(@Nullable FutureTask<Void> flush) throws IOException {
         if (flush == null) {
             return;
         }
-        running = null;
         boolean interrupted = false;
         try {
             while (true) {

@@ -14,39 +14,41 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /** Copies a snapshot from its source to the database file in one pass, hashing and checking it on the way. */
-final class DatabaseTransfer {
+final class DatabaseTransfer implements AutoCloseable {
     private final DiskSteps steps;
     private final SnapshotScanner scanner;
     private final Progress progress;
+    private final DiskFile database;
+    private final PipelineSizes shape;
+    private final BackgroundFlusher writeBack;
 
-    DatabaseTransfer(DiskSteps steps, SnapshotScanner scanner, Progress progress) {
+    DatabaseTransfer(
+            DiskSteps steps, SnapshotScanner scanner, Progress progress, DiskFile database, PipelineSizes shape) {
         this.steps = steps;
         this.scanner = scanner;
         this.progress = progress;
+        this.database = database;
+        this.shape = shape;
+        this.writeBack = new BackgroundFlusher(database, shape.flushBytes());
     }
 
     /**
      * Copies the stream and returns the byte count. Stops at most one chunk past {@code limit}. On return the scanner
-     * has seen every copied byte and the file contains them, but nothing is durable yet.
+     * has seen every copied byte and the file contains them. The last flush runs until {@link #close}, so that the disk
+     * works while the caller finishes the verification.
      */
-    long run(SnapshotStream stream, DiskFile database, OptionalLong limit, PipelineSizes shape)
-            throws RestoreException, IOException, InterruptedException {
-        var writeBack = new BackgroundFlusher(database, shape.flushBytes());
+    long run(SnapshotStream stream, OptionalLong limit) throws RestoreException, IOException, InterruptedException {
         Map<String, Stage> stages = new LinkedHashMap<>();
         stages.put("digest", (bytes, _) -> scanner.updateDigest(bytes));
         stages.put("pages", (bytes, _) -> scanner.updatePages(bytes));
-        stages.put("write", (bytes, position) -> write(database, bytes, position, writeBack));
-        try {
-            long moved = copy(stream, stages, limit, shape);
-            writeBack.await();
-            return moved;
-        } catch (RestoreException | IOException | InterruptedException | RuntimeException | Error e) {
-            awaitFlush(writeBack, e);
-            throw e;
-        }
+        stages.put("write", this::write);
+        long moved = copy(stream, stages, limit);
+        steps.hook().hit(CrashPoint.FLUSH_DATABASE);
+        writeBack.enqueue();
+        return moved;
     }
 
-    private long copy(SnapshotStream stream, Map<String, Stage> stages, OptionalLong limit, PipelineSizes shape)
+    private long copy(SnapshotStream stream, Map<String, Stage> stages, OptionalLong limit)
             throws RestoreException, IOException, InterruptedException {
         OptionalLong size = stream.size();
         try (Pipeline pipeline = new Pipeline(stages, shape)) {
@@ -63,13 +65,10 @@ final class DatabaseTransfer {
         }
     }
 
-    /** Waits for a running flush, because the file is closed or deleted next. */
-    private static void awaitFlush(BackgroundFlusher writeBack, Throwable failure) {
-        try {
-            writeBack.await();
-        } catch (IOException | RuntimeException | Error e) {
-            failure.addSuppressed(e);
-        }
+    /** Waits for a running flush and throws its failure. Call before the file is edited, closed or deleted. */
+    @Override
+    public void close() throws IOException {
+        writeBack.await();
     }
 
     private static boolean fill(SnapshotStream stream, ByteBuffer chunk)
@@ -82,8 +81,7 @@ final class DatabaseTransfer {
         return true;
     }
 
-    private void write(DiskFile database, ByteBuffer bytes, long position, BackgroundFlusher writeBack)
-            throws IOException {
+    private void write(ByteBuffer bytes, long position) throws IOException {
         long end = position + bytes.remaining();
         steps.hook().hit(CrashPoint.WRITE_DATABASE);
         database.write(bytes, position);

@@ -44,7 +44,9 @@ final class MemberStaging {
     /**
      * Memory for collecting rows for HashKV while streaming. If they do not fit, a second pass hashes the staged file.
      */
-    private static final long ROW_BUDGET = 16L << 20;
+    private static final long MIN_ROW_BUDGET = 16L << 20;
+
+    private static final long MAX_ROW_BUDGET = 32L << 20;
 
     private final DiskSteps steps;
     private final RestorePaths layout;
@@ -109,16 +111,29 @@ final class MemberStaging {
         SnapshotScanner scanner = new SnapshotScanner(new ScanOptions(
                 content.acceptance().trailer(),
                 // Collect even if no hash is expected, so that the restored member can be compared with this one.
-                new RowPolicy.Collect(ROW_BUDGET)));
+                new RowPolicy.Collect(rowBudget(check))));
         progress.entered(Progress.Step.STREAM);
-        try (SnapshotStream stream = content.source().open()) {
-            check.checkSize(stream.size());
-            requireFreeSpace(stream.size());
-            OptionalLong limit = content.acceptance().expectations().size();
-            long read = new DatabaseTransfer(steps, scanner, progress).run(stream, file, limit, shape);
-            check.checkSize(OptionalLong.of(read));
+        try (var transfer = new DatabaseTransfer(steps, scanner, progress, file, shape)) {
+            try (SnapshotStream stream = content.source().open()) {
+                check.checkSize(stream.size());
+                requireFreeSpace(stream.size());
+                OptionalLong limit = content.acceptance().expectations().size();
+                long read = transfer.run(stream, limit);
+                check.checkSize(OptionalLong.of(read));
+            }
+            return verify(scanner.finish(), check, database);
         }
-        SnapshotReport report = scanner.finish();
+    }
+
+    /** Allows more rows if that can save the second pass and the heap has room for them. */
+    private static long rowBudget(ExpectationCheck check) {
+        return check.expectedHash().isPresent()
+                ? Math.clamp(Runtime.getRuntime().maxMemory() / 4, MIN_ROW_BUDGET, MAX_ROW_BUDGET)
+                : MIN_ROW_BUDGET;
+    }
+
+    private SnapshotReport verify(SnapshotReport report, ExpectationCheck check, Path database)
+            throws RestoreException, IOException {
         progress.entered(Progress.Step.PROVE);
         check.report(report);
         check.warning(report).ifPresent(progress::notice);

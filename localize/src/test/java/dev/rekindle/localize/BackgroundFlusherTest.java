@@ -69,6 +69,36 @@ class BackgroundFlusherTest {
         assertThat(flushes).hasValue(1);
     }
 
+    @Test
+    void enqueuesBehindRunningFlushWithoutWaiting() throws Exception {
+        var writeBack = new BackgroundFlusher(new Flushed(this::hold), 100);
+        writeBack.start();
+
+        writeBack.enqueue();
+
+        assertThat(flushes).hasValue(0);
+        mayEnd.countDown();
+        writeBack.await();
+        assertThat(flushes).hasValue(2);
+    }
+
+    @Test
+    void enqueuedFlushDoesNotHideEarlierFailure() throws Exception {
+        var calls = new AtomicInteger();
+        var writeBack = new BackgroundFlusher(
+                new Flushed(() -> {
+                    if (calls.getAndIncrement() == 0) {
+                        throw new IOException("reported only once");
+                    }
+                }),
+                100);
+        writeBack.start();
+
+        writeBack.enqueue();
+
+        assertThatThrownBy(writeBack::await).hasMessage("reported only once");
+    }
+
     private void hold() throws IOException {
         flushing.countDown();
         try {

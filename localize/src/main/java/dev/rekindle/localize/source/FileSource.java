@@ -52,7 +52,18 @@ public record FileSource(Path path) implements SnapshotSource {
     }
 
     /** Reads the file, and fails if its length has changed since it was opened. */
-    private record FileStream(FileChannel channel, long length, ReadAhead ahead) implements SnapshotStream {
+    private static final class FileStream implements SnapshotStream {
+        private final FileChannel channel;
+        private final long length;
+        private final ReadAhead ahead;
+        private long position;
+
+        FileStream(FileChannel channel, long length, ReadAhead ahead) {
+            this.channel = channel;
+            this.length = length;
+            this.ahead = ahead;
+        }
+
         @Override
         public OptionalLong size() {
             return OptionalLong.of(length);
@@ -60,12 +71,13 @@ public record FileSource(Path path) implements SnapshotSource {
 
         @Override
         public int read(ByteBuffer target) throws IOException {
-            ahead.reading(channel.position());
+            ahead.reading(position);
             int count = channel.read(target);
-            if (count < 0 && channel.position() != length) {
-                throw new IOException("the file changed from " + length + " to " + channel.position()
+            if (count < 0 && position != length) {
+                throw new IOException("the file changed from " + length + " to " + position
                         + " bytes while it was read; is something still copying it?");
             }
+            position += Math.max(count, 0);
             return count;
         }
 
