@@ -42,7 +42,7 @@ public final class Rekindle {
         try (var interrupts = InterruptHandler.listen(Thread.currentThread())) {
             status = run(List.of(args), Streams.ofProcess(), interrupts::setBehavior);
         }
-        System.exit(status);
+        ProcessExit.exit(status);
     }
 
     /** Returns all commands, from which the man pages and completions of a package are generated. */

@@ -56,6 +56,30 @@ class ProcessTest {
         assertThat(result.err()).startsWith("error: stdout: No space left on device\n");
     }
 
+    /** The JVM logs its heap only in a normal exit, which waits for gRPC's poller. */
+    @Test
+    void exitsImmediatelyWithCompleteOutput() {
+        try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start()) {
+            Path log = directory.resolve("exit.log");
+            Command save = RealProcess.command(
+                            "snapshot",
+                            "save",
+                            "--endpoints",
+                            etcd.clientUrl(),
+                            directory.resolve("new.db"),
+                            "-o",
+                            "json")
+                    .environment("JAVA_TOOL_OPTIONS", "-Xlog:gc+exit*:file=" + log);
+
+            assertThat(save.run().orFail().json().toString()).contains("new.db");
+            assertThat(log).isEmptyFile();
+
+            // The file exists now, so the command fails before it connects.
+            assertThat(save.run().exit()).isNotZero();
+            assertThat(log).isNotEmptyFile();
+        }
+    }
+
     @Test
     void cleansUpInterruptedSave() throws IOException {
         try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start()) {

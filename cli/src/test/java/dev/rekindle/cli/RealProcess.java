@@ -23,6 +23,7 @@ final class RealProcess {
                         "-XX:+UseSerialGC",
                         "--enable-native-access=ALL-UNNAMED",
                         "--sun-misc-unsafe-memory-access=allow",
+                        "-Drekindle.exit.immediate=true",
                         "-cp",
                         System.getProperty("java.class.path"),
                         Rekindle.class.getName()))
