@@ -62,9 +62,26 @@ if [ -z "${LC_ALL:-}${LC_CTYPE:-}${LANG:-}" ] || [ "$(tool locale charmap 2>&1)"
   export LC_ALL=C.UTF-8
 fi
 
+# A whole AOT cache counts as resident memory, so each command gets the smallest that has its classes. Any cache works for any command.
+select_cache() { # ARGUMENT...
+  while [ $# -gt 0 ]; do
+    case "$1 ${2:-} ${3:-}" in
+      'backup '* | 'keep '* | 'drill '* | 'snapshot save '*) rekindle_cache=rekindle-backup ;;
+      'restore '* | 'verify '* | 'list '* | 'prune '* | 'copy '* | 'probe '* | 'snapshot '*://*) rekindle_cache=rekindle-store ;;
+      'snapshot '* | 'archive '*) ;;
+      *) shift && continue ;;
+    esac
+    return
+  done
+}
+rekindle_cache=@PROGRAM@
+[ '@PROGRAM@' != rekindle ] || select_cache "$@"
+
 set -- -jar "$rekindle_home/lib/@PROGRAM@.jar" "$@"
 # shellcheck disable=SC2086 # options are words
 set -- ${REKINDLE_JAVA_OPTS:-} "$@"
+
+[ "$rekindle_cache" = '@PROGRAM@' ] || set -- "@$rekindle_home/lib/network.options" "$@"
 
 # The plugin mostly waits for the API server, and the second compiler would double its CPU time.
 [ '@PROGRAM@' = rekindle ] || set -- -XX:TieredStopAtLevel=1 "$@"
@@ -79,4 +96,4 @@ case ${JAVA_TOOL_OPTIONS:-}${JDK_JAVA_OPTIONS:-} in
     ;;
 esac
 
-exec "$rekindle_home/runtime/bin/java" "@$rekindle_home/lib/java.options" -XX:AOTCache="$rekindle_home/lib/@PROGRAM@.aot" -Drekindle.home="$rekindle_home" "$@"
+exec "$rekindle_home/runtime/bin/java" "@$rekindle_home/lib/java.options" -XX:AOTCache="$rekindle_home/lib/$rekindle_cache.aot" -Drekindle.home="$rekindle_home" "$@"

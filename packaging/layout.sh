@@ -15,6 +15,8 @@ PUBLIC_CAS=/usr/share/ca-certificates/mozilla
 # Every file gets this time. Java ignores an AOT cache if a jar's time has changed.
 TIMESTAMP=$(pom_property project.build.outputTimestamp)
 declare -A CPU_OF=([amd64]=x86_64 [arm64]=aarch64)
+# launcher.sh selects among a program's AOT caches.
+declare -A CACHES_OF=([rekindle]='rekindle rekindle-store rekindle-backup' [kubectl-rekindle]=kubectl-rekindle)
 
 native_architecture() {
   case $(uname -sm) in
@@ -53,7 +55,7 @@ lay_out_programs() { # FOLDER
   done
   chmod +x "$1"/bin/*
   gzip -9n "$1"/share/man/man1/*.1
-  cp "$PACKAGING/java.options" "$1/lib/"
+  cp "$PACKAGING"/{java,network}.options "$1/lib/"
   cp -R "$PACKAGING/systemd" "$1/share/"
   sed 's,keep\.env,keep-%i.env,; s,^StateDirectory=.*,&-%i,; s,^Description=.*,& (%i),' "$PACKAGING/systemd/rekindle-keep.service" \
     >"$1/share/systemd/rekindle-keep@.service"
@@ -82,17 +84,28 @@ class_list() {
   sed '/^#/d; / source: /d; s/ id: .*//; s/^@/~@/' | LC_ALL=C sort -u | sed 's/^~//'
 }
 
-# Records a program's AOT cache. The empty environment keeps the builder's credentials and clusters out of it.
+# Creates an AOT cache from the training's classes, and from its list in packaging/classes if it has one. Call it in the training's directory.
+dump_cache() { # PROGRAM CACHE JAVA...
+  local program=$1 cache=../lib/$2.aot list=$PACKAGING/classes/$2.classes
+  shift 2
+  [ -f "$list" ] || list=/dev/null
+  cat recorded "$list" | class_list >classes &&
+    "$@" -Xshare:dump -XX:SharedClassListFile=classes -XX:SharedArchiveFile="$cache" &&
+    "$@" -XX:AOTMode=on -XX:AOTCache="$cache" -jar "${PWD%/*}/lib/$program.jar" --version
+}
+
+# Records a program's AOT caches. The empty environment keeps the builder's credentials and clusters out of it.
 train() { # FOLDER PROGRAM TRAINING_CLASS [ARGUMENT...]
-  local folder=$1 program=$2 lab=$1/training java
+  local folder=$1 program=$2 lab=$1/training java cache
   shift 2
   java=(env -i PATH="$PATH" HOME="$lab" LC_ALL=C.UTF-8 AWS_ACCESS_KEY_ID=nobody AWS_SECRET_ACCESS_KEY=nothing AWS_REGION=us-east-1
     "${EMULATOR[@]}" "$folder/runtime/bin/java" "@$folder/lib/java.options" -Xlog:aot=error,cds=error:stderr -Duser.home="$lab" -cp "$folder/lib/$program.jar")
   mkdir -p "$lab/store"
   gzip -dc "$REKINDLE_ROOT/hack/images.d/training.db.gz" >"$lab/good.db"
-  (cd "$lab" && "${java[@]}" -XX:TieredStopAtLevel=1 -XX:DumpLoadedClassList=recorded "$@" && class_list <recorded >classes &&
-    "${java[@]}" -Xshare:dump -XX:SharedClassListFile=classes -XX:SharedArchiveFile="../lib/$program.aot" &&
-    "${java[@]}" -XX:AOTMode=on -XX:AOTCache="../lib/$program.aot" -jar "$folder/lib/$program.jar" --version) >"$lab/log" 2>&1 || {
+  (
+    cd "$lab" && "${java[@]}" -XX:TieredStopAtLevel=1 -XX:DumpLoadedClassList=recorded "$@" || exit
+    for cache in ${CACHES_OF[$program]}; do dump_cache "$program" "$cache" "${java[@]}" || exit; done
+  ) >"$lab/log" 2>&1 || {
     tail -n 20 "$lab/log" >&2
     die "the AOT cache of $program could not be created; see above"
   }
@@ -123,8 +136,7 @@ lay_out_runtime() { # FOLDER ARCH
   done
   normalize "$folder"
   train "$folder" rekindle dev.rekindle.cli.CliAotTraining --help 'snapshot status -o json good.db' 'snapshot status good.db' \
-    'snapshot verify good.db' 'snapshot restore good.db --data-dir m1.etcd' 'list file:///proc/self/cwd/store/' 'list s3://nobody/?endpoint=CLOSED_URL' \
-    'backup --endpoints CLOSED_URL --to file:///proc/self/cwd/store/'
+    'snapshot verify good.db' 'snapshot restore good.db --data-dir m1.etcd' 'list file:///proc/self/cwd/store/'
   train "$folder" kubectl-rekindle dev.rekindle.kubectl.PluginAotTraining
   normalize "$folder"
 }

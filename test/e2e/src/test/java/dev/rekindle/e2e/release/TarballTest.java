@@ -48,6 +48,19 @@ class TarballTest {
                 """).lines()).hasSize(2).allMatch(line -> line.endsWith("shared objects file"));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "snapshot restore backup, rekindle.aot",
+        "archive list, rekindle.aot",
+        "-o json restore, rekindle-store.aot",
+        "snapshot save new.db, rekindle-backup.aot"
+    })
+    void selectsTheCacheByTheCommand(String command, String cache) {
+        assertThat(root.run("REKINDLE_JAVA_OPTS='-XX:AOTMode=on -XX:+PrintVMOptions' /opt/bin/rekindle " + command
+                        + " --help"))
+                .contains("AOTCache=/opt/lib/" + cache);
+    }
+
     @Test
     void passesArgumentsUnchangedInAMissingLocale() {
         CommandResult result = root.script("LANG=de_DE.UTF-8 /opt/bin/rekindle snapshot status $'@gr\\303\\266  *.db'")
