@@ -63,7 +63,8 @@ if [ -z "${LC_ALL:-}${LC_CTYPE:-}${LANG:-}" ] || [ "$(tool locale charmap 2>&1)"
 fi
 
 # A whole AOT cache counts as resident memory, so each command gets the smallest that has its classes. Any cache works for any command.
-select_cache() { # ARGUMENT...
+# A restore reuses its buffers, so it also gets a small young generation.
+tune_for_command() { # ARGUMENT...
   while [ $# -gt 0 ]; do
     case "$1 ${2:-} ${3:-}" in
       'backup '* | 'keep '* | 'drill '* | 'snapshot save '*) rekindle_cache=rekindle-backup ;;
@@ -71,15 +72,16 @@ select_cache() { # ARGUMENT...
       'snapshot '* | 'archive '*) ;;
       *) shift && continue ;;
     esac
+    case "$1 ${2:-}" in 'restore '* | 'snapshot restore') rekindle_young=-Xmn8m ;; esac
     return
   done
 }
-rekindle_cache=@PROGRAM@
-[ '@PROGRAM@' != rekindle ] || select_cache "$@"
+rekindle_cache=@PROGRAM@ rekindle_young=
+[ '@PROGRAM@' != rekindle ] || tune_for_command "$@"
 
 set -- -jar "$rekindle_home/lib/@PROGRAM@.jar" "$@"
 # shellcheck disable=SC2086 # options are words
-set -- ${REKINDLE_JAVA_OPTS:-} "$@"
+set -- $rekindle_young ${REKINDLE_JAVA_OPTS:-} "$@"
 
 [ "$rekindle_cache" = '@PROGRAM@' ] || set -- "@$rekindle_home/lib/network.options" "$@"
 
