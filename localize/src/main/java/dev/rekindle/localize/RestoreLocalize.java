@@ -1,11 +1,15 @@
 package dev.rekindle.localize;
 
+import dev.rekindle.localize.decode.DecodedSource;
+import dev.rekindle.localize.decode.UnpackedSource;
 import dev.rekindle.localize.disk.Disk;
 import dev.rekindle.localize.disk.PosixDisk;
 import dev.rekindle.localize.failure.Failure;
 import dev.rekindle.localize.failure.RestoreException;
 import dev.rekindle.localize.failure.UsageException;
+import dev.rekindle.localize.source.HttpSource;
 import dev.rekindle.localize.source.SnapshotSource;
+import dev.rekindle.localize.source.TlsPreloader;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -13,11 +17,9 @@ import java.nio.file.Files;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import javax.net.ssl.SSLContext;
 
 /**
  * Entry point of the init container: {@code restore-localize --token=… --role=… -- etcd …}. Reads the request from
@@ -100,26 +102,20 @@ public final class RestoreLocalize {
             return done.get();
         }
         Ticket ticket = Ticket.read(options.ticketDir());
-        if (ticket.source().isPresent()) {
-            preloadTrustStore();
-        }
+        ticket.source().ifPresent(RestoreLocalize::preloadTls);
         Target admitted = Target.of(etcd.dataDir(), etcd.walDir(), ticket.existingData(), options.ownership());
         return Restore.runForComparison(
                 RestoreRequest.of(options.token(), admitted, content(options, ticket)), disk, lines);
     }
 
-    /**
-     * Loads Java's trust store in the background. Every HTTP client needs it, and loading takes as long as inspecting
-     * the target. The client waits for the load to finish and reports any error.
-     */
-    private static void preloadTrustStore() {
-        Thread.ofPlatform().name("trust").daemon().start(() -> {
-            try {
-                SSLContext.getDefault();
-            } catch (NoSuchAlgorithmException reportedByClient) {
-                // The HTTP client makes the same call and reports the error.
-            }
-        });
+    private static void preloadTls(SnapshotSource source) {
+        if (source instanceof HttpSource http) {
+            TlsPreloader.start(http);
+        } else if (source instanceof DecodedSource decoded) {
+            preloadTls(decoded.stored());
+        } else if (source instanceof UnpackedSource packed) {
+            preloadTls(packed.stored());
+        }
     }
 
     private static Content content(LocalizeOptions options, Ticket ticket) throws UsageException {

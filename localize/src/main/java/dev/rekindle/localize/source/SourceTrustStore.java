@@ -13,16 +13,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
+import org.jspecify.annotations.Nullable;
 
 /** CA certificates that replace the JDK's trust store. */
 public final class SourceTrustStore {
     private static final Pattern CERTIFICATE =
             Pattern.compile("-----BEGIN CERTIFICATE-----.*?-----END CERTIFICATE-----", Pattern.DOTALL);
 
-    private final SSLContext context;
+    private final Collection<? extends Certificate> certificates;
+    private @Nullable SSLContext context;
 
-    private SourceTrustStore(SSLContext context) {
-        this.context = context;
+    private SourceTrustStore(Collection<? extends Certificate> certificates) {
+        this.certificates = certificates;
     }
 
     /**
@@ -38,6 +40,14 @@ public final class SourceTrustStore {
             if (certificates.isEmpty()) {
                 throw new IllegalArgumentException("ca: expected certificates in PEM (BEGIN CERTIFICATE)");
             }
+            return new SourceTrustStore(certificates);
+        } catch (CertificateException e) {
+            throw new IllegalArgumentException("ca: expected certificates in PEM (BEGIN CERTIFICATE)", e);
+        }
+    }
+
+    private static SSLContext createContext(Collection<? extends Certificate> certificates) {
+        try {
             KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
             trusted.load(null, null);
             int number = 0;
@@ -48,9 +58,7 @@ public final class SourceTrustStore {
             factory.init(trusted);
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(null, factory.getTrustManagers(), null);
-            return new SourceTrustStore(context);
-        } catch (CertificateException e) {
-            throw new IllegalArgumentException("ca: expected certificates in PEM (BEGIN CERTIFICATE)", e);
+            return context;
         } catch (GeneralSecurityException | IOException e) {
             throw new IllegalStateException("cannot create a TLS context", e);
         }
@@ -66,7 +74,11 @@ public final class SourceTrustStore {
         return text.toString();
     }
 
-    SSLContext context() {
+    /** Creates the context on first use, so that a background thread can do it. */
+    synchronized SSLContext context() {
+        if (context == null) {
+            context = createContext(certificates);
+        }
         return context;
     }
 }

@@ -25,6 +25,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLSocketFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -35,7 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plays the server or the proxy on a socket, for an object of two ranges. */
-@Isolated("sets the JVM's proxy and a log level")
+@Isolated("sets the JVM's proxy, its socket factory and a log level")
 @Timeout(120)
 class HttpConnectionsTest {
     private static final int TIMEOUT_MILLIS = 30_000;
@@ -166,6 +168,29 @@ class HttpConnectionsTest {
 
         try (Socket socket = accept("https")) {
             assertUntrusted(socket, download);
+        }
+    }
+
+    @Test
+    void preloadsAPrivateCaForItsOwnSourceOnly() throws Exception {
+        SSLSocketFactory original = HttpsURLConnection.getDefaultSSLSocketFactory();
+        HttpSource source = source("https");
+        try {
+            TlsPreloader.start(source);
+            Future<String> download = download(source);
+            try (Socket socket = accept("https")) {
+                answer(socket, FIRST);
+                answer(socket, SECOND);
+                assertThat(download.get()).isEqualTo("abcdefgh");
+            }
+
+            Future<?> other = client.submit(() -> source.url().toURL().openStream());
+            try (Socket socket = accept("https")) {
+                assertThatThrownBy(() -> answer(socket, FIRST)).isInstanceOf(IOException.class);
+                assertThatThrownBy(other::get).hasMessageContaining("PKIX");
+            }
+        } finally {
+            HttpsURLConnection.setDefaultSSLSocketFactory(original);
         }
     }
 
