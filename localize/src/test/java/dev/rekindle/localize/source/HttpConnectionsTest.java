@@ -135,6 +135,21 @@ class HttpConnectionsTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", SECOND_HEAD + "Content-Length: 4\r\n\r\n"})
+    void reconnectsWithTlsAfterTheServerCloses(String lastResponse) throws Exception {
+        Future<String> download = download(source("https"));
+
+        try (Socket socket = accept("https")) {
+            answer(socket, FIRST);
+            answer(socket, lastResponse);
+        }
+        try (Socket socket = accept("https")) {
+            answer(socket, SECOND);
+            assertThat(download.get()).isEqualTo("abcdefgh");
+        }
+    }
+
     @Test
     void tunnelsThroughTheProxyWithoutShowingItTheTicket() throws Exception {
         actAsProxy();
