@@ -98,7 +98,7 @@ dump_cache() { # PROGRAM CACHE JAVA...
 train() { # FOLDER PROGRAM TRAINING_CLASS [ARGUMENT...]
   local folder=$1 program=$2 lab=$1/training java cache
   shift 2
-  java=(env -i PATH="$PATH" HOME="$lab" LC_ALL=C.UTF-8 AWS_ACCESS_KEY_ID=nobody AWS_SECRET_ACCESS_KEY=nothing AWS_REGION=us-east-1
+  java=(env -i PATH="$PATH" HOME="$lab" LC_ALL=C.UTF-8
     "${EMULATOR[@]}" "$folder/runtime/bin/java" "@$folder/lib/java.options" -Xlog:aot=error,cds=error:stderr -Duser.home="$lab" -cp "$folder/lib/$program.jar")
   mkdir -p "$lab/store"
   gzip -dc "$REKINDLE_ROOT/hack/images.d/training.db.gz" >"$lab/good.db"
