@@ -44,7 +44,9 @@ public final class RestoreLocalize {
     public static void main(String[] arguments) {
         // Plain System.out would use the locale's charset, which is ASCII in a bare container.
         PrintStream out = new PrintStream(System.out, false, StandardCharsets.UTF_8);
-        System.exit(new RestoreLocalize(List.of(arguments), System.getenv(), out).run());
+        int status = new RestoreLocalize(List.of(arguments), System.getenv(), out).run();
+        out.flush();
+        ProcessExit.exit(status);
     }
 
     /** Runs one restore; returns the exit status. */
