@@ -21,15 +21,19 @@ final class PageReader {
 
     private static final int MAX_CACHED_PAGE_BYTES = 64 << 10;
     private static final long CACHE_BYTES = 8L << 20;
+    /** The kernel caches a local file. A large cache would only move each page of a walk into the old generation. */
+    private static final long FILE_CACHE_BYTES = 128L << 10;
+
     private static final long NO_REFERRER = -1;
 
     private final PositionalSource source;
     private final Meta meta;
-    private final PageCache cache = new PageCache();
+    private final PageCache cache;
 
     PageReader(PositionalSource source, Meta meta) {
         this.source = source;
         this.meta = meta;
+        this.cache = new PageCache(source instanceof FileSource ? FILE_CACHE_BYTES : CACHE_BYTES);
     }
 
     Meta meta() {
@@ -116,7 +120,12 @@ final class PageReader {
     /** An LRU cache of pages, limited by total size. */
     private static final class PageCache {
         private final Map<Long, Page> pages = new LinkedHashMap<>(256, 0.75f, true);
+        private final long maxBytes;
         private long bytes;
+
+        PageCache(long maxBytes) {
+            this.maxBytes = maxBytes;
+        }
 
         @Nullable Page get(long id) {
             return pages.get(id);
@@ -126,7 +135,7 @@ final class PageReader {
             if (pages.put(page.id(), page) == null) {
                 bytes += page.size();
             }
-            for (var oldest = pages.values().iterator(); bytes > CACHE_BYTES && oldest.hasNext(); ) {
+            for (var oldest = pages.values().iterator(); bytes > maxBytes && oldest.hasNext(); ) {
                 bytes -= oldest.next().size();
                 oldest.remove();
             }

@@ -10,6 +10,7 @@ import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.cli.failure.ErrorReport;
 import dev.rekindle.cli.failure.ErrorReports;
 import dev.rekindle.cli.failure.UsageErrors;
+import dev.rekindle.localize.ProcessExit;
 import dev.rekindle.localize.failure.ExitCode;
 import java.io.InputStream;
 import java.io.OutputStream;
