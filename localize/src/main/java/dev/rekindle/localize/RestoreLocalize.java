@@ -42,6 +42,7 @@ public final class RestoreLocalize {
 
     /** Runs one restore and exits. */
     public static void main(String[] arguments) {
+        HttpSource.allowRestrictedHeaders();
         // Plain System.out would use the locale's charset, which is ASCII in a bare container.
         PrintStream out = new PrintStream(System.out, false, StandardCharsets.UTF_8);
         int status = new RestoreLocalize(List.of(arguments), System.getenv(), out).run();

@@ -46,6 +46,8 @@ public record HttpSource(
             "access-control-request-(headers|method)|content-transfer-encoding|keep-alive|origin|sec-.*|trailer|via",
             Pattern.CASE_INSENSITIVE);
 
+    private static final String ALLOW_RESTRICTED = "sun.net.http.allowRestrictedHeaders";
+
     /** Rejects a URL or header that cannot be sent. The message names it but never quotes its value. */
     public HttpSource {
         String scheme = String.valueOf(url.getScheme()).toLowerCase(Locale.ROOT);
@@ -92,7 +94,7 @@ public record HttpSource(
         boolean token = !name.isEmpty() && name.chars().allMatch(HttpSource::isTokenCharacter);
         if (!token
                 || RESERVED.contains(name.toLowerCase(Locale.ROOT))
-                || RESTRICTED.matcher(name).matches()) {
+                || (RESTRICTED.matcher(name).matches() && !Boolean.getBoolean(ALLOW_RESTRICTED))) {
             throw new IllegalArgumentException("header." + name + ": not a header that can be set");
         }
         if (!value.chars().allMatch(unit -> unit == '\t' || (unit >= ' ' && unit < 0x7f))) {
@@ -124,5 +126,10 @@ public record HttpSource(
     @Override
     public String toString() {
         return "HttpSource[" + describe() + ", " + headers.size() + " headers]";
+    }
+
+    /** Lets this process send headers such as {@code Origin}. Call it first: the JDK reads the setting only once. */
+    public static void allowRestrictedHeaders() {
+        System.setProperty(ALLOW_RESTRICTED, "true");
     }
 }
