@@ -15,6 +15,9 @@ public final class RequestLoggers {
             "org.apache.hc.client5.http.headers",
             "org.apache.hc.client5.http.wire",
             "software.amazon.awssdk.auth",
+            // Retries log the error text of the store, which may quote the request.
+            "software.amazon.awssdk.request",
+            "software.amazon.awssdk.retries",
             "software.amazon.awssdk.http.auth");
 
     /** An unreferenced logger would lose its level. */
