@@ -24,6 +24,9 @@ final class LiveKeys {
     /** The position and count of the rows of each leaf of bucket key, in order. */
     private final ChunkedBuffer leaves = new ChunkedBuffer();
 
+    /** The newest row of each key that a client can read. {@link #result} fills it. */
+    private final BitSet readable = new BitSet();
+
     private long rowCount;
 
     /** Creates an instance; {@code emptyKey} is the fingerprint that these rows use for the empty key. */
@@ -55,19 +58,27 @@ final class LiveKeys {
     Result result(long revision, long compactRevision) {
         var fed = new BitSet();
         var superseded = new BitSet();
-        Count count = walkBackwards(compactRevision, fed, superseded);
-        if (count.live() == 0) {
+        long live = walkBackwards(compactRevision, fed, superseded);
+        if (live == 0) {
             fed.or(superseded);
         }
-        return new Result(count.live(), count.readable(), new HashKv(hash(fed), revision, compactRevision));
+        return new Result(
+                live, readable.cardinality(), new HashKv(Integer.toUnsignedLong(crc(fed)), revision, compactRevision));
     }
 
-    private record Count(long live, long readable) {}
+    /** Computes the hash after a bump, whose row replaces any earlier one of the empty key. Call {@link #result} first. */
+    HashKv afterBump(long revision) {
+        byte[] key = new RowKey(revision, 0, RowKey.Mark.WRITE).encode();
+        var row = new CRC32C();
+        row.update(key);
+        int crc = Crc32cCombiner.combine(crc(readable), (int) row.getValue(), key.length);
+        return new HashKv(Integer.toUnsignedLong(crc), revision, revision);
+    }
 
-    private Count walkBackwards(long compactRevision, BitSet fed, BitSet superseded) {
+    /** Marks the rows, and returns the number of live keys. */
+    private long walkBackwards(long compactRevision, BitSet fed, BitSet superseded) {
         var seen = new FingerprintSet(rowCount);
         long live = 0;
-        long readable = 0;
         int index = Math.toIntExact(rowCount);
         for (long leaf = leaves.size() / LEAF_BYTES - 1; leaf >= 0; leaf--) {
             Rows leafRows = read(leaf);
@@ -77,7 +88,7 @@ final class LiveKeys {
                 boolean alive = newest && !leafRows.deletion[i];
                 if (alive) {
                     live++;
-                    readable += leafRows.isOf(emptyKey, i) ? 0 : 1;
+                    readable.set(index, !leafRows.isOf(emptyKey, i));
                 }
                 if (leafRows.main[i] > compactRevision || alive) {
                     fed.set(index);
@@ -86,10 +97,10 @@ final class LiveKeys {
                 }
             }
         }
-        return new Count(live, readable);
+        return live;
     }
 
-    private long hash(BitSet fed) {
+    private int crc(BitSet fed) {
         var seed = new CRC32C();
         seed.update(SEED);
         int crc = (int) seed.getValue();
@@ -102,7 +113,7 @@ final class LiveKeys {
                 }
             }
         }
-        return Integer.toUnsignedLong(crc);
+        return crc;
     }
 
     private Rows read(long leaf) {

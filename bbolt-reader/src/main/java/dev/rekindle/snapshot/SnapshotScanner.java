@@ -37,6 +37,7 @@ public final class SnapshotScanner {
     private final ScanOptions options;
     private final BodyDigest digest = new BodyDigest();
     private final PageFeed feed;
+    private Optional<LiveKeys> collected = Optional.empty();
 
     /** Creates a scanner for one snapshot. */
     public SnapshotScanner(ScanOptions options) {
@@ -85,8 +86,21 @@ public final class SnapshotScanner {
         try (PageScanner pages = feed.finish()) {
             BodyDigest.Result digests = digest.finish();
             Trailer trailer = trailer(digests);
-            return report(pages.meta(), digests.whole(), trailer, ContentsWalk.of(pages));
+            ContentsWalk contents = ContentsWalk.of(pages);
+            SnapshotReport report = report(pages.meta(), digests.whole(), trailer, contents);
+            collected = contents.liveKeys();
+            return report;
         }
+    }
+
+    /**
+     * Computes the HashKV that etcd reports after a restore has bumped this snapshot's revision and marked it as
+     * compacted. Empty before {@link #finish}, and if the report has no HashKV.
+     *
+     * @param revision the revision after the bump, later than the snapshot's
+     */
+    public Optional<HashKv> hashKvAfterBump(long revision) {
+        return collected.map(rows -> rows.afterBump(revision));
     }
 
     private Trailer trailer(BodyDigest.Result digests) throws SnapshotCorruptException {

@@ -71,12 +71,22 @@ final class MemberStaging {
         Path database = snap.resolve("db");
         files.createDirectory(layout.stagedMember());
         files.createDirectory(snap);
+        ExpectationCheck check =
+                new ExpectationCheck(content.acceptance(), content.source().describe());
+        SnapshotScanner scanner = new SnapshotScanner(new ScanOptions(
+                content.acceptance().trailer(),
+                // Collect even if no hash is expected, so that the restored member can be compared with this one.
+                new RowPolicy.Collect(rowBudget(check))));
         RestoredData restored;
         try (DiskFile file = steps.at(CrashPoint.CREATE_DATABASE).create(database, 0600)) {
-            SnapshotReport report = transfer(file, database, shape);
+            SnapshotReport report = transfer(file, database, shape, scanner, check);
             progress.entered(Progress.Step.MATERIALIZE);
             List<String> notes = edit(file, database, cluster);
-            restored = new RestoredData(report, restoredHash(database, use), notes);
+            Optional<HashKv> hash = switch (use) {
+                case SERVED -> Optional.empty();
+                case COMPARED -> Optional.of(restoredHash(database, scanner, report));
+            };
+            restored = new RestoredData(report, hash, notes);
         }
         restored.notes().forEach(progress::notice);
         files.write(snap.resolve(RestoredSnap.fileName(cluster)), RestoredSnap.content(cluster));
@@ -91,27 +101,20 @@ final class MemberStaging {
         return restored;
     }
 
-    private static Optional<HashKv> restoredHash(Path database, RestoredData.Use use) throws IOException {
-        return switch (use) {
-            case SERVED -> Optional.empty();
-            case COMPARED -> {
-                try (SnapshotFile restored = SnapshotFile.open(database)) {
-                    yield Optional.of(restored.hashKv(SnapshotFile.CURRENT));
-                } catch (RevisionUnavailableException e) {
-                    throw new IllegalStateException("the current revision is always available", e);
-                }
-            }
-        };
+    /** Computes the edited database's HashKV from the streamed rows. Reads it again only if they exceeded the budget. */
+    private HashKv restoredHash(Path database, SnapshotScanner scanner, SnapshotReport report) throws IOException {
+        try (SnapshotFile restored = SnapshotFile.open(database)) {
+            Optional<HashKv> streamed =
+                    bump().isPresent() ? scanner.hashKvAfterBump(restored.revision()) : report.hashKv();
+            return streamed.isPresent() ? streamed.get() : restored.hashKv(SnapshotFile.CURRENT);
+        } catch (RevisionUnavailableException e) {
+            throw new IllegalStateException("the current revision is always available", e);
+        }
     }
 
-    private SnapshotReport transfer(DiskFile file, Path database, PipelineSizes shape)
+    private SnapshotReport transfer(
+            DiskFile file, Path database, PipelineSizes shape, SnapshotScanner scanner, ExpectationCheck check)
             throws RestoreException, IOException, InterruptedException {
-        ExpectationCheck check =
-                new ExpectationCheck(content.acceptance(), content.source().describe());
-        SnapshotScanner scanner = new SnapshotScanner(new ScanOptions(
-                content.acceptance().trailer(),
-                // Collect even if no hash is expected, so that the restored member can be compared with this one.
-                new RowPolicy.Collect(rowBudget(check))));
         progress.entered(Progress.Step.STREAM);
         try (var transfer = new DatabaseTransfer(steps, scanner, progress, file, shape)) {
             try (SnapshotStream stream = content.source().open()) {

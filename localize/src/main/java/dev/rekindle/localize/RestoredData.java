@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * Describes the data of a staged member.
  *
- * @param hashKv the HashKV that etcd will return, computed from the staged database; empty unless it is compared
+ * @param hashKv the HashKV that etcd will return; empty unless it is compared
  * @param notes one-sentence notes for the user about the data; usually none
  */
 record RestoredData(SnapshotReport report, Optional<HashKv> hashKv, List<String> notes) {
@@ -17,7 +17,8 @@ record RestoredData(SnapshotReport report, Optional<HashKv> hashKv, List<String>
         /** etcd starts from it. */
         SERVED,
         /**
-         * etcd starts from it, and its HashKV is compared with the restored data. Costs one more read of the database.
+         * etcd starts from it, and its HashKV is compared with the restored data. Costs one more read of the database
+         * if its rows exceed the scanner's budget.
          */
         COMPARED
     }
