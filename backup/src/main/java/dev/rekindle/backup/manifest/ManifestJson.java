@@ -48,6 +48,16 @@ public final class ManifestJson {
 
     private ManifestJson() {}
 
+    /** Builds the reader now, which takes a new JVM longer than fetching a manifest. */
+    public static void preloadReader() {
+        JSON.readerFor(Manifest.class);
+    }
+
+    /** Builds the writer now. */
+    public static void preloadWriter() {
+        JSON.writerFor(Manifest.class);
+    }
+
     /** Returns the canonical UTF-8 bytes. */
     public static byte[] write(Manifest manifest) {
         try {

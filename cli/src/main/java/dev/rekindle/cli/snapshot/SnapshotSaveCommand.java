@@ -9,6 +9,7 @@ import dev.rekindle.backup.SnapshotSaveRequest;
 import dev.rekindle.backup.etcd.Endpoint;
 import dev.rekindle.backup.etcd.StreamLimits;
 import dev.rekindle.backup.manifest.Manifest;
+import dev.rekindle.backup.manifest.ManifestJson;
 import dev.rekindle.bbolt.SnapshotCorruptException;
 import dev.rekindle.cli.console.CommandOutput;
 import dev.rekindle.cli.console.Console;
@@ -79,6 +80,7 @@ final class SnapshotSaveCommand implements Subcommand {
     @Override
     public void run(Console console) throws Exception {
         requireName();
+        Thread.ofPlatform().name("manifest-writer").daemon().start(ManifestJson::preloadWriter);
         CommandHints.requireNoDirectory(file);
         var limits =
                 new StreamLimits(timeout, StreamLimits.DEFAULTS.noProgress(), StreamLimits.DEFAULTS.messagesAhead());

@@ -5,6 +5,7 @@ import dev.rekindle.backup.BackupPipeline;
 import dev.rekindle.backup.BackupRequest;
 import dev.rekindle.backup.BackupResult;
 import dev.rekindle.backup.manifest.Manifest;
+import dev.rekindle.backup.manifest.ManifestJson;
 import dev.rekindle.backup.manifest.ManifestSigner;
 import dev.rekindle.backup.spool.Spool;
 import dev.rekindle.bbolt.SnapshotCorruptException;
@@ -83,6 +84,7 @@ final class BackupCommand implements Subcommand {
     @Override
     public void run(Console console) throws Exception {
         StoreUrl url = backupOptions.storeUrl();
+        Thread.ofPlatform().name("manifest-writer").daemon().start(ManifestJson::preloadWriter);
         InstantSource clock = InstantSource.system();
         BackupRequest request = backupOptions
                 .request(etcd.endpoints(console), etcd.connection(console), clock.instant())

@@ -1,5 +1,6 @@
 package dev.rekindle.cli.store;
 
+import dev.rekindle.backup.manifest.ManifestJson;
 import dev.rekindle.backup.manifest.ManifestVerifier;
 import dev.rekindle.cli.console.Console;
 import dev.rekindle.cli.console.Subcommand;
@@ -9,6 +10,7 @@ import dev.rekindle.cli.snapshot.RestoreFlags;
 import dev.rekindle.cli.snapshot.RestoreSource;
 import dev.rekindle.localize.Expectations;
 import dev.rekindle.localize.source.SnapshotSource;
+import dev.rekindle.localize.source.TlsPreloader;
 import dev.rekindle.objectstore.url.StoreUrl;
 import dev.rekindle.snapshot.TrailerPolicy;
 import java.io.IOException;
@@ -66,6 +68,7 @@ final class RestoreCommand implements Subcommand {
     @Override
     public void run(Console console) throws Exception {
         StoreUrl url = url();
+        preload(url);
         Optional<SnapshotSource> other = others.find(url, trust, console);
         if (other.isPresent()) {
             console.note("restoring " + url + ", which has no manifest: only its integrity is verified");
@@ -88,6 +91,14 @@ final class RestoreCommand implements Subcommand {
                     TicketSource.of(found, url, keys.dataKey(found.manifest()), console),
                     RestoreSource.expectations(found.manifest()),
                     TrailerPolicy.REQUIRED);
+        }
+    }
+
+    /** Uses another core while this thread starts the store's client. */
+    private static void preload(StoreUrl url) {
+        if (url.scheme() != StoreUrl.Scheme.FILE) {
+            TlsPreloader.startAlgorithms();
+            Thread.ofPlatform().name("manifest-reader").daemon().start(ManifestJson::preloadReader);
         }
     }
 

@@ -11,6 +11,7 @@ import dev.rekindle.localize.source.FileSource;
 import dev.rekindle.localize.source.HttpSource;
 import dev.rekindle.localize.source.SnapshotSource;
 import dev.rekindle.localize.source.TicketRenewalSource;
+import dev.rekindle.localize.source.TlsPreloader;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.ReadTicket;
@@ -57,7 +58,11 @@ public final class TicketSource {
         HttpSource source = HttpSource.of(ticket.url(), ticket.headers())
                 .renewedBy(new TicketRenewalSource(() -> renewed(directory, object, console), RENEWAL));
         Optional<Path> caFile = url.caFile(console.environment());
-        return caFile.isPresent() ? source.trusting(UserInput.decode(Files.readAllBytes(caFile.get()))) : source;
+        if (caFile.isEmpty()) {
+            return source;
+        }
+        TlsPreloader.deferPublicCas();
+        return source.trusting(UserInput.decode(Files.readAllBytes(caFile.get())));
     }
 
     /** Reopens the store for a new ticket, which also refreshes the credentials. */
