@@ -15,9 +15,10 @@ import java.util.TreeMap;
  * option takes precedence.
  *
  * @param restore the display name of the restore; may be empty
- * @param token identifies the restore; empty for a trial
+ * @param token identifies the restore; empty for a trial and for the roles that take an archive
  * @param etcd the member's settings from etcd's own command; not needed for a trial
- * @param trialDataDir the data directory whose volume a trial checks instead of the snapshot
+ * @param dataDir the directory that has the archive, or whose volume a trial checks instead of the snapshot
+ * @param archive the name of the directory to check or delete; empty for the other roles
  */
 record LocalizeOptions(
         String restore,
@@ -26,17 +27,21 @@ record LocalizeOptions(
         Path ticketDir,
         Ownership ownership,
         EtcdMemberConfig etcd,
-        Optional<Path> trialDataDir) {
+        Optional<Path> dataDir,
+        String archive) {
     private static final List<String> KNOWN =
             List.of("restore", "token", "role", "ticket-dir", "termination-log", "owner");
 
-    /** Only for a trial. The other roles read the data directory from etcd's command. */
+    /** Only for a trial and for an archive. The other roles read the data directory from etcd's command. */
     private static final String DATA_DIR = "data-dir";
+
+    private static final String ARCHIVE = "archive";
 
     private static final String USAGE =
             "restore-localize --token=TOKEN --role=Seed|Member|Joiner|Rollback [--ticket-dir=DIR] [--owner=UID:GID]"
                     + " [--restore=NAME] [--termination-log=FILE] -- etcd [etcd's arguments], or restore-localize"
-                    + " --role=Trial [--ticket-dir=DIR | --data-dir=DIR]";
+                    + " --role=Trial [--ticket-dir=DIR | --data-dir=DIR], or restore-localize --role=CheckArchive|DeleteArchive"
+                    + " --data-dir=DIR --archive=NAME";
 
     static LocalizeOptions parse(List<String> arguments, Map<String, String> environment) throws UsageException {
         RawArguments own = RawArguments.read(arguments, environment);
@@ -44,15 +49,28 @@ record LocalizeOptions(
         try {
             return new LocalizeOptions(
                     own.get("restore").orElse(""),
-                    isTrial(own) ? own.get("token").orElse("") : own.require("token"),
+                    isTrial(own) || takesArchive(own) ? own.get("token").orElse("") : own.require("token"),
                     Role.parse(own.require("role")),
                     Path.of(own.get("ticket-dir").orElse("/rekindle/ticket")),
                     ownership(own.get("owner")),
                     EtcdMemberConfig.of(own.etcd(), environment, MachineAddress::find),
-                    isTrial(own) ? own.get(DATA_DIR).map(Path::of) : Optional.empty());
+                    dataDir(own),
+                    takesArchive(own) ? own.require(ARCHIVE) : "");
         } catch (InvalidPathException e) {
             throw new UsageException("not a path: " + e.getReason());
         }
+    }
+
+    private static Optional<Path> dataDir(RawArguments own) throws UsageException {
+        if (takesArchive(own)) {
+            return Optional.of(Path.of(own.require(DATA_DIR)));
+        }
+        return isTrial(own) ? own.get(DATA_DIR).map(Path::of) : Optional.empty();
+    }
+
+    private static boolean takesArchive(RawArguments own) {
+        String role = own.get("role").orElse("");
+        return role.equals(Role.CHECK_ARCHIVE.toString()) || role.equals(Role.DELETE_ARCHIVE.toString());
     }
 
     private static boolean isTrial(RawArguments own) {
@@ -101,7 +119,10 @@ record LocalizeOptions(
 
         void rejectUnknown() throws UsageException {
             for (String name : values.keySet()) {
-                if (!KNOWN.contains(name) && !(name.equals(DATA_DIR) && isTrial(this))) {
+                boolean isOfRole = takesArchive(this)
+                        ? name.equals(DATA_DIR) || name.equals(ARCHIVE)
+                        : name.equals(DATA_DIR) && isTrial(this);
+                if (!KNOWN.contains(name) && !isOfRole) {
                     throw new UsageException("unknown option: \"" + name + "\"; usage: " + USAGE);
                 }
             }

@@ -20,6 +20,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Entry point of the init container: {@code restore-localize --token=… --role=… -- etcd …}. Reads the request from
@@ -67,13 +68,40 @@ public final class RestoreLocalize {
             token = options.token();
             return switch (options.role()) {
                 case SEED, MEMBER, JOINER ->
-                    TerminationLine.of(restore(options, new PosixDisk()), options, lines.elapsedMillis());
-                case ROLLBACK -> TerminationLine.of(rollBack(options, new PosixDisk()), options, lines.elapsedMillis());
+                    TerminationLine.of(
+                            restore(options, new PosixDisk()), setAside(options), options, lines.elapsedMillis());
+                case ROLLBACK ->
+                    TerminationLine.of(
+                            rollBack(options, new PosixDisk()), setAside(options), options, lines.elapsedMillis());
                 case TRIAL -> runTrial(options);
+                case CHECK_ARCHIVE -> TerminationLine.of(archive(options).check(), options, lines.elapsedMillis());
+                case DELETE_ARCHIVE -> {
+                    archive(options).delete();
+                    yield TerminationLine.deleted(options, lines.elapsedMillis());
+                }
             };
         } catch (RestoreException | IOException | InterruptedException | RuntimeException | Error e) {
             return TerminationLine.of(Failure.of(e), restore, token, lines.elapsedMillis());
         }
+    }
+
+    private static ArchiveCommand archive(LocalizeOptions options) throws UsageException {
+        return ArchiveCommand.of(options.dataDir().orElseThrow(), options.archive(), new PosixDisk());
+    }
+
+    /** Returns what the restore, or else its rollback, set aside in the data and WAL directories. */
+    private static List<KeptData> setAside(LocalizeOptions options) throws UsageException {
+        EtcdMemberConfig etcd = options.etcd();
+        Target target = Target.of(etcd.dataDir(), etcd.walDir(), ExistingData.REFUSE, options.ownership());
+        return Stream.concat(Stream.of(target.dataDir()), target.walDir().stream())
+                .map(WorkDirectory::new)
+                .flatMap(work -> KeptData.in(work, new PosixDisk()).stream()
+                        .filter(kept -> kept.path()
+                                .equals(
+                                        options.role() == Role.ROLLBACK
+                                                ? work.rolledBack(options.token())
+                                                : work.archive(options.token()))))
+                .toList();
     }
 
     /** Rolls back without a ticket, because all the data is on the volume. */
@@ -86,8 +114,8 @@ public final class RestoreLocalize {
 
     private TerminationLine runTrial(LocalizeOptions options)
             throws RestoreException, IOException, InterruptedException {
-        if (options.trialDataDir().isPresent()) {
-            VolumeTrial volume = VolumeTrial.of(options.trialDataDir().get(), new PosixDisk());
+        if (options.dataDir().isPresent()) {
+            VolumeTrial volume = VolumeTrial.of(options.dataDir().get(), new PosixDisk());
             return TerminationLine.of(volume, options, lines.elapsedMillis());
         }
         Ticket ticket = Ticket.read(options.ticketDir());
@@ -125,7 +153,8 @@ public final class RestoreLocalize {
         EtcdMemberConfig etcd = options.etcd();
         return switch (options.role()) {
             case JOINER -> new Content.Nothing();
-            case ROLLBACK, TRIAL -> throw new IllegalStateException("a " + options.role() + " restores no content");
+            case ROLLBACK, TRIAL, CHECK_ARCHIVE, DELETE_ARCHIVE ->
+                throw new IllegalStateException("a " + options.role() + " restores no content");
             case SEED -> snapshot(options, ticket, etcd.clusterOfOne());
             case MEMBER -> snapshot(options, ticket, etcd.initialCluster());
         };

@@ -13,7 +13,11 @@ public enum Role {
     /** Moves back the data that the restore with the same token archived. */
     ROLLBACK("Rollback"),
     /** Restores nothing. Checks that the snapshot can be read from the member's node. */
-    TRIAL("Trial");
+    TRIAL("Trial"),
+    /** Changes nothing. Checks that a rollback would find the old data on a member's volume. */
+    CHECK_ARCHIVE("CheckArchive"),
+    /** Deletes one directory that a restore or rollback set aside. */
+    DELETE_ARCHIVE("DeleteArchive");
 
     private final String text;
 
@@ -21,14 +25,16 @@ public enum Role {
         this.text = text;
     }
 
-    /** Reads {@code Seed}, {@code Member}, {@code Joiner}, {@code Rollback} or {@code Trial}. */
+    /** Reads a name such as {@code Seed}. */
     public static Role parse(String text) throws UsageException {
         for (Role role : values()) {
             if (role.text.equals(text)) {
                 return role;
             }
         }
-        throw new UsageException("role: expected Seed, Member, Joiner, Rollback or Trial, found \"" + text + "\"");
+        throw new UsageException(
+                "role: expected Seed, Member, Joiner, Rollback, Trial, CheckArchive or DeleteArchive, found \"" + text
+                        + "\"");
     }
 
     /** Returns the name as it is written in a RestoreInjection. */

@@ -24,8 +24,9 @@ record TerminationLine(ExitCode exitCode, String json) {
     /** Each entry takes up to 110 bytes. */
     private static final int MAX_KEPT_ENTRIES = 16;
 
-    static TerminationLine of(RestoreResult result, LocalizeOptions options, long elapsedMillis) {
+    static TerminationLine of(RestoreResult result, List<KeptData> kept, LocalizeOptions options, long elapsedMillis) {
         JsonObject.Builder line = start(options.restore(), options.token());
+        setAside(line, kept);
         switch (result) {
             case RestoreResult.AlreadyDone done -> {
                 line.put("reason", "AlreadyDone")
@@ -43,8 +44,9 @@ record TerminationLine(ExitCode exitCode, String json) {
         return new TerminationLine(ExitCode.DONE, JsonWriter.write(line.build()));
     }
 
-    static TerminationLine of(RollbackResult result, LocalizeOptions options, long elapsedMillis) {
+    static TerminationLine of(RollbackResult result, List<KeptData> kept, LocalizeOptions options, long elapsedMillis) {
         JsonObject.Builder line = start(options.restore(), options.token());
+        setAside(line, kept);
         switch (result) {
             case RollbackResult.MovedBack(Path aside) ->
                 line.put("reason", "RolledBack")
@@ -93,6 +95,39 @@ record TerminationLine(ExitCode exitCode, String json) {
                 .put("kept", new JsonArray(kept));
         line.put("exitCode", ExitCode.DONE.status()).put("elapsedMs", elapsedMillis);
         return new TerminationLine(ExitCode.DONE, JsonWriter.write(line.build()));
+    }
+
+    static TerminationLine of(ArchiveCommand.Finding finding, LocalizeOptions options, long elapsedMillis) {
+        boolean archived = finding == ArchiveCommand.Finding.ARCHIVED;
+        return completed(
+                start(options.restore(), options.token())
+                        .put("message", archived ? "the old data can be moved back" : "this restore has no data here")
+                        .put("finding", archived ? "Archived" : "Unchanged"),
+                elapsedMillis);
+    }
+
+    static TerminationLine deleted(LocalizeOptions options, long elapsedMillis) {
+        return completed(
+                start(options.restore(), options.token()).put("message", options.archive() + " is deleted"),
+                elapsedMillis);
+    }
+
+    private static TerminationLine completed(JsonObject.Builder line, long elapsedMillis) {
+        line.put("reason", "Completed").put("exitCode", ExitCode.DONE.status()).put("elapsedMs", elapsedMillis);
+        return new TerminationLine(ExitCode.DONE, JsonWriter.write(line.build()));
+    }
+
+    private static void setAside(JsonObject.Builder line, List<KeptData> kept) {
+        if (!kept.isEmpty()) {
+            line.put(
+                    "setAside",
+                    new JsonArray(kept.stream()
+                            .<JsonValue>map(one -> JsonObject.builder()
+                                    .put("path", one.path().toString())
+                                    .put("bytes", one.bytes())
+                                    .build())
+                            .toList()));
+        }
     }
 
     private static void restored(JsonObject.Builder line, RestoreResult.Restored restored) {
