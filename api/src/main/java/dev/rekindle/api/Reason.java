@@ -385,7 +385,7 @@ public enum Reason {
     ROLLED_BACK(
             "RolledBack",
             Meaning.FAILURE,
-            "The restore failed, and the member's old data was moved back.",
+            "The restore failed or was undone, and the old data was moved back.",
             "See the message for the cause. The restored data stays on the volume until you delete it."),
     CANCELLED("Cancelled", Meaning.FAILURE, "Cancelled by the user.", "Nothing."),
     DEADLINE_EXCEEDED(

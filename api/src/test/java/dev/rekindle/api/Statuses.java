@@ -88,8 +88,13 @@ final class Statuses {
                 snapshot: {size: 3865470566, sha256: 9f3c, revision: 81204, totalKeys: 92110}
                 progress: {step: Download, bytesDone: 1, percent: 0}
                 members:
-                - {pod: prod-0, role: Seed, state: Failed, progress: {step: Download}, reason: NoSpace, message: enlarge it, memberId: 8e9e05c52164694d, hashKv: 5d1c9f02, archive: /var/lib/etcd/.rekindle/archive-7f3k2m9q-prod}
+                - {pod: prod-0, role: Seed, state: Failed, progress: {step: Download}, reason: NoSpace, message: enlarge it, memberId: 8e9e05c52164694d, hashKv: 5d1c9f02, archive: /var/lib/etcd/.rekindle/archive-7f3k2m9q-prod, data: New}
                 - {pod: prod-1, role: Joiner, state: Awaited}
+                undo: {possible: false, message: the archives were deleted, requestTime: "2026-11-27T04:00:00Z", refusalTime: "2026-11-27T04:00:00Z"}
+                archiveDeletionTime: "2026-11-28T09:00:00Z"
+                archives:
+                - {pod: prod-0, path: /var/lib/etcd/.rekindle/archive-7f3k2m9q-prod, bytes: 149000000, state: Failed, message: etcd has no quorum}
+                - {pod: prod-0, path: /var/lib/wal/.rekindle/archive-7f3k2m9q-prod, state: Kept}
                 timings: {preflightMilliseconds: 900, injectionMilliseconds: 3100, localizeMilliseconds: 31000, bootMilliseconds: 2400, proofMilliseconds: 4000, totalMilliseconds: 41400}
                 aftermath:
                   clusterId: cdf818194e3a8c32

@@ -24,6 +24,30 @@ import org.jspecify.annotations.Nullable;
         value = "!self.metadata.name.endsWith('-joiners') && !self.metadata.name.endsWith('-rollback')",
         message = "names that end in -joiners or -rollback are reserved for RestoreInjections",
         reason = "FieldValueInvalid")
+@ValidationRule(
+        value =
+                "self.spec.?undo.orValue(false) || !oldSelf.spec.?undo.orValue(false) || oldSelf.?status.?undo.?refusalTime.hasValue()",
+        message =
+                "undo can be set back only after it was refused; to get the restored data again, create another EtcdRestore",
+        reason = "FieldValueForbidden",
+        fieldPath = ".spec.undo")
+@ValidationRule(
+        value = "!self.spec.?deleteArchives.orValue(false) || has(self.status)",
+        message = "deleteArchives cannot be set on a new restore; set it when the restore has ended",
+        reason = "FieldValueForbidden",
+        fieldPath = ".spec.deleteArchives")
+@ValidationRule(
+        value =
+                "!self.spec.?deleteArchives.orValue(false) || oldSelf.spec.?deleteArchives.orValue(false) || (oldSelf.?status.?terminal.orValue(false) && (!self.spec.?undo.orValue(false) || oldSelf.?status.?undo.?requestTime.hasValue() || oldSelf.?status.?undo.?refusalTime.hasValue()))",
+        message = "deleteArchives needs a restore that has ended and has no pending undo; wait for status.terminal",
+        reason = "FieldValueForbidden",
+        fieldPath = ".spec.deleteArchives")
+@ValidationRule(
+        value =
+                "self.spec.?deleteArchives.orValue(false) || !oldSelf.spec.?deleteArchives.orValue(false) || (oldSelf.?status.?archiveDeletionTime.hasValue() && has(oldSelf.status.archives) && oldSelf.status.archives.all(one, one.state != 'Deleting') && oldSelf.status.archives.exists(one, one.state != 'Deleted'))",
+        message = "deleteArchives can be set back only after it was refused or has failed; see status.archives",
+        reason = "FieldValueForbidden",
+        fieldPath = ".spec.deleteArchives")
 @JsonClassDescription(
         "EtcdRestore restores one snapshot into a new or existing etcd cluster. The target is not changed until all preflight checks pass.")
 @AdditionalPrinterColumn(name = "Target", jsonPath = ".status.target", type = AdditionalPrinterColumn.Type.STRING)

@@ -10,7 +10,7 @@ import io.fabric8.generator.annotation.ValidationRule;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The spec of an {@link EtcdRestore}. Only {@code cancel} is mutable.
+ * The spec of an {@link EtcdRestore}. Only {@code cancel}, {@code undo} and {@code deleteArchives} are mutable.
  *
  * @param timeout parsed by {@link dev.rekindle.api.schema.DurationText}
  */
@@ -67,6 +67,11 @@ import org.jspecify.annotations.Nullable;
         message = "Archive with mode: Awaited needs target.roles, because the surviving volumes are not known yet",
         reason = "FieldValueInvalid",
         fieldPath = ".existingData")
+@ValidationRule(
+        value = "!has(self.undo) || !self.undo || (self.existingData == 'Archive' && !self.dryRun)",
+        message = "undo requires existingData: Archive and no dryRun, because it moves the archived data back",
+        reason = "FieldValueInvalid",
+        fieldPath = ".undo")
 public record EtcdRestoreSpec(
         @JsonPropertyDescription("The snapshot to restore. Cannot be changed.") @Required
         RestoreSource source,
@@ -114,7 +119,15 @@ public record EtcdRestoreSpec(
                         "self.matches('^([0-9]+([.][0-9]+)?(ms|s|m|h))+$') && duration(self) >= duration('1m') && duration(self) <= duration('24h')",
                 message = "must be a duration from 1m to 24h, such as 90s, 10m or 1h30m",
                 reason = "FieldValueInvalid")
-        String timeout) {
+        String timeout,
+
+        @JsonPropertyDescription(
+                "Moves the old data back, during the restore or after it has ended; see status.undo. The replaced data is moved aside, never deleted. Can be set back only after the request was refused.")
+        @Nullable Boolean undo,
+
+        @JsonPropertyDescription(
+                "Deletes the directories in status.archives for good, while etcd keeps running. Only for a restore that has ended. Can be set back only after the request was refused or has failed.")
+        @Nullable Boolean deleteArchives) {
 
     public EtcdRestoreSpec {
         existingData = Absent.or(existingData, ExistingData.REFUSE);
@@ -124,5 +137,32 @@ public record EtcdRestoreSpec(
         dryRun = Absent.or(dryRun, false);
         cancel = Absent.or(cancel, false);
         timeout = Absent.or(timeout, "30m");
+    }
+
+    /** Creates a spec without {@code undo} and {@code deleteArchives}. */
+    public EtcdRestoreSpec(
+            RestoreSource source,
+            RestoreTarget target,
+            ExistingData existingData,
+            @Nullable Rollback rollback,
+            RevisionBump revisionBump,
+            ForeignCluster foreignCluster,
+            GuardChoice bootstrapGuard,
+            Boolean dryRun,
+            Boolean cancel,
+            String timeout) {
+        this(
+                source,
+                target,
+                existingData,
+                rollback,
+                revisionBump,
+                foreignCluster,
+                bootstrapGuard,
+                dryRun,
+                cancel,
+                timeout,
+                null,
+                null);
     }
 }

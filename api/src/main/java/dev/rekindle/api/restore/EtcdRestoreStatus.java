@@ -67,10 +67,70 @@ public record EtcdRestoreStatus(
 
         @JsonPropertyDescription("How long each step took.") @Nullable RestoreTimings timings,
 
-        @JsonPropertyDescription("Consequences of the restore, and follow-up actions.") @Nullable AftermathReport aftermath) {
+        @JsonPropertyDescription("Consequences of the restore, and follow-up actions.") @Nullable AftermathReport aftermath,
+
+        @JsonPropertyDescription(
+                "Whether spec.undo can move the old data back. Set for restores with existingData: Archive that passed their preflight.")
+        @Nullable UndoReport undo,
+
+        @JsonPropertyDescription(
+                "What this restore, or its rollback, set aside on the members' volumes. A member with a separate WAL directory has two entries.")
+        @Size(max = 32) List<ArchiveReport> archives,
+
+        @JsonPropertyDescription(
+                "Time when the controller answered spec.deleteArchives. Example: 2026-11-28T09:00:00Z.")
+        @Timestamp
+        @Nullable Instant archiveDeletionTime) {
 
     public EtcdRestoreStatus {
         conditions = Absent.list(conditions);
         members = Absent.list(members);
+        archives = Absent.list(archives);
+    }
+
+    /** Creates a status without {@code undo}, {@code archives} and {@code archiveDeletionTime}. */
+    public EtcdRestoreStatus(
+            @Nullable Long observedGeneration,
+            @Nullable RestorePhase phase,
+            @Nullable String message,
+            @Nullable Boolean terminal,
+            List<Condition> conditions,
+            @Nullable String target,
+            @Nullable String source,
+            @Nullable Integer queuePosition,
+            @Nullable PreflightReport preflight,
+            @Nullable StoredObjectReport object,
+            @Nullable SnapshotReport snapshot,
+            @Nullable String token,
+            @Nullable Integer attempts,
+            @Nullable Progress progress,
+            List<RestoredMember> members,
+            @Nullable Instant startTime,
+            @Nullable Instant completionTime,
+            @Nullable RestoreTimings timings,
+            @Nullable AftermathReport aftermath) {
+        this(
+                observedGeneration,
+                phase,
+                message,
+                terminal,
+                conditions,
+                target,
+                source,
+                queuePosition,
+                preflight,
+                object,
+                snapshot,
+                token,
+                attempts,
+                progress,
+                members,
+                startTime,
+                completionTime,
+                timings,
+                aftermath,
+                null,
+                List.of(),
+                null);
     }
 }

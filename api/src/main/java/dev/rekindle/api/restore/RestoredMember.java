@@ -41,4 +41,24 @@ public record RestoredMember(
         @JsonPropertyDescription(
                 "Path of the old data on the volume, which is kept until you delete it. Example: /var/lib/etcd/.rekindle/archive-7f3k2m9q-prod.")
         @Sentence
-        @Nullable String archive) {}
+        @Nullable String archive,
+
+        @JsonPropertyDescription(
+                "Which data the member's data directory holds now: Old, New or None; absent if unknown. Example: New.")
+        @Word
+        @Nullable String data) {
+
+    /** Creates an entry without {@code data}. */
+    public RestoredMember(
+            String pod,
+            @Nullable Role role,
+            @Nullable String state,
+            @Nullable Progress progress,
+            @Nullable String reason,
+            @Nullable String message,
+            @Nullable String memberId,
+            @Nullable String hashKv,
+            @Nullable String archive) {
+        this(pod, role, state, progress, reason, message, memberId, hashKv, archive, null);
+    }
+}

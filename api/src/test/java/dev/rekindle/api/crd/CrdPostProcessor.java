@@ -124,7 +124,8 @@ final class CrdPostProcessor {
         ObjectNode items = (ObjectNode) schema.get("items");
         schema(name, items, ((ParameterizedType) type).getActualTypeArguments()[0]);
         String key = KEYS.getOrDefault(name, items.at("/properties").has("pod") ? "pod" : "id");
-        if (items.at("/properties").has(key)) {
+        // A pod can have several archives.
+        if (items.at("/properties").has(key) && !name.equals("archives")) {
             schema.put("x-kubernetes-list-type", "map")
                     .putArray("x-kubernetes-list-map-keys")
                     .add(key);
