@@ -1,5 +1,5 @@
 # A snapshot contains all of an etcd's data, and a restore replaces it. So creating an EtcdBackup or EtcdRestore also needs a verb on each object that it names.
-# Specs are immutable, so only CREATE is checked.
+# What they name is immutable, so only CREATE is checked, and the updates that undo a restore or delete its archives.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -156,6 +156,65 @@ metadata:
   name: restore-access.rekindle.dev
 spec:
   policyName: restore-access.rekindle.dev
+  validationActions: [Deny]
+---
+# An undo decides what etcd holds, and deleting the archives makes a restore final. Both need the verb that the restore needed on its target.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: undo-access.rekindle.dev
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+    - apiGroups: [rekindle.dev]
+      apiVersions: ["*"]
+      operations: [UPDATE]
+      resources: [etcdrestores]
+  matchConditions:
+  - name: the-request-changes
+    expression: >-
+      object.spec.?undo.orValue(false) != oldObject.spec.?undo.orValue(false)
+      || object.spec.?deleteArchives.orValue(false) != oldObject.spec.?deleteArchives.orValue(false)
+  variables:
+  - name: target
+    expression: oldObject.spec.target
+  - name: group
+    expression: >-
+      has(variables.target.etcdCluster) ? 'operator.etcd.io'
+      : has(variables.target.statefulSet) ? 'apps'
+      : variables.target.owner.apiVersion.contains('/') ? variables.target.owner.apiVersion.split('/')[0]
+      : ''
+  - name: kind
+    expression: "has(variables.target.owner) ? variables.target.owner.kind.lowerAscii() : ''"
+  # The plural of an owner's kind as Kubernetes itself guesses it (apimachinery, meta.UnsafeGuessKindToResource); a wrong guess lets nobody in.
+  - name: resource
+    expression: >-
+      has(variables.target.etcdCluster) ? 'etcdclusters'
+      : has(variables.target.statefulSet) ? 'statefulsets'
+      : variables.kind.endsWith('s') ? variables.kind + 'es'
+      : variables.kind.endsWith('y') ? variables.kind.substring(0, variables.kind.size() - 1) + 'ies'
+      : variables.kind + 's'
+  - name: name
+    expression: >-
+      has(variables.target.etcdCluster) ? variables.target.etcdCluster.name
+      : has(variables.target.statefulSet) ? variables.target.statefulSet.name
+      : variables.target.owner.name
+  validations:
+  - expression: >-
+      ['restore', 'restore-existing'].exists(verb,
+        authorizer.group(variables.group).resource(variables.resource).namespace(request.namespace).name(variables.name).check(verb).allowed())
+    messageExpression: >-
+      'undo and deleteArchives decide what this etcd holds: ' + request.userInfo.username + ' needs the verb restore on '
+      + variables.resource + '.' + variables.group + ' ' + variables.name + ' in namespace ' + request.namespace
+    reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: undo-access.rekindle.dev
+spec:
+  policyName: undo-access.rekindle.dev
   validationActions: [Deny]
 ---
 # A token of Google and a customer key travel to the store as they are. Whoever chooses the host, or the authority that vouches for it, can read them.

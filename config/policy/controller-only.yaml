@@ -91,7 +91,7 @@ spec:
   validationActions: [Deny]
 ---
 # Outside of dry runs the controller creates only trial pods, which test restore-localize and free space on the members' nodes (docs/decisions/0025). It chooses
-# only the restore, node, user, claim and ServiceAccount. The pod gets no token.
+# only the restore, node, user, claim and ServiceAccount. The pod gets no token. The same pod checks or deletes an archive (docs/decisions/0027).
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -127,6 +127,11 @@ spec:
     expression: object.spec.containers[0]
   - name: arguments
     expression: variables.trial.?args.orValue([])
+  - name: takesArchive
+    expression: >-
+      variables.arguments.size() == 4 && variables.arguments[1] in ['--role=CheckArchive', '--role=DeleteArchive']
+      && variables.arguments[2].matches('^--data-dir=/rekindle/data(/.*)?$')
+      && variables.arguments[3].matches('^--archive=(archive|rolled-back)-[-a-z0-9]+$')
   - name: only
     expression: >-
       "Rekindle's controller creates pods in a dry run only, and trials of a restore; "
@@ -149,19 +154,21 @@ spec:
     reason: Forbidden
   - expression: >-
       !has(variables.trial.command)
-      && variables.arguments.size() == 3
-      && variables.arguments[0] == '--restore=' + variables.restore && variables.arguments[1] == '--role=Trial'
-      && variables.arguments[2].matches('^(--ticket-dir=/rekindle/ticket|--data-dir=/rekindle/data(/.*)?)$')
+      && (variables.takesArchive
+        || (variables.arguments.size() == 3 && variables.arguments[1] == '--role=Trial'
+          && variables.arguments[2].matches('^(--ticket-dir=/rekindle/ticket|--data-dir=/rekindle/data(/.*)?)$')))
+      && variables.arguments[0] == '--restore=' + variables.restore
       && !has(variables.trial.env) && !has(variables.trial.envFrom) && !has(variables.trial.workingDir)
       && !has(variables.trial.lifecycle)
       && !has(variables.trial.livenessProbe) && !has(variables.trial.readinessProbe) && !has(variables.trial.startupProbe)
     messageExpression: variables.only + 'this one runs something else'
     reason: Forbidden
-  # With one volume, which is the ticket or a claim, there is nothing else to mount.
+  # With one volume, which is the ticket or a claim, there is nothing else to mount. Only the deletion of an archive writes to a claim.
   - expression: >-
       object.spec.?volumes.orValue([]).size() == 1
       && (object.spec.volumes[0].?secret.?secretName.orValue('') == variables.restore + '-ticket'
-        || object.spec.volumes[0].?persistentVolumeClaim.?readOnly.orValue(false))
+        || object.spec.volumes[0].?persistentVolumeClaim.?readOnly.orValue(false)
+        || (variables.takesArchive && variables.arguments[1] == '--role=DeleteArchive' && has(object.spec.volumes[0].persistentVolumeClaim)))
       && !has(variables.trial.volumeDevices)
       && object.spec.?automountServiceAccountToken.orValue(true) == false
     messageExpression: variables.only + 'this one has another volume than the ticket of its restore or a claim that is only read, or a token'

@@ -6,16 +6,23 @@ import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.ApiUser;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResourceList;
 import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBindingBuilder;
 import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBuilder;
 import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
 import io.fabric8.kubernetes.api.model.rbac.PolicyRuleBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.NonNamespaceOperation;
+import io.fabric8.kubernetes.client.dsl.Resource;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Backups and restores require permission to create the object, and a verb on each resource that it names. */
 @ApiServer
@@ -186,6 +193,44 @@ class AccessTest {
                 .contains(": root");
         assertThat(refusal(wanted, ASKS_TO_RESTORE, RESTORES_ETCD, read, rule("", "get", "secrets", "root")))
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"undo", "deleteArchives"})
+    void undoAndDeletionRequireVerbOnTarget(String field) {
+        Map<String, Object> restore = ResourceRequests.restore("etcd", ResourceRequests.fromBackup("before"));
+        Map<String, Object> spec = Map.of(
+                "source",
+                ResourceRequests.fromBackup("before"),
+                "target",
+                ResourceRequests.named("statefulSet", "etcd"),
+                "existingData",
+                "Archive");
+        AdmissionFixture.create(policies.admin(), namespace.name(), ResourceRequests.with(restore, "spec", spec));
+        GenericKubernetesResource ended =
+                restores(policies.admin()).withName("restore").get();
+        ended.setAdditionalProperty("status", Map.of("terminal", true));
+        restores(policies.controller()).resource(ended).updateStatus();
+        PolicyRule reads = rule("rekindle.dev", "get", "etcdrestores", "");
+        PolicyRule patches = rule("rekindle.dev", "patch", "etcdrestores", "");
+        ApiUser other = user(reads, patches, rule("apps", "restore", "statefulsets", "other"));
+
+        assertThat(setTrue(other, field)).contains("needs the verb restore on statefulsets.apps etcd");
+        assertThat(setTrue(other, "cancel")).isEmpty();
+        assertThat(setTrue(user(reads, patches, rule("apps", "restore-existing", "statefulsets", "etcd")), field))
+                .isEmpty();
+    }
+
+    private String setTrue(ApiUser user, String field) {
+        return AdmissionFixture.rejection(() -> ResourceRequests.patch(
+                restores(policies.as(user)).withName("restore"), "{\"spec\": {\"" + field + "\": true}}"));
+    }
+
+    private NonNamespaceOperation<
+                    GenericKubernetesResource, GenericKubernetesResourceList, Resource<GenericKubernetesResource>>
+            restores(KubernetesClient client) {
+        return client.genericKubernetesResources("rekindle.dev/v1alpha1", "EtcdRestore")
+                .inNamespace(namespace.name());
     }
 
     /** Returns the error for a user with only these permissions; empty if the object is created. */

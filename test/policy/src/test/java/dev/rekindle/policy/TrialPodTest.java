@@ -69,6 +69,33 @@ class TrialPodTest {
                 .contains("mounts its volume where the program may be");
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "DeleteArchive | archive-t1 | false | ''",
+                "DeleteArchive | rolled-back-t1 | false | ''",
+                "CheckArchive | archive-t1 | true | ''",
+                "CheckArchive | archive-t1 | false | another volume",
+                "DeleteArchive | archive-t1/../../member | false | runs something else",
+                "DeleteArchive | member | false | runs something else",
+                "Rollback | archive-t1 | true | runs something else",
+            })
+    void allowsWritableClaimOnlyToDeleteArchive(String role, String archive, boolean readOnly, String why)
+            throws IOException {
+        Pod pod = lookingAt("{claimName: data-etcd-0, readOnly: " + readOnly + "}", "/rekindle/data");
+        pod.getSpec()
+                .getContainers()
+                .getFirst()
+                .setArgs(List.of(
+                        "--restore=back", "--role=" + role, "--data-dir=/rekindle/data/etcd", "--archive=" + archive));
+
+        String refusal = refusal(pod);
+
+        assertThat(refusal).contains(why);
+        assertThat(refusal.isEmpty()).as(refusal).isEqualTo(why.isEmpty());
+    }
+
     private static Pod lookingAt(String claim, String mountPath) throws IOException {
         Pod pod = with("container", "args: [--restore=back, --role=Trial, --data-dir=/rekindle/data/etcd]");
         YAML.readerForUpdating(pod.getSpec().getContainers().getFirst())
