@@ -41,7 +41,7 @@ final class RestoringStatefulSet implements AutoCloseable {
     static final String NAME = "etcd";
     private static final String POD = NAME + "-0";
     private static final int PAUSE_MILLIS = 50;
-    private static final List<String> OPTIONS = List.of("--token=", "--role=", "--data-dir=");
+    private static final List<String> OPTIONS = List.of("--token=", "--role=", "--data-dir=", "--archive=");
 
     private final Installation installation;
     private final KubernetesClient admin;
@@ -262,7 +262,8 @@ final class RestoringStatefulSet implements AutoCloseable {
                 .withNewTerminated()
                 .withExitCode(exit)
                 .withReason(exit == 0 ? "Completed" : "Error")
-                .withMessage(volume.terminationMessage())
+                .withMessage(
+                        volume.terminationMessage().replace(String.valueOf(volume.dataDir()), "/var/lib/etcd/data"))
                 .endTerminated()
                 .endState()
                 .build();

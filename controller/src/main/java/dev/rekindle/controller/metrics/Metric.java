@@ -283,7 +283,7 @@ public enum Metric {
             Type.GAUGE,
             Origin.API,
             "1 if the latest finished restore of this target completed, 0 if it was refused, failed or was rolled back; "
-                    + "excludes dry runs and cancelled restores.",
+                    + "excludes dry runs, and cancelled and undone restores.",
             LabelNames.TARGET),
     RESTORE_TIME(
             "etcd_restore_last_completion_timestamp_seconds",
@@ -295,7 +295,7 @@ public enum Metric {
             "etcd_restore_running_since_timestamp_seconds",
             Type.GAUGE,
             Origin.API,
-            "Start time of the restore that has locked the target; absent if there is none.",
+            "Start time of the restore or undo that has locked the target; absent if there is none.",
             LabelNames.TARGET);
 
     /** The Prometheus metric type. */

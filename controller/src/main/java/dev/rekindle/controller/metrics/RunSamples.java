@@ -5,6 +5,7 @@ import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.EtcdRestoreStatus;
 import dev.rekindle.api.restore.RestorePhase;
+import dev.rekindle.api.restore.UndoReport;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -65,6 +66,9 @@ final class RunSamples {
                 .map(EtcdRestore::getStatus)
                 .filter(status -> Boolean.TRUE.equals(status.terminal()) && status.completionTime() != null)
                 .filter(status -> status.phase() != RestorePhase.CANCELLED)
+                // Like a cancel, an undo that succeeded is what the user asked for.
+                .filter(status -> status.phase() != RestorePhase.ROLLED_BACK
+                        || undoTime(status).isEmpty())
                 .max(Comparator.comparing(status -> Objects.requireNonNull(status.completionTime())))
                 .stream()
                 .flatMap(status -> Stream.of(
@@ -73,11 +77,15 @@ final class RunSamples {
         Stream<MetricSample> running = restores.stream()
                 .map(EtcdRestore::getStatus)
                 .filter(RunSamples::holdsLock)
-                .flatMap(status -> Optional.ofNullable(status.startTime()).stream())
+                .flatMap(status -> undoTime(status).or(() -> Optional.ofNullable(status.startTime())).stream())
                 .min(Instant::compareTo)
                 .map(time -> MetricSample.of(Metric.RESTORE_RUNNING, labels, time))
                 .stream();
         return Stream.concat(last, running);
+    }
+
+    private static Optional<Instant> undoTime(EtcdRestoreStatus status) {
+        return Optional.ofNullable(status.undo()).map(UndoReport::requestTime);
     }
 
     private static boolean holdsLock(EtcdRestoreStatus status) {

@@ -52,7 +52,8 @@ final class PreflightStep {
     Optional<Duration> run(EtcdRestore restore) {
         RestoreStatusDraft draft = RestoreStatusDraft.of(restore, clock);
         draft.status().target(Targets.reference(restore).text()).source(source(restore));
-        if (Boolean.TRUE.equals(restore.getSpec().cancel())) {
+        if (Boolean.TRUE.equals(restore.getSpec().cancel())
+                || Boolean.TRUE.equals(restore.getSpec().undo())) {
             draft.finish(RestorePhase.CANCELLED, Reason.CANCELLED, "cancelled by the user; nothing was touched");
         } else if (draft.isOlderThan(DurationText.parse(restore.getSpec().timeout()))) {
             draft.finish(

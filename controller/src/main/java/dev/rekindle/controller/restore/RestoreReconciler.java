@@ -4,6 +4,7 @@ import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.controller.kube.NamespaceLimit;
 import dev.rekindle.controller.restore.steps.RestoreStateMachine;
 import dev.rekindle.controller.restore.steps.RestoreStatusStore;
+import dev.rekindle.controller.restore.target.Targets;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -13,7 +14,9 @@ import io.javaoperatorsdk.operator.api.reconciler.DeleteControl;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import io.javaoperatorsdk.operator.processing.event.source.inbound.SimpleInboundEventSource;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.List;
@@ -36,13 +39,13 @@ public final class RestoreReconciler implements Reconciler<EtcdRestore>, Cleaner
     private final RestoreStatusStore statuses;
     private final PreflightStep preflight;
     private final RestoreStateMachine stateMachine;
-    private final EventSource<?, EtcdRestore> podEvents;
+    private final SimpleInboundEventSource<EtcdRestore> podEvents;
 
     RestoreReconciler(
             RestoreStatusStore statuses,
             PreflightStep preflight,
             RestoreStateMachine stateMachine,
-            EventSource<?, EtcdRestore> podEvents) {
+            SimpleInboundEventSource<EtcdRestore> podEvents) {
         this.statuses = statuses;
         this.preflight = preflight;
         this.stateMachine = stateMachine;
@@ -58,17 +61,34 @@ public final class RestoreReconciler implements Reconciler<EtcdRestore>, Cleaner
     public UpdateControl<EtcdRestore> reconcile(EtcdRestore cached, Context<EtcdRestore> context)
             throws InterruptedException {
         return (hasToken(cached) ? started : preflights)
-                .tryRun(cached, () -> reconcileLive(cached))
+                .tryRun(cached, () -> reconcileLive(cached, context))
                 .orElseGet(() -> UpdateControl.<EtcdRestore>noUpdate().rescheduleAfter(BUSY_RETRY));
     }
 
-    private UpdateControl<EtcdRestore> reconcileLive(EtcdRestore cached) throws InterruptedException {
+    private UpdateControl<EtcdRestore> reconcileLive(EtcdRestore cached, Context<EtcdRestore> context)
+            throws InterruptedException {
         Optional<EtcdRestore> live = live(cached);
         UpdateControl<EtcdRestore> control = UpdateControl.noUpdate();
         if (live.isPresent()) {
-            advance(live.get()).ifPresent(control::rescheduleAfter);
+            Optional<Duration> delay = advance(live.get());
+            delay.ifPresent(control::rescheduleAfter);
+            // The restore has just started or ended, which decides whether the others of its etcd can be undone.
+            if (delay.filter(Duration::isZero).isPresent()) {
+                wakeEndedRestores(live.get(), context);
+            }
         }
         return control;
+    }
+
+    private void wakeEndedRestores(EtcdRestore restore, Context<EtcdRestore> context) {
+        String target = Targets.reference(restore).name();
+        context.getPrimaryCache()
+                .list(
+                        restore.getMetadata().getNamespace(),
+                        other -> hasToken(other)
+                                && RestoreStatusStore.isTerminal(other)
+                                && Targets.reference(other).name().equals(target))
+                .forEach(other -> podEvents.propagateEvent(ResourceID.fromResource(other)));
     }
 
     @Override
@@ -107,16 +127,19 @@ public final class RestoreReconciler implements Reconciler<EtcdRestore>, Cleaner
 
     private Optional<Duration> advance(EtcdRestore restore) throws InterruptedException {
         if (RestoreStatusStore.isTerminal(restore)) {
-            return Optional.empty();
+            return hasUnknownValues(restore) ? Optional.empty() : stateMachine.reconcileEnded(restore);
         }
         if (!hasToken(restore)) {
-            return preflight.run(restore);
+            return preflight
+                    .run(restore)
+                    .or(() -> Optional.of(Duration.ZERO)
+                            .filter(_ -> !restore.getSpec().dryRun()));
         }
         if (isFromLaterRelease(restore)) {
             statuses.reportLaterRelease(restore);
             return Optional.of(UNSUPPORTED_RETRY);
         }
-        return stateMachine.advance(restore);
+        return stateMachine.advance(restore).or(() -> Optional.of(Duration.ZERO));
     }
 
     /**
@@ -124,13 +147,16 @@ public final class RestoreReconciler implements Reconciler<EtcdRestore>, Cleaner
      * harm the etcd, but a cancel is still honoured.
      */
     private static boolean isFromLaterRelease(EtcdRestore restore) {
+        return !restore.getSpec().cancel() && hasUnknownValues(restore);
+    }
+
+    private static boolean hasUnknownValues(EtcdRestore restore) {
         boolean hasUnknownRole = Optional.ofNullable(restore.getStatus().preflight()).stream()
                 .flatMap(report -> report.roles().stream())
                 .anyMatch(one -> one.role() == null);
-        return !restore.getSpec().cancel()
-                && (restore.getStatus().phase() == null
-                        || hasUnknownRole
-                        || !restore.unknownInSpec().isEmpty());
+        return restore.getStatus().phase() == null
+                || hasUnknownRole
+                || !restore.unknownInSpec().isEmpty();
     }
 
     /** Reads the restore live, because JOSDK's cache may lag behind this controller's own writes. */

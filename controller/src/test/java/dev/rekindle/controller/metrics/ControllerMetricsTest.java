@@ -249,6 +249,28 @@ class ControllerMetricsTest {
     }
 
     @Test
+    void undoIsNoFailureAndRunsSinceItsRequest() {
+        String undo =
+                "target: StatefulSet/prod, undo: {possible: false, message: m, requestTime: \"2026-11-27T06:00:00Z\"}";
+        put(
+                MetricFixtures.restore(
+                        "older",
+                        "",
+                        "{phase: Completed, terminal: true, target: StatefulSet/prod, completionTime: \"2026-11-27T01:00:00Z\"}"));
+        put(MetricFixtures.restore(
+                "undone",
+                "",
+                "{phase: RolledBack, terminal: true, completionTime: \"2026-11-27T02:00:00Z\", " + undo + "}"));
+        put(MetricFixtures.restore(
+                "running", "", "{phase: RollingBack, startTime: \"2026-11-27T03:00:00Z\", " + undo + "}"));
+
+        Scrape scrape = scrape();
+
+        assertThat(scrape.value(Metric.RESTORE_STATUS)).isEqualTo(1);
+        assertThat(scrape.value(Metric.RESTORE_RUNNING)).isEqualTo(at("06:00:00"));
+    }
+
+    @Test
     void reportsLatestRestoreOfTarget() {
         String over = "{phase: %s, terminal: true, target: StatefulSet/prod, completionTime: \"2026-11-27T%s:00Z\"}";
         put(MetricFixtures.restore("older", "", over.formatted("Completed", "01:00")));

@@ -48,6 +48,7 @@ final class AbortStep implements RestoreStep {
 
     /** Returns a description of the target's final state, or empty while the cleanup has to wait. */
     private Optional<String> cleanUp(RestoreContext context) {
+        MemberData.addLateResults(context);
         List<MemberPodState> podStates = context.podStates();
         boolean restored = podStates.stream().anyMatch(one -> one.getsSnapshot() && one.isDone());
         if (restored) {

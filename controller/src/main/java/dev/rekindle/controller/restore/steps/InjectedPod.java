@@ -39,6 +39,15 @@ final class InjectedPod {
                         .isPresent();
     }
 
+    /** Returns whether the init container of another restore has replaced the pod's data. */
+    static boolean isRestoredByAnother(Pod pod, String token) {
+        return isDone(pod)
+                && !hasToken(pod, token)
+                && localize(pod)
+                        .filter(container -> !container.getArgs().contains(ROLLBACK_ARGUMENT))
+                        .isPresent();
+    }
+
     /** Returns the init container's status, once the kubelet reports one. */
     static Optional<ContainerStatus> status(Pod pod) {
         return statuses(pod.getStatus() == null ? null : pod.getStatus().getInitContainerStatuses(), LOCALIZE);

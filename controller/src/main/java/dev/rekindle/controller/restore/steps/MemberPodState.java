@@ -60,6 +60,12 @@ record MemberPodState(
         return state == MemberState.BOOTING;
     }
 
+    /** Returns whether the init container of the rollback succeeded. */
+    boolean isRolledBack(String token) {
+        return isDone()
+                && pod.filter(one -> InjectedPod.isRollbackPod(one, token)).isPresent();
+    }
+
     /** Returns the init container's result if it failed permanently. */
     Optional<InitContainerResult> permanentFailure() {
         return state == MemberState.FAILED ? result : Optional.empty();
@@ -99,6 +105,7 @@ record MemberPodState(
                 .message(message.orElse(null))
                 .memberId(memberId.orElse(null))
                 .archive(archive.orElse(null))
+                .data(before.map(RestoredMember::data).orElse(null))
                 .build();
     }
 

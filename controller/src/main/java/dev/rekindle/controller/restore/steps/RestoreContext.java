@@ -47,6 +47,11 @@ record RestoreContext(EtcdRestore restore, ObservedTarget target, RestoreStatusD
         return restore.getSpec().existingData() == ExistingData.ARCHIVE && !isNewTarget();
     }
 
+    /** Returns whether the next status is terminal. */
+    boolean hasEnded() {
+        return Boolean.TRUE.equals(status().terminal());
+    }
+
     Optional<String> restoredClusterId() {
         return Optional.ofNullable(status().aftermath()).map(AftermathReport::clusterId);
     }

@@ -36,6 +36,8 @@ public final class RestoreStateMachine {
     private final List<Stage> steps;
     private final RollbackStep rollback;
     private final AbortStep abort;
+    private final UndoStep undo;
+    private final EndedRestores ended;
     private final RestoreCleanup cleanup;
     private final TargetObserver observer;
     private final RestoreStatusStore statuses;
@@ -89,6 +91,9 @@ public final class RestoreStateMachine {
         var rollbackInjection = new RollbackInjection(injections, tickets, template, dryRun, pods);
         this.rollback = new RollbackStep(locks, rollbackInjection, new OldClusterCheck(etcd), rollout, cleanup, clock);
         this.abort = new AbortStep(guard, dryRun, pods, cleanup);
+        var archives = new ArchivePods(trials, images, limits, clock);
+        this.undo = new UndoStep(locks, archives, etcd, clock);
+        this.ended = new EndedRestores(client, observer, undo, new DeleteArchivesStep(archives, etcd, clock));
         this.observer = observer;
         this.statuses = new RestoreStatusStore(client);
         this.clock = clock;
@@ -122,6 +127,22 @@ public final class RestoreStateMachine {
         return Optional.of(POLL_INTERVAL);
     }
 
+    /**
+     * Answers {@code undo} and {@code deleteArchives} of a restore that was read live and has ended, and refreshes its
+     * reports. An accepted undo makes the restore run again.
+     *
+     * @return the delay until the next reconcile, or empty if nothing is in progress
+     */
+    public Optional<Duration> reconcileEnded(EtcdRestore restore) throws InterruptedException {
+        RestoreStatusDraft draft = RestoreStatusDraft.of(restore, clock);
+        boolean isBusy = ended.run(restore, draft);
+        draft.confirmConditions();
+        if (!RestoreStatusStore.isTerminal(statuses.write(restore, draft))) {
+            return Optional.of(Duration.ZERO);
+        }
+        return isBusy ? Optional.of(POLL_INTERVAL) : Optional.empty();
+    }
+
     /** Removes whatever a restore with a token may have left behind, however it ended. */
     public void cleanup(EtcdRestore restore) {
         cleanup.removeAll(restore);
@@ -130,12 +151,14 @@ public final class RestoreStateMachine {
     private StepResult runRound(EtcdRestore restore, RestoreStatusDraft draft) throws InterruptedException {
         try {
             var context = new RestoreContext(restore, observer.observe(restore), draft);
-            return switch (draft.phase()) {
-                case ROLLING_BACK -> rollback.run(context);
-                case FAILED, CANCELLED ->
-                    RollbackPolicy.startIfDue(context) ? new StepResult.Again() : abort.run(context);
-                default -> RollbackPolicy.decide(context, runSteps(context));
-            };
+            try {
+                return undo.answerWhileRunning(context) ? new StepResult.Again() : runPhase(context);
+            } finally {
+                // A step that throws may have changed the members before.
+                MemberData.update(context);
+                ArchiveReports.update(context);
+                UndoStep.offer(context, UndoPolicy.findObstacle(context));
+            }
         } catch (ProblemException e) {
             return switch (draft.phase()) {
                 case ROLLING_BACK -> rollback.onProblem(restore, draft, e);
@@ -143,6 +166,14 @@ public final class RestoreStateMachine {
                 default -> onProblem(restore, draft, e);
             };
         }
+    }
+
+    private StepResult runPhase(RestoreContext context) throws ProblemException, InterruptedException {
+        return switch (context.draft().phase()) {
+            case ROLLING_BACK -> rollback.run(context);
+            case FAILED, CANCELLED -> RollbackPolicy.startIfDue(context) ? new StepResult.Again() : abort.run(context);
+            default -> RollbackPolicy.decide(context, runSteps(context));
+        };
     }
 
     /** Runs the steps of the current phase up to the first that is not done. */

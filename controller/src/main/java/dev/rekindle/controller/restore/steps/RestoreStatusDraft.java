@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -82,7 +83,10 @@ public final class RestoreStatusDraft {
         RestoreTimings before = status.timings();
         RestoreTimings timings = RestoreTimingsBuilder.builder()
                 .localizeMilliseconds(before == null ? null : before.localizeMilliseconds())
-                .totalMilliseconds(Duration.between(start, now).toMillis())
+                // An undo ends a restore for the second time, perhaps days later.
+                .totalMilliseconds(requireNonNullElse(
+                        before == null ? null : before.totalMilliseconds(),
+                        Duration.between(start, now).toMillis()))
                 .build();
         status.startTime(start)
                 .phase(phase)
@@ -95,6 +99,14 @@ public final class RestoreStatusDraft {
                 .queuePosition(null)
                 .completionTime(now)
                 .timings(timings);
+    }
+
+    /** Marks the conditions as valid for the current spec. {@code kubectl wait} ignores those of an earlier one. */
+    void confirmConditions() {
+        status.conditions(status.conditions().stream()
+                .map(one -> new Condition(
+                        one.type(), one.status(), generation, one.lastTransitionTime(), one.reason(), one.message()))
+                .toList());
     }
 
     /** Pins the snapshot and the token, which is null in a dry run. */
@@ -180,6 +192,19 @@ public final class RestoreStatusDraft {
             return report.clusterId(Long.toHexString(verified.clusterId()))
                     .revision(verified.revision())
                     .build();
+        }
+
+        /** Replaces the clients to restart with those of an undo, which cannot raise the old data's revision. */
+        static @Nullable AftermathReport undone(@Nullable AftermathReport before) {
+            return before == null
+                    ? null
+                    : AftermathReportBuilder.builder(before)
+                            .restart(
+                                    List.of(
+                                            new Restart(
+                                                    "all clients that watch or cache this etcd",
+                                                    "the undo sets the revision back, so those that saw the restored data would wait for events that never arrive")))
+                            .build();
         }
 
         /** Adds the state of the guard and the clients to restart. */

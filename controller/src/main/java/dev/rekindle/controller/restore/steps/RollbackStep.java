@@ -23,8 +23,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Rolls back an in-place restore whose data does not boot or fails verification: puts the old data back on each volume
- * and waits until it serves. The rollback gets its own {@code spec.timeout}, and cancelling does not interrupt it.
+ * Rolls back an in-place restore whose data does not boot or fails verification, or that the user undoes: puts the old
+ * data back on each volume and waits until it serves. The rollback gets its own {@code spec.timeout}, and cancelling
+ * does not interrupt it.
  */
 final class RollbackStep implements RestoreStep {
     /** Separates the cause from the progress in {@code status.message}, and is parsed from there. */
@@ -32,6 +33,9 @@ final class RollbackStep implements RestoreStep {
 
     /** Restore, rollback and pod rollout each get one {@code spec.timeout}. */
     private static final int TOTAL_TIMEOUTS = 3;
+
+    /** An undo counts from its request, because the restore may have ended long before. */
+    private static final int UNDO_TIMEOUTS = 2;
 
     private static final int MIN_CAUSE_LENGTH = 200;
 
@@ -115,7 +119,11 @@ final class RollbackStep implements RestoreStep {
     private StepResult notInService(RestoreContext context, RollbackProgress members, String message) {
         String instructions = members.instructions();
         boolean isUnderWay = members.canFormQuorum() || !members.pending().isEmpty();
-        boolean isAwaited = !instructions.isEmpty() && !RestoreContext.isCancelled(context.restore());
+        // An undo often follows a cancel, so only deleting the restore ends its wait.
+        boolean isStopped = UndoStep.requestTime(context.draft()).isPresent()
+                ? context.restore().isMarkedForDeletion()
+                : RestoreContext.isCancelled(context.restore());
+        boolean isAwaited = !instructions.isEmpty() && !isStopped;
         String state = message + members.describePending();
         return isUnderWay || isAwaited
                 ? waitOrTimeOut(context.restore(), context.draft(), state + instructions)
@@ -216,6 +224,8 @@ final class RollbackStep implements RestoreStep {
         return injection
                 .startTime(restore)
                 .map(began -> clock.instant().isAfter(began.plus(timeout)))
+                .or(() -> UndoStep.requestTime(draft)
+                        .map(began -> clock.instant().isAfter(began.plus(timeout.multipliedBy(UNDO_TIMEOUTS)))))
                 .orElseGet(() -> draft.isOlderThan(timeout.multipliedBy(TOTAL_TIMEOUTS)));
     }
 

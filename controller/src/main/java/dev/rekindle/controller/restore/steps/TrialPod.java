@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Builds the pod that runs {@code restore-localize --role=Trial} on a member's node. It either reads the snapshot with
  * the ticket or measures the free space on the member's volume. {@code config/policy/controller-only.yaml} lets the
- * controller create only these two kinds of pod.
+ * controller create only these two kinds of pod, and those of {@link ArchivePods}.
  *
  * @param member an etcd pod that is running on the node
  * @param container the name of the etcd container
@@ -55,8 +55,9 @@ record TrialPod(
 
     static final String APP = "rekindle-trial";
 
+    static final String DATA_DIRECTORY = "/rekindle/data";
+
     private static final String DATA = "data";
-    private static final String DATA_DIRECTORY = "/rekindle/data";
     private static final int MAX_PREFIX_LENGTH = 200;
     private static final int ID_DIGITS = 8;
 
@@ -222,11 +223,16 @@ record TrialPod(
 
         /** Returns empty if the data is not on a claim, or if the pod spec does not show where it is. */
         static Optional<MemberVolume> of(ObservedTarget target, Pod member) {
+            return target.etcd().dataDir().flatMap(directory -> of(target, member, directory));
+        }
+
+        /** Returns the claim of a directory in the etcd container. */
+        static Optional<MemberVolume> of(ObservedTarget target, Pod member, String directory) {
             String pod = member.getMetadata().getName();
             boolean exclusive = target.volumes().stream()
                     .filter(volume -> volume.pod().equals(pod))
                     .anyMatch(DataVolume::exclusive);
-            return target.etcd().dataDir().flatMap(directory -> of(member, target.container(), directory, exclusive));
+            return of(member, target.container(), directory, exclusive);
         }
 
         static Optional<MemberVolume> of(Pod member, String container, String directory, boolean exclusive) {

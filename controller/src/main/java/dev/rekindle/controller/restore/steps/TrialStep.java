@@ -104,8 +104,7 @@ public final class TrialStep implements RestoreStep {
                 .toList();
     }
 
-    private static TrialPod trial(
-            RestoreContext context, Pod member, LocalizeImages images, Optional<MemberVolume> volume) {
+    static TrialPod trial(RestoreContext context, Pod member, LocalizeImages images, Optional<MemberVolume> volume) {
         return new TrialPod(
                 context.restore(), member, context.target().container(), pullSecrets(context), images, volume);
     }
@@ -311,8 +310,12 @@ public final class TrialStep implements RestoreStep {
 
         /** Creates the pod unless another controller already has. */
         TrialState create(TrialPod trial) {
+            return create(trial.build());
+        }
+
+        TrialState create(Pod pod) {
             try {
-                client.resource(trial.build()).create();
+                client.resource(pod).create();
             } catch (KubernetesClientException e) {
                 if (ApiRejection.needsUserAction(e)) {
                     return new TrialState.Refused(ApiRejection.message(e));

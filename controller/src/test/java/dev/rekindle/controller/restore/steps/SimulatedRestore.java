@@ -71,7 +71,12 @@ final class SimulatedRestore implements AutoCloseable {
                 SOON,
                 () -> {
                     try {
-                        controller.advance(restore());
+                        EtcdRestore restore = restore();
+                        if (RestoreStatusStore.isTerminal(restore)) {
+                            controller.reconcileEnded(restore);
+                        } else {
+                            controller.advance(restore);
+                        }
                     } catch (InterruptedException e) {
                         throw new AssertionError(e);
                     }
@@ -85,7 +90,12 @@ final class SimulatedRestore implements AutoCloseable {
     }
 
     void cancel() {
-        resource().patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\":{\"cancel\":true}}");
+        request("cancel");
+    }
+
+    /** Sets a field of the spec to true. */
+    void request(String field) {
+        resource().patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\":{\"%s\":true}}".formatted(field));
     }
 
     /** Advances the clock of controllers that start from now on. */

@@ -59,7 +59,11 @@ final class SimulatedVolume {
         if (place == Place.OLD) {
             archive();
         }
-        return archived ? ",\"archived\":\"/data/archive-x\"" : "";
+        return archived ? ",\"archived\":\"/data/archive-x\"" + setAside("archive-") : "";
+    }
+
+    private static String setAside(String prefix) {
+        return ",\"setAside\":[{\"path\":\"/data/.rekindle/%s%s\",\"bytes\":7}]".formatted(prefix, OwnerFixture.TOKEN);
     }
 
     /** Archives the old data without replacing it. */
@@ -72,7 +76,10 @@ final class SimulatedVolume {
         if (archived) {
             archived = false;
             place = Place.OLD;
-            return new End(0, "{\"reason\":\"RolledBack\",\"message\":\"the old data is back in place\"}");
+            return new End(
+                    0,
+                    "{\"reason\":\"RolledBack\",\"message\":\"the old data is back in place\"%s}"
+                            .formatted(setAside("rolled-back-")));
         }
         return place == Place.RESTORED
                 ? new End(30, "{\"reason\":\"TargetNotEmpty\",\"message\":\"had no member before the restore\"}")
