@@ -18,19 +18,45 @@ class CrdCompatibilityTest {
 
     /** CEL rules added after a release, each with the reason why it rejects no object that the release accepted. */
     private static final Map<String, String> ALLOWED_RULES = Map.ofEntries(
-Map.entry("!has(self.heldPods) || self.heldPods.all(one, one in self.podNames)", "heldPods is new: no released object has it"),
-Map.entry("has(self.survivor) == has(oldSelf.survivor) && (!has(self.survivor) || self.survivor == oldSelf.survivor)", "survivor is new: no released object has it"),
-Map.entry("self.matches(r'^https?://([A-Za-z0-9._-]+|[[][0-9A-Fa-f:.]+[]])(:[0-9]{1,5})?/?$')", "names with an underscore are accepted, too"),
-Map.entry("self.matches('^([1-9][0-9]{0,2}|[12][0-9]{3}|3[0-5][0-9]{2}|36[0-4][0-9]|3650)d$') || (self.matches('^([0-9]+([.][0-9]+)?(ms|s|m|h))+$') && duration(self) >= duration('1m') && duration(self) <= duration('87600h'))", "days are accepted, too"),
-Map.entry("self.matches('^([0-9]{1,2}|[12][0-9]{2}|3[0-5][0-9]|36[0-5])d$') || (self.matches('^([0-9]+([.][0-9]+)?(ms|s|m|h))+$') && duration(self) <= duration('8760h'))", "days are accepted, too"),
-Map.entry("self.matches(r'^https?://([A-Za-z0-9._-]+|[[][0-9A-Fa-f:.]+[]])(:[0-9]{1,5})?$')", "names with an underscore are accepted, too"),
-Map.entry("self.matches(r'^((CRON_)?TZ=[A-Za-z0-9_+/:-]+ +)?(@(yearly|annually|monthly|weekly|daily|midnight|hourly)|@every +([0-9]+([.][0-9]+)?(ms|s|m|h|d|w))+|[0-9A-Za-z*/,?-]+( [0-9A-Za-z*/,?-]+){4})$')", "other ways to write a schedule are accepted, too"),
-Map.entry("self.matches('^([1-9][0-9]?|[12][0-9]{2}|3[0-5][0-9]|36[0-5])d$') || (self.matches('^([0-9]+([.][0-9]+)?(ms|s|m|h))+$') && duration(self) >= duration('10s') && duration(self) <= duration('8760h'))", "days are accepted, too"),
-Map.entry("self.spec.?undo.orValue(false) || !oldSelf.spec.?undo.orValue(false) || oldSelf.?status.?undo.?refusalTime.hasValue()", "undo is new: no released object has it"),
-Map.entry("!self.spec.?deleteArchives.orValue(false) || has(self.status)", "deleteArchives is new: no released object has it"),
-Map.entry("!self.spec.?deleteArchives.orValue(false) || oldSelf.spec.?deleteArchives.orValue(false) || (oldSelf.?status.?terminal.orValue(false) && (!self.spec.?undo.orValue(false) || oldSelf.?status.?undo.?requestTime.hasValue() || oldSelf.?status.?undo.?refusalTime.hasValue()))", "deleteArchives is new: no released object has it"),
-Map.entry("self.spec.?deleteArchives.orValue(false) || !oldSelf.spec.?deleteArchives.orValue(false) || (oldSelf.?status.?archiveDeletionTime.hasValue() && has(oldSelf.status.archives) && oldSelf.status.archives.all(one, one.state != 'Deleting') && oldSelf.status.archives.exists(one, one.state != 'Deleted'))", "deleteArchives is new: no released object has it"),
-Map.entry("!has(self.undo) || !self.undo || (self.existingData == 'Archive' && !self.dryRun)", "undo is new: no released object has it"));
+            Map.entry(
+                    "!has(self.heldPods) || self.heldPods.all(one, one in self.podNames)",
+                    "heldPods is new: no released object has it"),
+            Map.entry(
+                    "has(self.survivor) == has(oldSelf.survivor) && (!has(self.survivor) || self.survivor == oldSelf.survivor)",
+                    "survivor is new: no released object has it"),
+            Map.entry(
+                    "self.matches(r'^https?://([A-Za-z0-9._-]+|[[][0-9A-Fa-f:.]+[]])(:[0-9]{1,5})?/?$')",
+                    "names with an underscore are accepted, too"),
+            Map.entry(
+                    "self.matches('^([1-9][0-9]{0,2}|[12][0-9]{3}|3[0-5][0-9]{2}|36[0-4][0-9]|3650)d$') || (self.matches('^([0-9]+([.][0-9]+)?(ms|s|m|h))+$') && duration(self) >= duration('1m') && duration(self) <= duration('87600h'))",
+                    "days are accepted, too"),
+            Map.entry(
+                    "self.matches('^([0-9]{1,2}|[12][0-9]{2}|3[0-5][0-9]|36[0-5])d$') || (self.matches('^([0-9]+([.][0-9]+)?(ms|s|m|h))+$') && duration(self) <= duration('8760h'))",
+                    "days are accepted, too"),
+            Map.entry(
+                    "self.matches(r'^https?://([A-Za-z0-9._-]+|[[][0-9A-Fa-f:.]+[]])(:[0-9]{1,5})?$')",
+                    "names with an underscore are accepted, too"),
+            Map.entry(
+                    "self.matches(r'^((CRON_)?TZ=[A-Za-z0-9_+/:-]+ +)?(@(yearly|annually|monthly|weekly|daily|midnight|hourly)|@every +([0-9]+([.][0-9]+)?(ms|s|m|h|d|w))+|[0-9A-Za-z*/,?-]+( [0-9A-Za-z*/,?-]+){4})$')",
+                    "other ways to write a schedule are accepted, too"),
+            Map.entry(
+                    "self.matches('^([1-9][0-9]?|[12][0-9]{2}|3[0-5][0-9]|36[0-5])d$') || (self.matches('^([0-9]+([.][0-9]+)?(ms|s|m|h))+$') && duration(self) >= duration('10s') && duration(self) <= duration('8760h'))",
+                    "days are accepted, too"),
+            Map.entry(
+                    "self.spec.?undo.orValue(false) || !oldSelf.spec.?undo.orValue(false) || oldSelf.?status.?undo.?refusalTime.hasValue()",
+                    "undo is new: no released object has it"),
+            Map.entry(
+                    "!self.spec.?deleteArchives.orValue(false) || has(self.status)",
+                    "deleteArchives is new: no released object has it"),
+            Map.entry(
+                    "!self.spec.?deleteArchives.orValue(false) || oldSelf.spec.?deleteArchives.orValue(false) || (oldSelf.?status.?terminal.orValue(false) && (!self.spec.?undo.orValue(false) || oldSelf.?status.?undo.?requestTime.hasValue() || oldSelf.?status.?undo.?refusalTime.hasValue()))",
+                    "deleteArchives is new: no released object has it"),
+            Map.entry(
+                    "self.spec.?deleteArchives.orValue(false) || !oldSelf.spec.?deleteArchives.orValue(false) || (oldSelf.?status.?archiveDeletionTime.hasValue() && has(oldSelf.status.archives) && oldSelf.status.archives.all(one, one.state != 'Deleting') && oldSelf.status.archives.exists(one, one.state != 'Deleted'))",
+                    "deleteArchives is new: no released object has it"),
+            Map.entry(
+                    "!has(self.undo) || !self.undo || (self.existingData == 'Archive' && !self.dryRun)",
+                    "undo is new: no released object has it"));
 
     @ParameterizedTest
     @MethodSource("dev.rekindle.released.Release#all")
