@@ -169,10 +169,15 @@ final class ClusterRestoreFixture implements AutoCloseable {
 
     /** Cancels the latest restore. */
     void cancel() {
+        request("cancel");
+    }
+
+    /** Sets a field in the spec of the latest restore to true. */
+    void request(String field) {
         client.resources(EtcdRestore.class)
                 .inNamespace(namespace)
                 .withName(restore())
-                .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"cancel\": true}}");
+                .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"%s\": true}}".formatted(field));
     }
 
     /** Waits until the restore is waiting for pods. */

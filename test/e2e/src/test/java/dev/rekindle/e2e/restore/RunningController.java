@@ -10,6 +10,7 @@ import dev.rekindle.controller.restore.RestoreModule.DownloadTickets;
 import dev.rekindle.controller.restore.preflight.Preflight;
 import dev.rekindle.controller.restore.preflight.RunningEtcdProbe;
 import dev.rekindle.controller.restore.source.SnapshotSources;
+import dev.rekindle.controller.restore.steps.LocalizeContainer.LocalizeImages;
 import dev.rekindle.controller.restore.steps.MemberConnector.PodIpConnector;
 import dev.rekindle.controller.restore.target.Targets;
 import dev.rekindle.controller.status.ProblemException;
@@ -53,7 +54,8 @@ final class RunningController implements AutoCloseable {
     private final PodMemberResolver members;
     private final Path work;
 
-    private RunningController(KubernetesClient client, String namespace, Install install) {
+    private RunningController(
+            KubernetesClient client, String namespace, Install install, Optional<LocalizeImages> images) {
         this.client = client;
         this.destinations = new Destinations(client, install);
         this.members = new PodMemberResolver(client);
@@ -65,7 +67,7 @@ final class RunningController implements AutoCloseable {
         var preflight = new Preflight(client, Optional.empty(), sources, targets, living, Clock.systemUTC());
         this.restores = new RestoreModule(
                 client,
-                Optional.empty(),
+                images,
                 preflight::run,
                 new DownloadTickets(sources, targets::observe, living),
                 connections,
@@ -107,6 +109,21 @@ final class RunningController implements AutoCloseable {
 
     /** Starts the controller on an existing installation. Takes ownership of the client. */
     static RunningController start(KubernetesClient client, String namespace, Path work) {
+        return start(client, namespace, work, Optional.empty());
+    }
+
+    /** Starts a controller that has the images of {@code config/policy}, and so runs trial and archive pods. */
+    static RunningController startWithImages(KubernetesClient admin, String namespace, Path work) {
+        String image = "rekindle/localize:0.1.0-SNAPSHOT";
+        return start(
+                ApiClients.of(account(admin)),
+                namespace,
+                work,
+                Optional.of(new LocalizeImages(image, image + "-root")));
+    }
+
+    private static RunningController start(
+            KubernetesClient client, String namespace, Path work, Optional<LocalizeImages> images) {
         return new RunningController(
                 client,
                 namespace,
@@ -115,7 +132,8 @@ final class RunningController implements AutoCloseable {
                         new Install.Directories(work, work.resolve("none")),
                         Install.Pods.ofCluster(Optional.empty(), Map.of()),
                         AddressPolicy.Loopback.REFUSED,
-                        List.of()));
+                        List.of()),
+                images);
     }
 
     /** Returns a client configuration for the controller's ServiceAccount. */
