@@ -9,6 +9,7 @@ import java.io.ByteArrayInputStream;
 import java.net.URI;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -36,14 +37,7 @@ final class ClientConfig {
         String server = cluster.text("server")
                 .orElseThrow(() ->
                         Kubeconfig.invalid("the cluster of context '" + kubeconfig.context() + "' has no server"));
-        Config config = Config.empty();
-        config.setMasterUrl((server.contains("://") ? "" : "https://") + server.replaceFirst("/*$", "/"));
-        config.setNamespace(kubeconfig.namespace());
-        config.setUserAgent("kubectl-rekindle");
-        config.setRequestTimeout(Math.clamp(settings.requestTimeout().toMillis(), 0, Integer.MAX_VALUE));
-        config.setRequestRetryBackoffLimit(MAX_RETRIES);
-        // `kubectl proxy` takes the upgrade to HTTP/2 without TLS for a stream of its own.
-        config.setHttp2Disable(server.startsWith("http://"));
+        Config config = of(server, kubeconfig.namespace(), settings.requestTimeout());
         config.setTrustCerts(cluster.fields().path("insecure-skip-tls-verify").asBoolean());
         cluster.pem("certificate-authority").ifPresent(config::setCaCertData);
         setProxy(config, cluster, environment);
@@ -52,6 +46,19 @@ final class ClientConfig {
         if (config.getMasterUrl().startsWith("https://")) {
             setCredentials(config, kubeconfig.user(), new ExecLogin(kubeconfig, environment, interactive));
         }
+        return config;
+    }
+
+    /** Returns a configuration without credentials, proxy or CA. */
+    static Config of(String server, String namespace, Duration requestTimeout) {
+        Config config = Config.empty();
+        config.setMasterUrl((server.contains("://") ? "" : "https://") + server.replaceFirst("/*$", "/"));
+        config.setNamespace(namespace);
+        config.setUserAgent("kubectl-rekindle");
+        config.setRequestTimeout(Math.clamp(requestTimeout.toMillis(), 0, Integer.MAX_VALUE));
+        config.setRequestRetryBackoffLimit(MAX_RETRIES);
+        // `kubectl proxy` takes the upgrade to HTTP/2 without TLS for a stream of its own.
+        config.setHttp2Disable(server.startsWith("http://"));
         return config;
     }
 

@@ -4,13 +4,21 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rekindle.kubectl.failure.PluginException;
+import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.http.BasicBuilder;
+import io.fabric8.kubernetes.client.http.HttpClient;
+import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.HttpResponse;
+import io.fabric8.kubernetes.client.http.Interceptor;
+import io.fabric8.kubernetes.client.impl.KubernetesClientImpl;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.fabric8.kubernetes.client.utils.TokenRefreshInterceptor;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -41,19 +49,16 @@ public final class Cluster implements AutoCloseable {
      * Reads the kubeconfig and logs in. It sends no request yet.
      *
      * @param interactive whether a login program may ask the user
+     * @param longLived whether to avoid HTTP/2. The JDK keeps sending all requests into its one connection after that has
+     *     silently died, for example while a laptop slept.
      */
-    public static Cluster connect(ConnectionSettings settings, Map<String, String> environment, boolean interactive) {
+    public static Cluster connect(
+            ConnectionSettings settings, Map<String, String> environment, boolean interactive, boolean longLived) {
         Kubeconfig kubeconfig = Kubeconfig.read(settings, environment);
-        // A later operator may report values that this version does not know.
-        var mapper = new ObjectMapper().enable(DeserializationFeature.READ_UNKNOWN_ENUM_VALUES_AS_NULL);
         try {
-            return new Cluster(
-                    new KubernetesClientBuilder()
-                            .withConfig(ClientConfig.of(kubeconfig, settings, environment, interactive))
-                            .withHttpClientFactory(new KubeconfigTrust())
-                            .withKubernetesSerialization(new KubernetesSerialization(mapper, true))
-                            .build(),
-                    kubeconfig.context());
+            Config config = ClientConfig.of(kubeconfig, settings, environment, interactive);
+            config.setHttp2Disable(config.isHttp2Disable() || longLived);
+            return new Cluster(newClient(config), kubeconfig.context());
         } catch (GeneralSecurityException | KubernetesClientException | IllegalArgumentException _) {
             // The messages of libraries may quote a password or a key.
             throw Kubeconfig.invalid("the address, proxy, certificate or key of context '" + kubeconfig.context()
@@ -61,10 +66,50 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
+    /** Connects without credentials, for a server that acts only {@linkplain #withToken as its users}. */
+    public static Cluster connectWithoutLogin(String name, String server, String caPem, Duration requestTimeout) {
+        Config config = ClientConfig.of(server, "default", requestTimeout);
+        config.setCaCertData(caPem);
+        config.setHttp2Disable(true);
+        return new Cluster(newClient(config), name);
+    }
+
+    private static KubernetesClient newClient(Config config) {
+        // A later operator may report values that this version does not know.
+        var mapper = new ObjectMapper().enable(DeserializationFeature.READ_UNKNOWN_ENUM_VALUES_AS_NULL);
+        return new KubernetesClientBuilder()
+                .withConfig(config)
+                .withHttpClientFactory(new KubeconfigTrust())
+                .withKubernetesSerialization(new KubernetesSerialization(mapper, true))
+                .build();
+    }
+
+    /** Returns a view that sends a bearer token. It shares this connection, so close only the original. */
+    public Cluster withToken(String token) {
+        HttpClient http = client.getHttpClient()
+                .newBuilder()
+                .addOrReplaceInterceptor(TokenRefreshInterceptor.NAME, new Interceptor() {
+                    @Override
+                    public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
+                        builder.setHeader("Authorization", "Bearer " + token);
+                    }
+                })
+                .build();
+        return new Cluster(
+                new KubernetesClientImpl(
+                        http, client.getConfiguration(), () -> Runnable::run, client.getKubernetesSerialization()),
+                context());
+    }
+
+    /** Returns the API server's host and port. */
+    public String address() {
+        return failures.address();
+    }
+
     /** Returns the client once the server has answered. It would retry a silent server for several timeouts. */
     public KubernetesClient client() {
         if (!answered) {
-            send("/version");
+            send(request("/version"));
         }
         return client;
     }
@@ -88,7 +133,16 @@ public final class Cluster implements AutoCloseable {
 
     /** Reads a path as JSON, which starts much faster than typed resources. Returns a missing node for 404. */
     public JsonNode get(String path) {
-        HttpResponse<byte[]> response = send(path);
+        return parse(send(request(path)));
+    }
+
+    /** Posts JSON, such as an access review, and returns the answer as {@link #get} does. */
+    public JsonNode post(String path, Map<String, ?> body) {
+        return parse(send(
+                request(path).post("application/json", JSON.valueToTree(body).toString())));
+    }
+
+    private JsonNode parse(HttpResponse<byte[]> response) {
         if (response.code() == 404) {
             return JSON.missingNode();
         }
@@ -105,12 +159,13 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
-    private HttpResponse<byte[]> send(String path) {
-        var request = client.getHttpClient()
-                .newHttpRequestBuilder()
-                .uri(client.getMasterUrl() + path.substring(1))
-                .build();
-        CompletableFuture<HttpResponse<byte[]>> pending = client.getHttpClient().sendAsync(request, byte[].class);
+    private HttpRequest.Builder request(String path) {
+        return client.getHttpClient().newHttpRequestBuilder().uri(client.getMasterUrl() + path.substring(1));
+    }
+
+    private HttpResponse<byte[]> send(HttpRequest.Builder request) {
+        CompletableFuture<HttpResponse<byte[]>> pending =
+                client.getHttpClient().sendAsync(request.build(), byte[].class);
         int timeout = client.getConfiguration().getRequestTimeout();
         try {
             HttpResponse<byte[]> response = timeout == 0 ? pending.get() : pending.get(timeout, TimeUnit.MILLISECONDS);
@@ -124,6 +179,11 @@ public final class Cluster implements AutoCloseable {
         } finally {
             pending.cancel(true);
         }
+    }
+
+    /** Converts JSON that was read here into a type of the module {@code api}. */
+    public <T> T convert(JsonNode json, Class<T> type) {
+        return client.getKubernetesSerialization().convertValue(json, type);
     }
 
     /** Translates a failed request. */

@@ -54,7 +54,7 @@ public final class Console {
     }
 
     /** Keeps a pasted command in the cluster that the user chose, which may not be the current context. */
-    private String withConnection(String text) {
+    public String withConnection(String text) {
         return KUBECTL.matcher(text)
                 .replaceAll(command -> Matcher.quoteReplacement(command.group()
                         + (command.group().endsWith(" config")

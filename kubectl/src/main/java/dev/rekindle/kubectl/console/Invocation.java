@@ -27,8 +27,17 @@ public final class Invocation implements AutoCloseable {
     }
 
     public Cluster cluster() {
+        return cluster(false);
+    }
+
+    /** Connects for a command that runs for hours. */
+    public Cluster longLivedCluster() {
+        return cluster(true);
+    }
+
+    private Cluster cluster(boolean longLived) {
         if (cluster == null) {
-            cluster = Cluster.connect(options.connection(), environment(), streams.interactive());
+            cluster = Cluster.connect(options.connection(), environment(), streams.interactive(), longLived);
         }
         return cluster;
     }

@@ -66,7 +66,7 @@ public record NamespaceClient(KubernetesClient client, String name) {
     }
 
     /** Applies a merge patch, which keeps the fields that this version does not know. */
-    <T extends HasMetadata> T patch(T resource, Map<String, ?> patch) {
+    public <T extends HasMetadata> T patch(T resource, Map<String, ?> patch) {
         return client.resource(resource)
                 .patch(
                         PatchContext.of(PatchType.JSON_MERGE),

@@ -8,12 +8,20 @@ import dev.rekindle.kubectl.cluster.EtcdRef;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** How an etcd is already backed up, so that users name their Secrets and their destination only once. */
 public record PreviousSettings(ResourceRef origin, BackupSource source, String destination) {
     /** Returns the settings of the etcd's schedule or of its newest completed backup. A schedule wins if it works. */
     public static Optional<PreviousSettings> find(NamespaceClient namespace, EtcdRef etcd) {
-        List<EtcdBackupSchedule> schedules = Schedules.of(namespace, etcd);
+        return find(namespace, source -> EtcdAccess.etcdOf(source).equals(Optional.of(etcd)));
+    }
+
+    /** Does the same for any source, such as one that lists URLs. */
+    public static Optional<PreviousSettings> find(NamespaceClient namespace, Predicate<BackupSource> etcd) {
+        List<EtcdBackupSchedule> schedules = namespace.visible(EtcdBackupSchedule.class).stream()
+                .filter(schedule -> etcd.test(schedule.getSpec().template().source()))
+                .toList();
         return schedules.stream()
                 .filter(PreviousSettings::works)
                 .findFirst()
@@ -36,9 +44,9 @@ public record PreviousSettings(ResourceRef origin, BackupSource source, String d
                 && schedule.getStatus().lastSuccess() != null;
     }
 
-    private static Optional<PreviousSettings> ofNewestBackup(NamespaceClient namespace, EtcdRef etcd) {
+    private static Optional<PreviousSettings> ofNewestBackup(NamespaceClient namespace, Predicate<BackupSource> etcd) {
         return namespace.visible(EtcdBackup.class).stream()
-                .filter(backup -> EtcdAccess.etcdOf(backup.getSpec().source()).equals(Optional.of(etcd)))
+                .filter(backup -> etcd.test(backup.getSpec().source()))
                 // Discovery knows no Secrets, and may read a store that belongs to another cluster.
                 .filter(backup ->
                         OperationState.of(backup).ready() && backup.getStatus().discovered() == null)

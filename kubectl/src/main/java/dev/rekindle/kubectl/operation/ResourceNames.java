@@ -1,6 +1,5 @@
 package dev.rekindle.kubectl.operation;
 
-import dev.rekindle.kubectl.cluster.EtcdRef;
 import dev.rekindle.kubectl.failure.PluginException;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.time.Instant;
@@ -28,7 +27,7 @@ public final class ResourceNames {
     }
 
     /** Returns a name that sorts by time. A random suffix separates two commands of the same second. */
-    public static String generate(EtcdRef etcd, Instant now) {
+    public static String generate(String etcd, Instant now) {
         return "%s-%s-%04x"
                 .formatted(
                         stem(etcd),
@@ -37,10 +36,8 @@ public final class ResourceNames {
     }
 
     /** Shortens the name of an etcd so that it fits into the name of any resource. */
-    static String stem(EtcdRef etcd) {
-        return etcd.name()
-                .substring(0, Math.min(etcd.name().length(), MAX_STEM_LENGTH))
-                .replaceAll("[-.]+$", "");
+    static String stem(String etcd) {
+        return etcd.substring(0, Math.min(etcd.length(), MAX_STEM_LENGTH)).replaceAll("[-.]+$", "");
     }
 
     static ObjectMeta metadata(String namespace, String name) {

@@ -11,24 +11,20 @@ import dev.rekindle.kubectl.failure.PluginException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds, builds and updates schedules. */
 public final class Schedules {
-    private static final Retention DEFAULT_RETENTION = new Retention(null, 24, 7, 4, null, null, null, 1, "24h", false);
+    public static final Retention DEFAULT_RETENTION = new Retention(null, 24, 7, 4, null, null, null, 1, "24h", false);
     private static final int FAILED_HISTORY = 3;
 
     private Schedules() {}
 
-    static List<EtcdBackupSchedule> of(NamespaceClient namespace, EtcdRef etcd) {
-        return namespace.visible(EtcdBackupSchedule.class).stream()
-                .filter(schedule -> covers(schedule, etcd))
-                .toList();
-    }
-
     /** Returns the etcd's schedule with this name, or without a name its only one. */
     public static Optional<EtcdBackupSchedule> find(NamespaceClient namespace, EtcdRef etcd, @Nullable String name) {
-        List<EtcdBackupSchedule> found = of(namespace, etcd).stream()
+        List<EtcdBackupSchedule> found = namespace.visible(EtcdBackupSchedule.class).stream()
+                .filter(schedule -> covers(schedule, etcd))
                 .filter(schedule ->
                         name == null || name.equals(schedule.getMetadata().getName()))
                 .toList();
@@ -52,7 +48,8 @@ public final class Schedules {
     public static EtcdBackupSchedule hourly(
             String namespace, @Nullable String name, EtcdRef etcd, BackupRequest backups) {
         var schedule = new EtcdBackupSchedule();
-        schedule.setMetadata(ResourceNames.metadata(namespace, requireNonNullElse(name, ResourceNames.stem(etcd))));
+        schedule.setMetadata(
+                ResourceNames.metadata(namespace, requireNonNullElse(name, ResourceNames.stem(etcd.name()))));
         String cron = Math.floorMod((namespace + "/" + etcd).hashCode(), 60) + " * * * *";
         schedule.setSpec(new EtcdBackupScheduleSpec(
                 cron,
@@ -75,6 +72,27 @@ public final class Schedules {
             edited.getMetadata().setResourceVersion(null);
             edited.setSpec(spec);
         });
+    }
+
+    public static String describe(@Nullable Retention retention) {
+        if (retention == null || retention.dryRun()) {
+            return "all backups";
+        }
+        return Stream.of(
+                                part("the last ", retention.keepLast(), ""),
+                                part("", retention.keepHourly(), " hourly"),
+                                part("", retention.keepDaily(), " daily"),
+                                part("", retention.keepWeekly(), " weekly"),
+                                part("", retention.keepMonthly(), " monthly"),
+                                part("up to an age of ", retention.maxAge(), ""),
+                                part("up to a total of ", retention.maxTotalSize(), ""))
+                        .flatMap(Optional::stream)
+                        .collect(Collectors.joining(", "))
+                + ", and all younger than " + retention.minAge() + "; its other backups are deleted";
+    }
+
+    private static Optional<String> part(String prefix, @Nullable Object value, String suffix) {
+        return Optional.ofNullable(value).map(present -> prefix + present + suffix);
     }
 
     /** A change of a schedule. Absent settings keep their value, except that an absent retention keeps all backups. */

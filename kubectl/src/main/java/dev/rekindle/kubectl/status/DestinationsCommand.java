@@ -25,7 +25,8 @@ public final class DestinationsCommand implements Subcommand {
         cluster.requireInstalled();
         Optional<List<DestinationSummary>> all =
                 invocation.explicitNamespace().isPresent() ? Optional.empty() : DestinationSummary.listAll(cluster);
-        List<DestinationSummary> destinations = all.orElseGet(() -> DestinationSummary.listOffered(cluster));
+        List<DestinationSummary> destinations =
+                all.orElseGet(() -> DestinationSummary.listOffered(cluster, cluster.namespace()));
         Console console = invocation.console();
         if (console.isStructured()) {
             console.document(Map.of("items", destinations));

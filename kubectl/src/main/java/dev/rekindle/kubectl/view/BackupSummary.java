@@ -12,6 +12,8 @@ import java.util.Optional;
  * @param verified whether it is complete and this cluster has checked its bytes; discovery reads only the manifest
  * @param time when it finished, or else when it was created
  * @param revision 0 until the snapshot is taken
+ * @param keys the number of live keys
+ * @param checks the layers of verification that passed
  */
 public record BackupSummary(
         String namespace,
@@ -24,7 +26,15 @@ public record BackupSummary(
         long size,
         String displaySize,
         String destination,
-        String message) {
+        String message,
+        long keys,
+        String etcdVersion,
+        List<String> checks,
+        List<Copy> copies) {
+
+    /** The copy in another destination. */
+    public record Copy(String destination, String phase) {}
+
     static final Comparator<BackupSummary> OLDEST_FIRST =
             Comparator.comparing(BackupSummary::time).thenComparing(BackupSummary::name);
 
@@ -38,12 +48,13 @@ public record BackupSummary(
                 .toList();
     }
 
-    static BackupSummary of(Resource backup) {
+    public static BackupSummary of(Resource backup) {
         String phase = backup.time("/metadata/deletionTimestamp").isPresent() ? "Deleting" : backup.phase();
-        boolean checked = backup.json().at("/status/discovered").isMissingNode()
-                || backup.each("/status/verification")
-                        .anyMatch(check -> check.text("/layer").equals("Structure")
-                                && check.text("/result").equals("Passed"));
+        List<String> checks = backup.each("/status/verification")
+                .filter(check -> check.text("/result").equals("Passed"))
+                .map(check -> check.text("/layer").intern())
+                .toList();
+        boolean checked = !backup.has("/status/discovered") || checks.contains("Structure");
         return new BackupSummary(
                 backup.namespace(),
                 backup.name(),
@@ -51,11 +62,17 @@ public record BackupSummary(
                 phase,
                 phase.equals("Completed") && checked,
                 backup.time("/status/completionTime").orElseGet(backup::created),
-                backup.json().at("/status/snapshot/revision").asLong(),
-                backup.json().at("/status/snapshot/size").asLong(),
+                backup.number("/status/snapshot/revision"),
+                backup.number("/status/snapshot/size"),
                 backup.text("/status/displaySize"),
                 backup.text("/spec/destination/name"),
-                backup.message());
+                backup.message(),
+                backup.number("/status/snapshot/liveKeys"),
+                backup.text("/status/source/etcdVersion"),
+                checks,
+                backup.each("/status/copies")
+                        .map(copy -> new Copy(copy.text("/destination"), copy.text("/phase")))
+                        .toList());
     }
 
     /** Compares only the name, as the store does. A discovered backup does not know the kind of its etcd. */

@@ -21,5 +21,9 @@ public record ClusterStatus(
             EtcdState state,
             @Nullable BackupSummary lastVerified,
             @Nullable Instant nextRun,
-            List<Trouble> troubles) {}
+            List<Trouble> troubles,
+            List<Schedule> schedules) {}
+
+    /** A schedule that is not suspended. */
+    public record Schedule(String name, String schedule, String timeZone) {}
 }

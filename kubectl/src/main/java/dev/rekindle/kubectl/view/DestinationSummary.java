@@ -17,9 +17,8 @@ public record DestinationSummary(String name, boolean ready, String location, St
                 () -> Scope.all(cluster).list(Cluster.API, "etcdbackupdestinations", "", DestinationSummary::of));
     }
 
-    /** Lists the destinations that the controller offers to the connection's namespace. */
-    public static List<DestinationSummary> listOffered(Cluster cluster) {
-        String namespace = cluster.namespace();
+    /** Lists the destinations that the controller offers to a namespace. */
+    public static List<DestinationSummary> listOffered(Cluster cluster, String namespace) {
         JsonNode offer = cluster.get("/api/v1/namespaces/" + namespace + "/configmaps/rekindle-destinations");
         if (offer.isMissingNode()) {
             new Scope(cluster, Optional.of(namespace)).requireExists();
@@ -37,7 +36,7 @@ public record DestinationSummary(String name, boolean ready, String location, St
                 .toList();
     }
 
-    private static DestinationSummary of(Resource destination) {
+    public static DestinationSummary of(Resource destination) {
         JsonNode access = destination.json().at("/spec/namespaces");
         String namespaces = access.path("from").asText().equals("All")
                 ? "*"

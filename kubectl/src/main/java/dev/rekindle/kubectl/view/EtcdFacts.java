@@ -46,7 +46,11 @@ final class EtcdFacts {
                         .flatMap(schedule -> schedule.time("/status/nextScheduleTime").stream())
                         .min(Comparator.naturalOrder())
                         .orElse(null),
-                troubles);
+                troubles,
+                activeSchedules()
+                        .map(schedule -> new ClusterStatus.Schedule(
+                                schedule.name(), schedule.text("/spec/schedule"), schedule.text("/spec/timeZone")))
+                        .toList());
     }
 
     private EtcdState state(boolean failing, Set<String> unreadable) {

@@ -7,44 +7,53 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A Kubernetes object as JSON. Absent fields read as empty, so objects of other releases are no error. */
-record Resource(JsonNode json) {
-    String text(String pointer) {
+public record Resource(JsonNode json) {
+    public String text(String pointer) {
         return json.at(pointer).asText("");
     }
 
-    boolean is(String pointer) {
+    /** Returns a number, or 0 if it is absent. */
+    public long number(String pointer) {
+        return json.at(pointer).asLong();
+    }
+
+    public boolean has(String pointer) {
+        return !json.at(pointer).isMissingNode();
+    }
+
+    public boolean is(String pointer) {
         return json.at(pointer).asBoolean();
     }
 
-    Optional<Instant> time(String pointer) {
+    public Optional<Instant> time(String pointer) {
         return Optional.ofNullable(json.at(pointer).textValue()).map(Instant::parse);
     }
 
-    Stream<Resource> each(String pointer) {
+    public Stream<Resource> each(String pointer) {
         return json.at(pointer).valueStream().map(Resource::new);
     }
 
-    String namespace() {
+    public String namespace() {
         return text("/metadata/namespace");
     }
 
-    String name() {
+    public String name() {
         return text("/metadata/name");
     }
 
-    Instant created() {
+    public Instant created() {
         return time("/metadata/creationTimestamp").orElse(Instant.EPOCH);
     }
 
-    String message() {
+    public String message() {
         return text("/status/message");
     }
 
-    String phase() {
+    public String phase() {
         return json.at("/status/phase").asText("Pending");
     }
 
-    Optional<Resource> condition(String type, String status) {
+    public Optional<Resource> condition(String type, String status) {
         return each("/status/conditions")
                 .filter(one ->
                         one.text("/type").equals(type) && one.text("/status").equals(status))
@@ -52,7 +61,7 @@ record Resource(JsonNode json) {
     }
 
     /** Returns the etcd that a source or target names, such as {@code statefulset/etcd}. */
-    String etcd(String pointer) {
+    public String etcd(String pointer) {
         JsonNode reference = json.at(pointer);
         return Stream.of("etcdCluster", "statefulSet", "endpoints", "owner")
                 .filter(reference::has)

@@ -16,15 +16,15 @@ import java.util.function.Supplier;
  *
  * @param namespace empty for all namespaces, and for cluster-scoped resources
  */
-record Scope(Cluster cluster, Optional<String> namespace) {
+public record Scope(Cluster cluster, Optional<String> namespace) {
     private static final int PAGE_SIZE = 500;
 
-    static Scope all(Cluster cluster) {
+    public static Scope all(Cluster cluster) {
         return new Scope(cluster, Optional.empty());
     }
 
     /** Returns the result of a query, or empty if the user lacks the right. */
-    static <T> Optional<T> ifAllowed(Supplier<T> query) {
+    public static <T> Optional<T> ifAllowed(Supplier<T> query) {
         try {
             return Optional.of(query.get());
         } catch (PluginException e) {
@@ -35,12 +35,12 @@ record Scope(Cluster cluster, Optional<String> namespace) {
         }
     }
 
-    List<Resource> list(String api, String plural) {
+    public List<Resource> list(String api, String plural) {
         return list(api, plural, "", Function.identity());
     }
 
     /** Lists page by page, and keeps only the summaries in memory. A kind that is not served has no objects. */
-    <T> List<T> list(String api, String plural, String labelSelector, Function<Resource, T> summary) {
+    public <T> List<T> list(String api, String plural, String labelSelector, Function<Resource, T> summary) {
         String path = api + namespace.map(name -> "/namespaces/" + name).orElse("") + "/" + plural + "?limit="
                 + PAGE_SIZE + "&labelSelector=" + URLEncoder.encode(labelSelector, UTF_8);
         var items = new ArrayList<T>();

@@ -66,7 +66,7 @@ public final class BackupCommand implements Subcommand {
         BackupRequest request = options.request(context, etcd, !dryRun.isClient());
         EtcdBackup wanted = request.resource(
                 context.namespace().name(),
-                requireNonNullElse(name, ResourceNames.generate(etcd, Instant.now())),
+                requireNonNullElse(name, ResourceNames.generate(etcd.name(), Instant.now())),
                 survivor);
         EtcdBackup backup = dryRun.isClient() ? wanted : context.namespace().create(wanted, dryRun.isSet());
         if (dryRun.isSet()) {

@@ -164,7 +164,7 @@ public final class RestoreCommand implements Subcommand {
     private EtcdRestore preflight(CommandContext context, RestoreRequest request) throws InterruptedException {
         NamespaceClient namespace = context.namespace();
         EtcdRestore created = namespace.create(
-                request.resource(namespace.name(), ResourceNames.generate(etcd, Instant.now()), true), false);
+                request.resource(namespace.name(), ResourceNames.generate(etcd.name(), Instant.now()), true), false);
         context.console().progress("Running the preflight, which does not change etcd.");
         EtcdRestore checked = waiting.awaitEnd(context, created);
         Outcomes.requireSuccess(context, checked);
@@ -189,7 +189,7 @@ public final class RestoreCommand implements Subcommand {
     private EtcdRestore resource(CommandContext context, RestoreRequest request) {
         return request.resource(
                 context.namespace().name(),
-                requireNonNullElse(name, ResourceNames.generate(etcd, Instant.now())),
+                requireNonNullElse(name, ResourceNames.generate(etcd.name(), Instant.now())),
                 false);
     }
 }

@@ -5,8 +5,6 @@ import static java.util.Objects.requireNonNullElse;
 import dev.rekindle.api.schedule.Retention;
 import dev.rekindle.kubectl.failure.PluginException;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -68,26 +66,5 @@ final class RetentionOptions {
             return old;
         }
         return given == 0 ? null : given;
-    }
-
-    static String describe(@Nullable Retention retention) {
-        if (retention == null || retention.dryRun()) {
-            return "all backups";
-        }
-        return Stream.of(
-                                part("the last ", retention.keepLast(), ""),
-                                part("", retention.keepHourly(), " hourly"),
-                                part("", retention.keepDaily(), " daily"),
-                                part("", retention.keepWeekly(), " weekly"),
-                                part("", retention.keepMonthly(), " monthly"),
-                                part("up to an age of ", retention.maxAge(), ""),
-                                part("up to a total of ", retention.maxTotalSize(), ""))
-                        .flatMap(Optional::stream)
-                        .collect(Collectors.joining(", "))
-                + ", and all younger than " + retention.minAge() + "; its other backups are deleted";
-    }
-
-    private static Optional<String> part(String prefix, @Nullable Object value, String suffix) {
-        return Optional.ofNullable(value).map(present -> prefix + present + suffix);
     }
 }

@@ -145,7 +145,7 @@ public final class ScheduleCommand implements Subcommand {
         console.line(ResourceRef.of(schedule) + " " + outcome + ": " + etcd + " to destination "
                 + saved.template().destination().name());
         console.line("  Runs:   " + saved.schedule() + " (" + saved.timeZone() + ")");
-        console.line("  Keeps:  " + RetentionOptions.describe(saved.retention()));
+        console.line("  Keeps:  " + Schedules.describe(saved.retention()));
         if (!state.observed()) {
             throw new PluginException(
                     ExitCode.ENVIRONMENT,
