@@ -28,6 +28,7 @@
     <module>controller</module>
     <module>cli</module>
     <module>kubectl</module>
+    <module>console</module>
     <module>bench</module>
     <module>test/engine</module>
     <module>test/e2e</module>
@@ -79,6 +80,7 @@
     <jetcd.version>0.8.7</jetcd.version>
     <jmh.version>1.37</jmh.version>
     <josdk.version>5.2.3</josdk.version>
+    <jte.version>3.2.5</jte.version>
     <jspecify.version>1.0.1</jspecify.version>
     <record-builder.version>52</record-builder.version>
     <junit.version>6.1.3</junit.version>
@@ -187,6 +189,11 @@
       <dependency>
         <groupId>dev.rekindle</groupId>
         <artifactId>rekindle-kubectl</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.rekindle</groupId>
+        <artifactId>rekindle-console</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -32,7 +32,7 @@ short_java() { LC_ALL=C.UTF-8 "$JAVA_HOME/bin/java" -XX:+UseSerialGC -XX:TieredS
 add_program() { # FOLDER PROGRAM MODULE MAIN_CLASS
   local lib=$1/lib target=$REKINDLE_ROOT/$3/target own jar LC_ALL=C
   own=$target/rekindle-$3-$(project_version).jar
-  [ -f "$own" ] && [ -d "$target/lib" ] || die "$3 is not built; run: mvn -Dmaven.test.skip -pl cli,kubectl -am package"
+  [ -f "$own" ] && [ -d "$target/lib" ] || die "$3 is not built; run: mvn -Dmaven.test.skip -pl cli,console -am package"
   cp "$own" "$target"/lib/*.jar "$lib/jars/"
   {
     printf 'Main-Class: %s\nClass-Path: jars/%s\n' "$4" "${own##*/}"
@@ -49,7 +49,8 @@ lay_out_programs() { # FOLDER
   local doc=$1/share/doc/rekindle jar
   mkdir -p "$1/bin" "$1/lib/jars" "$doc"
   add_program "$1" rekindle cli dev.rekindle.cli.Rekindle
-  add_program "$1" kubectl-rekindle kubectl dev.rekindle.kubectl.KubectlRekindle
+  # The console builds on the plugin, so its class path has both.
+  add_program "$1" kubectl-rekindle console dev.rekindle.kubectl.KubectlRekindle
   for jar in "$REKINDLE_ROOT"/cli/target/lib/picocli-*.jar; do
     short_java -cp "$jar" "$PACKAGING/tools/StackMaps.java" "$jar" "$1/lib/jars/${jar##*/}"
   done
@@ -60,7 +61,7 @@ lay_out_programs() { # FOLDER
   sed 's,keep\.env,keep-%i.env,; s,^StateDirectory=.*,&-%i,; s,^Description=.*,& (%i),' "$PACKAGING/systemd/rekindle-keep.service" \
     >"$1/share/systemd/rekindle-keep@.service"
   cp "$REKINDLE_ROOT/LICENSE" "$doc/"
-  short_java -cp "$1/lib/rekindle.jar" "$PACKAGING/tools/Notices.java" "$1/lib/jars" "$PACKAGING/licenses" "$REKINDLE_ROOT"/{cli,kubectl}/target/bom.json \
+  short_java -cp "$1/lib/rekindle.jar" "$PACKAGING/tools/Notices.java" "$1/lib/jars" "$PACKAGING/licenses" "$REKINDLE_ROOT"/{cli,console}/target/bom.json \
     >"$doc/THIRD-PARTY-NOTICES"
 }
 

@@ -31,7 +31,7 @@
     </dependency>
     <dependency>
       <groupId>dev.rekindle</groupId>
-      <artifactId>rekindle-kubectl</artifactId>
+      <artifactId>rekindle-console</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

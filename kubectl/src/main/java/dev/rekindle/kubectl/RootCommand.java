@@ -16,6 +16,7 @@ import dev.rekindle.kubectl.operation.cli.WaitCommand;
 import dev.rekindle.kubectl.status.DestinationsCommand;
 import dev.rekindle.kubectl.status.ListCommand;
 import dev.rekindle.kubectl.status.StatusCommand;
+import dev.rekindle.kubectl.web.ConsoleCommand;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -50,6 +51,7 @@ final class RootCommand {
             InstallCommand.class,
             EnableCommand.class,
             StatusCommand.class,
+            ConsoleCommand.class,
             BackupCommand.class,
             ScheduleCommand.class,
             ListCommand.class,

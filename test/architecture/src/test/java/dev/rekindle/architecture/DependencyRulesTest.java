@@ -23,6 +23,7 @@ class DependencyRulesTest {
     private static final String API = "dev.rekindle.api..";
     private static final String CONTROLLER = "dev.rekindle.controller..";
     private static final String KUBECTL = "dev.rekindle.kubectl..";
+    private static final String CONSOLE = "dev.rekindle.console..";
     private static final String TESTING = "dev.rekindle.testing..";
     /** The annotations of jspecify are read by compilers only; no class of it is needed at run time. */
     private static final String[] JDK = {"java..", "javax..", "jdk..", "org.jspecify.annotations.."};
@@ -96,12 +97,21 @@ class DependencyRulesTest {
                     .and(Predicates.resideOutsideOfPackages(KUBECTL, API)));
 
     @ArchTest
-    static final ArchRule NOTHING_USES_THE_PLUGIN = noClasses()
+    static final ArchRule ONLY_THE_CONSOLE_USES_THE_PLUGIN = noClasses()
             .that()
-            .resideOutsideOfPackage(KUBECTL)
+            .resideOutsideOfPackages(KUBECTL, CONSOLE)
             .should()
             .dependOnClassesThat()
             .resideInAPackage(KUBECTL);
+
+    /** Its class path lacks what the rest of the module backup needs. */
+    @ArchTest
+    static final ArchRule CONSOLE_USES_ONLY_PLUGIN_API_AND_TIMETABLES = noClasses()
+            .that()
+            .resideInAPackage(CONSOLE)
+            .should()
+            .dependOnClassesThat(Predicates.resideInAPackage("dev.rekindle..")
+                    .and(Predicates.resideOutsideOfPackages(CONSOLE, KUBECTL, API, "dev.rekindle.backup.timetable")));
 
     /** Other front ends can reuse the connection and the views. */
     @ArchTest
@@ -126,9 +136,9 @@ class DependencyRulesTest {
                     Predicates.resideInAPackage("dev.rekindle..").and(Predicates.resideOutsideOfPackage(TESTING)));
 
     @ArchTest
-    static final ArchRule ONLY_API_CONTROLLER_AND_PLUGIN_USE_KUBERNETES = noClasses()
+    static final ArchRule ONLY_API_CONTROLLER_AND_FRONT_ENDS_USE_KUBERNETES = noClasses()
             .that()
-            .resideOutsideOfPackages("dev.rekindle.testing.kubernetes..", API, CONTROLLER, KUBECTL)
+            .resideOutsideOfPackages("dev.rekindle.testing.kubernetes..", API, CONTROLLER, KUBECTL, CONSOLE)
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("io.fabric8..", "dev.rekindle.testing.kubernetes..");

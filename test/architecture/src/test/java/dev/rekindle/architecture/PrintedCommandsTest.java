@@ -18,10 +18,18 @@ class PrintedCommandsTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"docs", "config", "api/src/main", "controller/src/main", "cli/src/main", "kubectl/src/main"})
+            strings = {
+                "docs",
+                "config",
+                "api/src/main",
+                "controller/src/main",
+                "cli/src/main",
+                "kubectl/src/main",
+                "console/src/main"
+            })
     void commandsNameTheApiGroup(String directory) throws IOException {
         try (Stream<Path> files = Files.walk(Path.of("..", "..", directory))) {
-            assertThat(files.filter(file -> file.toString().matches(".*\\.(java|md|yaml|json)")))
+            assertThat(files.filter(file -> file.toString().matches(".*\\.(java|jte|md|yaml|json)")))
                     .isNotEmpty()
                     .allSatisfy(file -> assertThat(WITHOUT_GROUP
                                     .matcher(Files.readString(file))

@@ -1,0 +1,5 @@
+/** Who did what and when. */
+@NullMarked
+package dev.rekindle.console.activity;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** Shows, takes and deletes backups. */
+@NullMarked
+package dev.rekindle.console.backup;
+
+import org.jspecify.annotations.NullMarked;

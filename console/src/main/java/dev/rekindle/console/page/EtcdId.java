@@ -1,0 +1,68 @@
+package dev.rekindle.console.page;
+
+import dev.rekindle.console.session.Permission;
+import dev.rekindle.kubectl.cluster.EtcdRef;
+import dev.rekindle.kubectl.view.ClusterStatus;
+import java.util.Optional;
+
+/**
+ * An etcd in a namespace. As in a store, its name identifies it; the kind says what runs it.
+ *
+ * @param kind {@code statefulset}, {@code etcdcluster}, {@code endpoints}, or another owner's kind in lower case
+ */
+public record EtcdId(String namespace, String kind, String name) {
+
+    /** Parses {@code KIND/NAME}. */
+    public static EtcdId of(String namespace, String etcd) {
+        int slash = etcd.indexOf('/');
+        return new EtcdId(namespace, etcd.substring(0, Math.max(0, slash)), etcd.substring(slash + 1));
+    }
+
+    public static EtcdId inPath(Visit visit) {
+        return new EtcdId(visit.parameter("namespace"), visit.parameter("kind"), visit.parameter("name"));
+    }
+
+    /** Returns the StatefulSet or EtcdCluster; empty for other kinds. */
+    public Optional<EtcdRef> workload() {
+        return switch (kind) {
+            case "statefulset" -> Optional.of(new EtcdRef(EtcdRef.Kind.STATEFUL_SET, name));
+            case "etcdcluster" -> Optional.of(new EtcdRef(EtcdRef.Kind.ETCD_CLUSTER, name));
+            default -> Optional.empty();
+        };
+    }
+
+    public boolean isSameAs(String etcd) {
+        return of(namespace, etcd).name().equals(name);
+    }
+
+    /** Returns its state; empty if the namespace has no trace of it. */
+    public Optional<ClusterStatus.Etcd> readStatus(Visit visit) {
+        return visit.readStatus(Optional.of(namespace)).etcds().stream()
+                .filter(etcd -> isSameAs(etcd.etcd()))
+                .findFirst();
+    }
+
+    /** Corrects the kind, which a backup that was discovered in a store can only guess. */
+    public EtcdId withKindOf(Optional<ClusterStatus.Etcd> status) {
+        return status.map(etcd -> of(namespace, etcd.etcd())).orElse(this);
+    }
+
+    /** Returns a verb that admission checks on the etcd itself, such as {@code backup}. */
+    public Permission permission(String verb) {
+        return switch (kind) {
+            case "statefulset" -> new Permission(verb, "apps", "statefulsets", namespace, name);
+            case "etcdcluster" -> new Permission(verb, "operator.etcd.io", "etcdclusters", namespace, name);
+            default -> Permission.of(verb, "etcdendpoints", namespace, name);
+        };
+    }
+
+    /** Returns the path of its page. */
+    public String path() {
+        return Links.path("etcds", namespace, kind, name);
+    }
+
+    @Override
+    public String toString() {
+        return kind + "/" + name;
+    }
+}
