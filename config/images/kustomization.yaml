@@ -52,9 +52,14 @@ replacements:
   - select: {kind: DaemonSet, name: rekindle-keep}
     fieldPaths:
     - spec.template.spec.containers.0.image
+- source: {kind: ConfigMap, name: rekindle-policy-values, fieldPath: data.console-image}
+  targets:
+  - select: {kind: Deployment, name: rekindle-console}
+    fieldPaths:
+    - spec.template.spec.containers.0.image
 - source: {kind: ConfigMap, name: rekindle-policy-values, fieldPath: data.pull-secret}
   targets:
-  - select: {kind: DaemonSet, name: rekindle-keep}
+  - select: {name: rekindle-(keep|console), kind: (DaemonSet|Deployment)}
     fieldPaths:
     - spec.template.spec.imagePullSecrets.0.name
     - metadata.annotations.[rekindle.dev/pull-secret]

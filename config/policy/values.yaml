@@ -10,7 +10,9 @@ data:
   controller-image: rekindle/controller:0.1.0-SNAPSHOT
   # The command line, for config/static-pods.
   cli-image: rekindle/cli:0.1.0-SNAPSHOT
-  # A Secret in rekindle-system (and in rekindle-nodes) to pull these two with. The init container is pulled with the secrets of etcd's pods.
+  # The web console, for config/console.
+  console-image: rekindle/console:0.1.0-SNAPSHOT
+  # A Secret in rekindle-system (and in rekindle-nodes and rekindle-console) to pull these with. The init container is pulled with the secrets of etcd's pods.
   pull-secret: ""
   # The init container: runs as 65532, or as the user that the pod names.
   localize: rekindle/localize:0.1.0-SNAPSHOT

@@ -5,5 +5,5 @@ replacements:
 - source: {kind: ConfigMap, name: rekindle-policy-values, fieldPath: data.registry}
   targets:
   - select: {kind: ConfigMap, name: rekindle-policy-values}
-    fieldPaths: [data.controller-image, data.cli-image, data.localize, data.localize-root]
+    fieldPaths: [data.controller-image, data.cli-image, data.console-image, data.localize, data.localize-root]
     options: {delimiter: /, index: -1}

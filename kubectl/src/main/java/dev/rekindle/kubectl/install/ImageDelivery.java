@@ -44,10 +44,10 @@ record ImageDelivery(ImageOptions options, ReleaseFiles release, Invocation invo
             var images = new ArrayList<>(LocalImage.findAll(
                     release.images(), options.folder == null ? release.imageFolders() : List.of(options.folder)));
             if (options.only) {
-                // config/static-pods needs it, the operator does not.
-                images.get(release.images().indexOf(release.controllerImage()))
-                        .sibling("cli")
-                        .ifPresent(images::add);
+                // config/static-pods and config/console need these, the operator does not.
+                LocalImage controller = images.get(release.images().indexOf(release.controllerImage()));
+                controller.sibling("cli").ifPresent(images::add);
+                controller.sibling("console").ifPresent(images::add);
             }
             return images;
         } catch (ImageException e) {

@@ -127,12 +127,13 @@ class InstallTest {
                         .replace(": rekindle/", ": registry.example/ours-")
                         .replace("pull-secret: \"\"", "pull-secret: login"));
 
-        for (String install : List.of("default", "protection", "before-1.36", "static-pods", "static-pods-k3s")) {
+        for (String install :
+                List.of("default", "protection", "before-1.36", "static-pods", "static-pods-k3s", "console")) {
             assertThat(policies.rendered(copy.resolve(install)))
                     .as(install)
                     .contains("image: registry.example/ours-")
                     .containsPattern("imagePullSecrets:\\s+- name: login")
-                    .doesNotContainPattern("rekindle/(controller|localize|cli)");
+                    .doesNotContainPattern("rekindle/(controller|localize|cli|console)");
         }
     }
 

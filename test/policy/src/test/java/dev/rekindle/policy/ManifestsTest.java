@@ -29,7 +29,8 @@ class ManifestsTest {
     private static final KubernetesSerialization YAML = new KubernetesSerialization();
     private static final String TEMPLATE = "helm template rekindle $CHART --kube-version 1.36.0 ";
     private static final String VERSION_LABEL = "app.kubernetes.io/version";
-    private static final Pattern IMAGE = Pattern.compile("[^\\s'\"]*rekindle/(?:controller|localize|cli):[^\\s'\"]+");
+    private static final Pattern IMAGE =
+            Pattern.compile("[^\\s'\"]*rekindle/(?:controller|localize|cli|console):[^\\s'\"]+");
 
     private RenderedRelease release;
 
@@ -43,7 +44,7 @@ class ManifestsTest {
     @Test
     void everyVersionInConfigIsThatOfThePom() throws IOException {
         String found = release.run("""
-        grep -rhoE '(rekindle/(controller|localize|cli):|kubernetes.io/version: |^version: |^appVersion: )"?v?[0-9][^@ ]*' "$ROOT/config"
+        grep -rhoE '(rekindle/(controller|localize|cli|console):|kubernetes.io/version: |^version: |^appVersion: )"?v?[0-9][^@ ]*' "$ROOT/config"
         """);
 
         assertThat(found.lines().map(line -> line.replaceAll(".*: ?|-root$", "")))
@@ -55,7 +56,7 @@ class ManifestsTest {
     void objectsHaveTheVersionButSelectorsAndPodsDoNot() {
         assertThat(objects("""
         cat install.yaml; echo ---; cat protection.yaml
-        for option in static-pods final-backup upgrade-backup prometheus; do echo ---; kubectl kustomize config/$option; done
+        for option in console static-pods final-backup upgrade-backup prometheus; do echo ---; kubectl kustomize config/$option; done
         """)).allSatisfy((name, object) -> {
             assertThat(object.at("/metadata/labels").path(VERSION_LABEL).asText())
                     .as(name)
@@ -92,6 +93,11 @@ class ManifestsTest {
     @Test
     void overlayMovesTheImageOfStaticPods() throws IOException {
         assertThat(images(overlay("static-pods"))).containsExactly(mirrored("cli:7.1.0"));
+    }
+
+    @Test
+    void overlayMovesTheImageOfTheConsole() throws IOException {
+        assertThat(images(overlay("console"))).containsExactly(mirrored("console:7.1.0"));
     }
 
     @Test

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The shipped images contain what a restore or backup needs, and nothing else. */
 @Tag("images")
 @ParameterizedClass
-@ValueSource(strings = {"localize", "cli", "controller"})
+@ValueSource(strings = {"localize", "cli", "controller", "console"})
 class ShippedImageTest {
     private static final char FILE = '0';
     private static final char LINK = '2';

@@ -42,11 +42,11 @@ class ReleaseContentsTest {
                 """);
         String named = run("""
                 git clone -q "$release"/*.bundle tag
-                { cat "$release"/*.yaml; kubectl kustomize tag/config/protection; kubectl kustomize tag/config/static-pods; } |
-                  grep -oE 'rekindle/(controller|localize|cli):[-.@:a-zA-Z0-9]+' | sed 's/:[^@]*@/@/' | sort -u
+                { cat "$release"/*.yaml; for option in protection static-pods console; do kubectl kustomize tag/config/$option; done; } |
+                  grep -oE 'rekindle/(controller|localize|cli|console):[-.@:a-zA-Z0-9]+' | sed 's/:[^@]*@/@/' | sort -u
                 """);
 
-        assertThat(named).hasLineCount(4).isEqualTo(shipped);
+        assertThat(named).hasLineCount(5).isEqualTo(shipped);
     }
 
     @Test
