@@ -27,7 +27,7 @@
     </dependency>
     <dependency>
       <groupId>dev.rekindle</groupId>
-      <artifactId>rekindle-kubectl</artifactId>
+      <artifactId>rekindle-console</artifactId>
       <scope>test</scope>
       <exclusions>
         <!-- The controller brings Logback, and SLF4J accepts one provider. -->
@@ -56,6 +56,26 @@
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
       <scope>test</scope>
+    </dependency>
+    <!-- Drives the Chromium on the PATH, and downloads no browser. -->
+    <dependency>
+      <groupId>com.microsoft.playwright</groupId>
+      <artifactId>playwright</artifactId>
+      <version>1.64.0</version>
+      <scope>test</scope>
+    </dependency>
+    <!-- For its axe.min.js. -->
+    <dependency>
+      <groupId>com.deque.html.axe-core</groupId>
+      <artifactId>playwright</artifactId>
+      <version>4.10.1</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

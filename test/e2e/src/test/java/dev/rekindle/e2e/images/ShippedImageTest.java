@@ -193,7 +193,7 @@ class ShippedImageTest {
                                 .filter(file -> file.name().matches("app/lib/.*\\.jar"))
                                 .count()
                         - 1)
-                .anyMatch(purl -> purl.startsWith("pkg:maven/dev.rekindle/rekindle-bbolt-reader@"));
+                .anyMatch(purl -> purl.matches("pkg:maven/dev.rekindle/rekindle-(bbolt-reader|kubectl)@.*"));
     }
 
     private List<String> references() {

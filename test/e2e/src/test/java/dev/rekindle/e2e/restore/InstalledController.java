@@ -127,6 +127,27 @@ final class InstalledController implements AutoCloseable {
         }
     }
 
+    /** Creates the destination {@code offsite} for the namespace's BackupStore, and waits until it is ready. */
+    void addDestinationOffsite() {
+        HowTo.run("""
+                kubectl -n rekindle-system create secret generic offsite --from-literal=accessKeyID=minio-owner --from-literal=secretAccessKey=minio-owner-secret
+                kubectl apply -f - <<END
+                apiVersion: rekindle.dev/v1alpha1
+                kind: EtcdBackupDestination
+                metadata: {name: offsite}
+                spec:
+                  s3:
+                    bucket: backups
+                    endpoint: http://store.%1$s.svc:9000
+                    plainHttp: Allowed
+                    privateNetworks: Allowed
+                    credentials: {from: Secret, secret: {name: offsite}}
+                  namespaces: {from: Names, names: [%1$s]}
+                END
+                """.formatted(namespace));
+        awaitReady("offsite");
+    }
+
     /** Waits until a destination has passed its probe. */
     void awaitReady(String destination) {
         Await.pollSlowly(

@@ -104,25 +104,9 @@ class PluginTest {
     }
 
     private void install() {
-        InstalledController controller = InstalledController.start(client, namespace);
-        HowTo.run("""
-                kubectl -n %1$s create secret generic root --from-literal=username=root --from-literal=password=secret
-                kubectl -n rekindle-system create secret generic offsite --from-literal=accessKeyID=minio-owner --from-literal=secretAccessKey=minio-owner-secret
-                kubectl apply -f - <<END
-                apiVersion: rekindle.dev/v1alpha1
-                kind: EtcdBackupDestination
-                metadata: {name: offsite}
-                spec:
-                  s3:
-                    bucket: backups
-                    endpoint: http://store.%1$s.svc:9000
-                    plainHttp: Allowed
-                    privateNetworks: Allowed
-                    credentials: {from: Secret, secret: {name: offsite}}
-                  namespaces: {from: Names, names: [%1$s]}
-                END
-                """.formatted(namespace));
-        controller.awaitReady("offsite");
+        InstalledController.start(client, namespace).addDestinationOffsite();
+        HowTo.run("kubectl -n " + namespace
+                + " create secret generic root --from-literal=username=root --from-literal=password=secret");
     }
 
     private static List<String> documented(String page) {
