@@ -22,6 +22,7 @@ record PerformancePage(Map<Part, Results> results, Properties reasons) {
         - The input is in the page cache, unless the figure says cold. Snapshots have Kubernetes-like rows.
         - MinIO and etcd share the cores and the disk with the measured process. S3 means TLS. `s3cp` is AWS's transfer manager for Go, with 8 parts of 16 MiB at once. A download includes its `sync`.
         - A figure with several steps is their sum within a round. The stock tools are `s3cp get`, `sync`, `etcdutl` and `etcd`. The local and plain HTTP figures share those runs of `etcdutl`, and the runs of `etcd`.
+        - Parts may come from different runs, between which a virtual machine's speed can differ twofold. Compare seconds only within a part.
         - The memory goal holds up to 8 GB. Beyond that it grows by 24 bytes a page.
 
         `hack/bench --only PART` repeats a part. [bench](../bench/README.md) has the other options. The controller's figures are in [its README](../controller/README.md#load).
