@@ -6,6 +6,7 @@ import dev.rekindle.objectstore.ByteRange;
 import dev.rekindle.objectstore.Checksum;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.StoredObject;
+import dev.rekindle.snapshot.AlignedBuffers;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ReadableByteChannel;
@@ -59,7 +60,7 @@ final class UploadVerifier {
     }
 
     private void readBack(StoredObject object, Consumer<ByteBuffer> sink) throws IOException {
-        ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
+        ByteBuffer buffer = AlignedBuffers.allocate(BUFFER_BYTES);
         try (ReadableByteChannel channel = store.read(object.key(), object.version(), ByteRange.ALL)) {
             while (channel.read(buffer) >= 0) {
                 buffer.flip();

@@ -28,7 +28,7 @@ final class FileScan implements AutoCloseable {
     private FileScan(ScanOptions options) {
         this.scanner = new SnapshotScanner(options);
         for (int i = 0; i < BUFFERS; i++) {
-            free.add(ByteBuffer.allocateDirect(BUFFER_BYTES));
+            free.add(AlignedBuffers.allocate(BUFFER_BYTES));
         }
         this.digest = Thread.ofPlatform().name("snapshot-digest").daemon().start(this::digest);
     }

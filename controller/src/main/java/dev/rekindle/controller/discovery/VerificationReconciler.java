@@ -26,6 +26,7 @@ import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.StoredObject;
+import dev.rekindle.snapshot.AlignedBuffers;
 import dev.rekindle.snapshot.ScanOptions;
 import dev.rekindle.snapshot.SnapshotReport;
 import dev.rekindle.snapshot.SnapshotScanner;
@@ -246,7 +247,7 @@ public final class VerificationReconciler implements Reconciler<EtcdBackup> {
         private static Verdict scan(ObjectStore store, StoredObject object, Manifest manifest, Optional<DataKey> key)
                 throws IOException {
             var scanner = new SnapshotScanner(ScanOptions.snapshot().collectingRows(ROW_BUDGET_BYTES));
-            ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
+            ByteBuffer buffer = AlignedBuffers.allocate(BUFFER_BYTES);
             try (ReadableByteChannel stored = store.read(object.key(), object.version(), ByteRange.ALL);
                     ReadableByteChannel channel = Decoding.open(stored, manifest, key)) {
                 while (channel.read(buffer) >= 0) {

@@ -1,5 +1,6 @@
 package dev.rekindle.localize.stream;
 
+import dev.rekindle.snapshot.AlignedBuffers;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -27,7 +28,7 @@ public final class Pipeline implements AutoCloseable {
     public Pipeline(Map<String, Stage> stages, PipelineSizes shape) {
         free = new ArrayBlockingQueue<>(shape.chunks());
         for (int i = 0; i < shape.chunks(); i++) {
-            free.add(new Chunk(ByteBuffer.allocateDirect(shape.chunkBytes()), free));
+            free.add(new Chunk(AlignedBuffers.allocate(shape.chunkBytes()), free));
         }
         stages.forEach((name, stage) -> threads.add(new StageThread(name, stage, shape.chunks(), failure)));
         threads.forEach(StageThread::start);
