@@ -17,6 +17,8 @@ TIMESTAMP=$(pom_property project.build.outputTimestamp)
 declare -A CPU_OF=([amd64]=x86_64 [arm64]=aarch64)
 # launcher.sh selects among a program's AOT caches.
 declare -A CACHES_OF=([rekindle]='rekindle rekindle-store rekindle-backup' [kubectl-rekindle]=kubectl-rekindle)
+# This cache has its calls and lambdas linked in advance. Java then loads all its classes at once, which pays only if a command needs most of them.
+LINKED_CACHE=rekindle-store
 
 native_architecture() {
   case $(uname -sm) in
@@ -87,11 +89,15 @@ class_list() {
 
 # Creates an AOT cache from the training's classes, and from its list in packaging/classes if it has one. Call it in the training's directory.
 dump_cache() { # PROGRAM CACHE JAVA...
-  local program=$1 cache=../lib/$2.aot list=$PACKAGING/classes/$2.classes
-  shift 2
+  local program=$1 cache=../lib/$2.aot list=$PACKAGING/classes/$2.classes linking=()
   [ -f "$list" ] || list=/dev/null
-  cat recorded "$list" | class_list >classes &&
-    "$@" -Xshare:dump -XX:SharedClassListFile=classes -XX:SharedArchiveFile="$cache" &&
+  cat recorded "$list" | class_list >classes || return
+  if [ "$2" = "$LINKED_CACHE" ]; then
+    short_java "$REKINDLE_ROOT/hack/images.d/ClassList.java" link classes "${PWD%/*}/runtime" ../lib/jars/*.jar >linked && mv linked classes || return
+    linking=(-XX:+AOTClassLinking)
+  fi
+  shift 2
+  "$@" -Xshare:dump "${linking[@]}" -XX:SharedClassListFile=classes -XX:SharedArchiveFile="$cache" &&
     "$@" -XX:AOTMode=on -XX:AOTCache="$cache" -jar "${PWD%/*}/lib/$program.jar" --version
 }
 

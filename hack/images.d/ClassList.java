@@ -17,8 +17,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -31,7 +32,8 @@ import java.util.stream.StreamSupport;
  * ({@code @cp}), all of which are linked as far as their classes are in the list.
  *
  * <p>{@code java ClassList.java keep RECORDING}, or {@code java ClassList.java complete LIST JRE JAR...}, where the JRE is the one that will run them:
- * jlink generates some classes anew. Both print to standard output.
+ * jlink generates some classes anew. {@code link} is like {@code complete}, but includes only those of our classes that the list names. All print to
+ * standard output.
  */
 class ClassList {
     private static final String OURS = "dev/rekindle/";
@@ -42,9 +44,9 @@ class ClassList {
         try (PrintStream out = new PrintStream(System.out, false, StandardCharsets.UTF_8)) {
             switch (arguments[0]) {
                 case "keep" -> kept(lines).forEach(out::println);
-                case "complete" ->
-                    completed(lines, arguments[2], List.of(arguments).subList(3, arguments.length)).forEach(out::println);
-                default -> throw new IllegalArgumentException("keep or complete, not " + arguments[0]);
+                case "complete" -> completed(lines, name -> name.startsWith(OURS), arguments).forEach(out::println);
+                case "link" -> completed(lines, _ -> false, arguments).forEach(out::println);
+                default -> throw new IllegalArgumentException("keep, complete or link, not " + arguments[0]);
             }
         }
     }
@@ -61,10 +63,10 @@ class ClassList {
                 .toList();
     }
 
-    private static List<String> completed(List<String> list, String jre, List<String> jars) throws IOException {
-        TreeSet<String> wanted = list.stream()
-                .filter(line -> !line.startsWith("#") && !line.startsWith("@"))
-                .collect(Collectors.toCollection(TreeSet::new));
+    private static List<String> completed(List<String> list, Predicate<String> added, String[] arguments) throws IOException {
+        String jre = arguments[2];
+        List<String> jars = List.of(arguments).subList(3, arguments.length);
+        Predicate<String> wanted = added.or(Set.copyOf(list)::contains);
         Map<String, List<Integer>> found = new TreeMap<>();
         try (FileSystem files = FileSystems.newFileSystem(URI.create("jrt:/"), Map.of("java.home", jre));
                 DirectoryStream<Path> modules = Files.newDirectoryStream(files.getPath("/modules"))) {
@@ -87,13 +89,13 @@ class ClassList {
         return lines;
     }
 
-    /** Adds, of the classes under a directory, those that are wanted or ours, with the places in their pools that Java can link beforehand. */
-    private static void collect(Path directory, TreeSet<String> wanted, Map<String, List<Integer>> found) throws IOException {
+    /** Adds, of the classes under a directory, those that are wanted, with the places in their pools that Java can link beforehand. */
+    private static void collect(Path directory, Predicate<String> wanted, Map<String, List<Integer>> found) throws IOException {
         try (Stream<Path> files = Files.walk(directory)) {
             files.filter(file -> file.toString().endsWith(".class")).forEach(file -> {
                 String path = directory.relativize(file).toString();
                 String name = path.substring(0, path.length() - ".class".length());
-                if (name.startsWith(OURS) || wanted.contains(name)) {
+                if (wanted.test(name)) {
                     found.putIfAbsent(name, linkable(file));
                 }
             });
