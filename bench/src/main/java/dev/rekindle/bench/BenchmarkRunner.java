@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Measures whole processes and collects the results of one part. */
@@ -51,7 +52,8 @@ final class BenchmarkRunner {
         long start = System.nanoTime();
         Process process = timed.start(workspace.log());
         // Sampling takes CPU time, so it stays out of the comparisons.
-        Map<String, Double> threads = part == Part.THREADS ? ThreadSampler.sampleChild(process) : Map.of();
+        Optional<ThreadSampler.Profile> profile =
+                part == Part.THREADS ? Optional.of(ThreadSampler.sampleChild(process)) : Optional.empty();
         int exit = process.waitFor();
         double seconds = (System.nanoTime() - start) / 1e9;
         command.requireSuccess(exit, Files.readString(workspace.log()));
@@ -60,12 +62,14 @@ final class BenchmarkRunner {
         Map<Metric, Double> metrics = new TreeMap<>(known);
         metrics.put(Metric.SECONDS, seconds);
         metrics.put(Metric.CPU_SECONDS, Double.parseDouble(used[0]) + Double.parseDouble(used[1]));
+        metrics.put(Metric.KERNEL_SECONDS, Double.parseDouble(used[1]));
+        profile.ifPresent(sampled -> metrics.put(Metric.ANONYMOUS_MIB, sampled.anonymousMib()));
         metrics.put(Metric.PEAK_MIB, Long.parseLong(used[2]) / 1024.0);
         Path database = workspace.data().resolve("member/snap/db");
         if (Files.exists(database)) {
             metrics.put(Metric.CACHED_PERCENT, PageCache.cachedPercent(database));
         }
-        add(step, metrics, threads);
+        add(step, metrics, profile.map(ThreadSampler.Profile::threads).orElse(Map.of()));
     }
 
     /** Records the time until an event in a process that keeps running. */

@@ -131,17 +131,18 @@ public final class Compare implements Callable<Integer> {
         var restore = new RestoreBenchmark(runner, programs, workspace, backups, snapshot);
         var limits = new LimitsBenchmark(runner, programs, workspace, before);
         switch (part) {
-            case START ->
-                new StartBenchmark(runner, programs, workspace, UnpackedImage.unpack(localize, work.resolve("image")))
-                        .run(rounds);
+            case START -> new StartBenchmark(runner, programs, workspace, initContainer(part, workspace)).run(rounds);
             case VERIFY -> new VerifyBenchmark(runner, programs, snapshot).run(rounds);
-            case RESTORE -> restore.run(rounds);
+            case RESTORE -> restore.run(rounds, initContainer(part, workspace));
             case BACKUP -> new BackupBenchmark(runner, programs, workspace, backups.tls(), snapshot).run(rounds);
             case THREADS -> {
                 restore.runAlone(rekindle, Step.RESTORE_FILE, Step.RESTORE_TLS);
                 if (before.isPresent()) {
                     restore.runAlone(before.get(), Step.RESTORE_FILE_BEFORE, Step.RESTORE_TLS_BEFORE);
                 }
+                restore.runOthers(initContainer(part, workspace));
+                new VerifyBenchmark(runner, programs, snapshot).run(1);
+                new BackupBenchmark(runner, programs, workspace, backups.tls(), snapshot).run(1);
             }
             case LIMITS -> {
                 limits.slowStore(backups, small);
@@ -150,9 +151,15 @@ public final class Compare implements Callable<Integer> {
             }
             case COLD -> limits.cold(snapshot);
             case LARGE_VERIFY -> new VerifyBenchmark(runner, programs, large).run(1);
-            case LARGE_RESTORE -> new RestoreBenchmark(runner, programs, workspace, backups, large).run(1);
+            case LARGE_RESTORE ->
+                new RestoreBenchmark(runner, programs, workspace, backups, large)
+                        .run(1, initContainer(part, workspace));
             case LARGE_BACKUP -> new BackupBenchmark(runner, programs, workspace, backups.tls(), large).run(1);
         }
         return runner.results();
+    }
+
+    private InitContainer initContainer(Part part, Workspace workspace) throws IOException, InterruptedException {
+        return new InitContainer(UnpackedImage.unpack(localize, work.resolve("image-" + part)), workspace);
     }
 }

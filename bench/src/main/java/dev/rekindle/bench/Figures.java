@@ -23,6 +23,8 @@ final class Figures {
                     .withGoal("s3-download", 1.25),
             Figure.timeRatio("… over plain HTTP", Part.RESTORE, Step.RESTORE_HTTP, Step.DOWNLOAD_HTTP),
             Figure.timeRatio(
+                    "… by the init container", Part.RESTORE, Step.LOCALIZE_RESTORE, Step.DOWNLOAD_TLS, Step.SYNC_TLS),
+            Figure.timeRatio(
                             "restore from S3 / download, then `etcdutl`",
                             Part.RESTORE,
                             Step.RESTORE_TLS,
@@ -76,6 +78,7 @@ final class Figures {
             Figure.peakMemory("peak memory of a restore from S3", Step.RESTORE_TLS)
                     .withGoal("memory-s3", 128),
             Figure.peakMemory("… over plain HTTP", Step.RESTORE_HTTP),
+            Figure.peakMemory("… by the init container", Step.LOCALIZE_RESTORE).withGoal("memory-localize", 128),
             Figure.cached("database in the page cache after a local restore", Step.RESTORE_FILE),
             Figure.cached("database in the page cache after a restore from S3", Step.RESTORE_TLS));
 

@@ -5,8 +5,12 @@ enum Metric {
     SECONDS,
     /** User and system time, including child processes. */
     CPU_SECONDS,
+    /** The part of the CPU time that is spent in the kernel. */
+    KERNEL_SECONDS,
     /** The largest resident set, including mapped file pages. */
     PEAK_MIB,
+    /** The largest sampled resident set without mapped file pages. */
+    ANONYMOUS_MIB,
     /** The share of the restored database that is in the page cache afterwards. */
     CACHED_PERCENT,
     SNAPSHOT_GB

@@ -36,7 +36,7 @@ record PerformancePage(Map<Part, Results> results, Properties reasons) {
                 + section("Start", table(Figures.START))
                 + section("Under limits", table(Figures.LIMITS))
                 + section("Missed goals", misses())
-                + section("CPU-seconds by thread", threads())
+                + section("Profiles", threads())
                 + section("Method", METHOD)
                 + section("Commands", commands());
     }
@@ -111,9 +111,10 @@ record PerformancePage(Map<Part, Results> results, Properties reasons) {
         return withHeader(
                 """
             Each run is sampled from `/proc`, which cuts names to 15 characters. The rest is small threads, the launcher, and the time after a thread's last sample.
+            Peak memory beyond the anonymous part is mapped files, which the kernel can reclaim.
 
-            | command | total | threads |
-            |---|--:|---|
+            | command | seconds | CPU-seconds | in the kernel | peak MiB | anonymous | CPU-seconds by thread |
+            |---|--:|--:|--:|--:|--:|---|
             """,
                 runs(Part.THREADS)
                         .sorted(Comparator.comparing(run -> run.step().title()))
@@ -129,15 +130,24 @@ record PerformancePage(Map<Part, Results> results, Properties reasons) {
         double rest = total - busy.stream().mapToDouble(Map.Entry::getValue).sum();
         return row(
                 run.step().title(),
+                number(metric(run, Metric.SECONDS)),
                 number(total),
+                number(metric(run, Metric.KERNEL_SECONDS)),
+                whole(metric(run, Metric.PEAK_MIB)),
+                whole(metric(run, Metric.ANONYMOUS_MIB)),
                 join(busy.stream().map(thread -> "`" + thread.getKey() + "` " + number(thread.getValue()) + ", "))
                         + "rest " + number(rest));
+    }
+
+    private static Optional<Double> metric(Measurement run, Metric metric) {
+        return Optional.ofNullable(run.metrics().get(metric));
     }
 
     private String commands() {
         return withHeader(
                 "| part | command | GB | runs | median s | min s | max s | CPU s | peak MiB | cached % |\n|---|---|--:|--:|--:|--:|--:|--:|--:|--:|\n",
                 results.entrySet().stream()
+                        .filter(part -> part.getKey() != Part.THREADS)
                         .flatMap(part -> runs(part.getKey())
                                 .map(Measurement::step)
                                 .distinct()

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 /** Compares warm restores from a file and from S3. Each step is timed on its own, so that several figures share it. */
 record RestoreBenchmark(
         BenchmarkRunner runner, Programs programs, Workspace workspace, StoredBackups backups, Path snapshot) {
-    void run(int rounds) throws IOException, InterruptedException {
+    void run(int rounds, InitContainer localize) throws IOException, InterruptedException {
         String key = backups.provide(snapshot);
         runner.alternate(
                 rounds,
@@ -20,11 +20,22 @@ record RestoreBenchmark(
                     restoreObject(Step.RESTORE_TLS, programs.rekindle(), backups.tls(), key);
                     startEtcd(Step.FIRST_WRITE);
                 },
+                () -> restoreInContainer(localize, key),
                 () -> fromStore(
                         Step.DOWNLOAD_HTTP,
                         key,
                         programs.download(backups.http(), key, workspace.copy()).thenSync(workspace.copy())),
                 () -> restoreObject(Step.RESTORE_HTTP, programs.rekindle(), backups.http(), key));
+    }
+
+    /** Runs the init container, the download and etcdutl once each. */
+    void runOthers(InitContainer localize) throws IOException, InterruptedException {
+        String key = backups.provide(snapshot);
+        runner.alternate(
+                1,
+                () -> restoreInContainer(localize, key),
+                () -> fromStore(Step.DOWNLOAD_TLS, key, programs.download(backups.tls(), key, workspace.copy())),
+                () -> restoreFile(Step.ETCDUTL_RESTORE, programs.etcdutl()));
     }
 
     /** Runs one build's restores once, without the other tools. */
@@ -59,6 +70,11 @@ record RestoreBenchmark(
     private void restoreObject(Step step, Path build, S3Server server, String key)
             throws IOException, InterruptedException {
         fromStore(step, key, Programs.restoreObject(build, server.url(key), workspace.data()));
+    }
+
+    private void restoreInContainer(InitContainer localize, String key) throws IOException, InterruptedException {
+        fromStore(Step.LOCALIZE_RESTORE, key, localize.restore(backups.tls(), key));
+        localize.deleteData();
     }
 
     private void fromFile(Step step, Invocation command) throws IOException, InterruptedException {

@@ -12,6 +12,7 @@ enum Step {
     ETCDUTL_RESTORE("`etcdutl snapshot restore`"),
     COPY("`cp`, then `sync`"),
     RESTORE_TLS("`rekindle restore --from`, TLS"),
+    LOCALIZE_RESTORE("`restore-localize`, TLS"),
     DOWNLOAD_TLS("`s3cp get`, TLS"),
     SYNC_TLS("`sync` of the download over TLS"),
     RESTORE_HTTP("`rekindle restore --from`, HTTP"),

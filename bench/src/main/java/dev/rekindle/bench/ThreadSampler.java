@@ -8,13 +8,16 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads the CPU time of a process's threads from /proc. */
+/** Reads the CPU time of a process's threads, and its anonymous memory, from /proc. */
 final class ThreadSampler {
     private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(50);
     private static final double TICKS_PER_SECOND = 100;
+    private static final Pattern ANONYMOUS = Pattern.compile("RssAnon:\\s+(\\d+) kB");
 
     private ThreadSampler() {}
 
@@ -28,19 +31,35 @@ final class ThreadSampler {
         }
     }
 
-    /** Samples the child of {@code parent} until it exits, and returns CPU-seconds by thread name. */
-    static Map<String, Double> sampleChild(Process parent) throws InterruptedException {
+    /** CPU-seconds by thread name, and the most anonymous memory. */
+    record Profile(Map<String, Double> threads, double anonymousMib) {}
+
+    /** Samples the child of {@code parent} until it exits. */
+    static Profile sampleChild(Process parent) throws InterruptedException {
         Map<Path, Sample> latest = new HashMap<>();
         Optional<ProcessHandle> child = Optional.empty();
+        long anonymousKib = 0;
         while (!parent.waitFor(SAMPLE_INTERVAL)) {
             child = child.or(() -> parent.children().findFirst());
             child.ifPresent(process -> sample(process, latest));
+            anonymousKib = Math.max(
+                    anonymousKib, child.map(ThreadSampler::anonymousKib).orElse(0L));
         }
-        return latest.values().stream()
+        Map<String, Double> threads = latest.values().stream()
                 .collect(Collectors.groupingBy(
                         Sample::name,
                         Collectors.collectingAndThen(
                                 Collectors.summingLong(Sample::ticks), ticks -> ticks / TICKS_PER_SECOND)));
+        return new Profile(threads, anonymousKib / 1024.0);
+    }
+
+    private static long anonymousKib(ProcessHandle process) {
+        try {
+            Matcher line = ANONYMOUS.matcher(Files.readString(Path.of("/proc/" + process.pid() + "/status")));
+            return line.find() ? Long.parseLong(line.group(1)) : 0;
+        } catch (IOException ended) {
+            return 0;
+        }
     }
 
     private static void sample(ProcessHandle process, Map<Path, Sample> latest) {

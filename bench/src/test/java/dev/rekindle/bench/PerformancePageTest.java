@@ -58,6 +58,27 @@ class PerformancePageTest {
     }
 
     @Test
+    void listsBusiestThreadsFirstAndSumsTheRest() {
+        var profiled = new Measurement(
+                Step.STATUS,
+                Map.of(
+                        Metric.SECONDS,
+                        2.0,
+                        Metric.CPU_SECONDS,
+                        3.0,
+                        Metric.KERNEL_SECONDS,
+                        0.5,
+                        Metric.PEAK_MIB,
+                        90.0,
+                        Metric.ANONYMOUS_MIB,
+                        40.0),
+                Map.of("java", 1.0, "digest", 1.5, "idle", 0.01));
+
+        assertThat(render(Part.THREADS, results(profiled)))
+                .contains("status` | 2.00 | 3.00 | 0.50 | 90 | 40 | `digest` 1.50, `java` 1.00, rest 0.50 |");
+    }
+
+    @Test
     void replacesOnlyRepeatedPart(@TempDir Path directory) throws IOException {
         var files = new ResultFiles(directory);
         Results start = results(run(Step.VERSION, 1));
