@@ -152,7 +152,7 @@ median() { sort -n | sed -n "$(((RUNS + 1) / 2))p"; }
 # A real etcd in DIRECTORY, on sockets unless a client URL is given.
 start_etcd() { # DIRECTORY [URL] -> ENDPOINT
   local directory=$1 etcd
-  etcd=$("$REKINDLE_ROOT/hack/tools" --print etcd-3.6)
+  etcd=$(tool etcd-3.6)
   ENDPOINT=${2:-unix://$directory/client.sock}
   "$etcd/etcd" --name m1 --data-dir "$directory/m1.etcd" --listen-client-urls "$ENDPOINT" --advertise-client-urls "${2:-http://localhost:2379}" \
     --listen-peer-urls "unix://$directory/peer.sock" >"$directory/etcd.log" 2>&1 9>&- &
@@ -241,8 +241,7 @@ try_out_test_image() { # NAME ROOT
 # Gives each tar to a containerd of its own, which unpacks it, and compares the digests that it then knows.
 containerd_takes() { # NAME...
   local home=$OUT/containerd bin name kind reference digest known
-  "$REKINDLE_ROOT/hack/tools" containerd
-  bin=$("$REKINDLE_ROOT/hack/tools" --print containerd)
+  bin=$(tool containerd)
   rm -rf "$home"
   mkdir -p "$home"
   cat >"$home/config.toml" <<TOML

@@ -1,5 +1,7 @@
 # shellcheck shell=bash
-# Shared by the scripts beside it: finds a JDK 25, prints steps. Source it; do not run it.
+# Shared by all scripts. Source it; do not run it.
+#
+# A script first checks its prerequisites, with use_jdk, need, need_tools and need_script. Then it calls begin_work, and only then does anything that takes long.
 set -euo pipefail
 
 # A systemd service has no HOME, so it comes from the user database.
@@ -7,6 +9,11 @@ set -euo pipefail
 REKINDLE_ROOT=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 REKINDLE_CACHE=${REKINDLE_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/rekindle}
 export REKINDLE_CACHE
+# Debian leaves these out of a user's PATH, and with them chroot and ip.
+[[ :$PATH: == *:/usr/sbin:* ]] || PATH=$PATH:/usr/sbin:/sbin
+# REKINDLE_CHECK_ONLY=1 ends a script after its checks. What it runs in order to check does not inherit that.
+CHECK_ONLY=${REKINDLE_CHECK_ONLY:-} WORK_BEGUN='' NEEDED_TOOLS=''
+unset REKINDLE_CHECK_ONLY
 
 # Prints one line on stderr, so that a script's stdout stays its result.
 say() { printf '%s\n' "$*" >&2; }
@@ -53,24 +60,68 @@ use_jdk() {
 # shellcheck disable=SC2086 # options are words
 mvn_here() { (cd "$REKINDLE_ROOT" && env -u MAVEN_ARGS mvn ${MAVEN_ARGS:-} "$@"); }
 
-# Makes sure that a command exists: as root on Debian by installing its package, elsewhere by asking for it.
-need() { # COMMAND PACKAGE
-  command -v "$1" >/dev/null && return
+# Makes sure that a command exists.
+need() { # COMMAND PACKAGE [ALTERNATIVE]
+  require_checking "$1"
+  command -v "$1" >/dev/null || need_package "$@"
+}
+
+# As root on Debian this installs the package of something that is missing. Elsewhere it asks for it.
+need_package() { # WHAT PACKAGE [ALTERNATIVE]
   if [ "$(id -u)" -eq 0 ] && command -v apt-get >/dev/null; then
     say "installing $2"
     { apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "$2"; } >/dev/null ||
-      die "could not install $2"
+      die "could not install $2; see above${3:+, or $3}"
   else
-    die "$1 is missing; install it (Debian: apt-get install $2)"
+    die "$1 is missing; install it (Debian: apt-get install $2)${3:+, or $3}"
   fi
 }
 
+# Runs the checks of a script that this one runs later.
+need_script() { # PATH [ARGUMENT...]
+  require_checking "$1"
+  REKINDLE_CHECK_ONLY=1 "$REKINDLE_ROOT/$1" "${@:2}" </dev/null || exit
+}
+
+# Makes sure that these tools of hack/tools can be built. begin_work builds them.
+need_tools() { # NAME...
+  need_script hack/tools "$@"
+  NEEDED_TOOLS="$NEEDED_TOOLS $*"
+}
+
+# A late check fails on every machine, and not only on one that lacks the prerequisite.
+require_checking() { [ -z "$WORK_BEGUN" ] || die "$1 is checked too late; check it before begin_work"; } # WHAT
+
+# Ends the checks, and builds the tools.
+begin_work() {
+  [ -z "$CHECK_ONLY" ] || exit 0
+  WORK_BEGUN=1
+  # shellcheck disable=SC2086 # names are words
+  [ -z "$NEEDED_TOOLS" ] || "$REKINDLE_ROOT/hack/tools" $NEEDED_TOOLS >&2 || die "the tools did not build; see above"
+}
+
+# Prints the directory of a tool, and builds it unless begin_work has. Scripts have no other way to that directory.
+tool() { # NAME
+  [[ -n $WORK_BEGUN && "$NEEDED_TOOLS " == *" $1 "* ]] || "$REKINDLE_ROOT/hack/tools" "$1" >&2 || die "$1 did not build; see above"
+  "$REKINDLE_ROOT/hack/tools" --print "$1"
+}
+
+tool_version() { "$REKINDLE_ROOT/hack/tools" --list | awk -v name="$1" '$1 == name { print $2 }'; } # NAME
+
 # Whether hack/images can build here; says why not.
 images_can_be_built() {
-  local user=()
+  local as_root=() switch=kernel.apparmor_restrict_unprivileged_userns
   [ "$(uname -s)" = Linux ] || { echo "images are built on Linux only"; return 1; }
-  [ "$(id -u)" -eq 0 ] || user=(--user --map-root-user)
-  unshare "${user[@]}" --mount mount --bind /usr /usr 2>/dev/null || { echo "images take root, or namespaces for users, which are refused here"; return 1; }
+  [ "$(id -u)" -eq 0 ] || as_root=(--user --map-user=0 --map-group=0 --keep-caps)
+  ! unshare ${as_root[@]+"${as_root[@]}"} --mount sh -c 'mount --rbind /dev /dev && chroot / true' 2>/dev/null || return 0
+  if [ ${#as_root[@]} -eq 0 ]; then
+    echo "images are built in a mount namespace, which root may not create here; give this container the privileges"
+  elif [ "$(sysctl -n "$switch" 2>/dev/null)" = 1 ]; then
+    echo "images are built in a user namespace, which AppArmor restricts here; run this as root, or first: sudo sysctl $switch=0"
+  else
+    echo "images are built in a user namespace, which is refused here; run this as root"
+  fi
+  return 1
 }
 
 # Whether a cluster's node can have cgroups of its own: with version 2 not where processes sit in the topmost one, as in a container.

@@ -1,5 +1,6 @@
 # shellcheck shell=bash
 # Starts the pinned store servers on loopback, for scripts beside it. Source it after lib.sh; do not run it.
+#   need_store s3|gcs|file        checks what that store needs
 #   begin_stores [DIRECTORY]      makes $work, and has everything removed and stopped when the script ends
 #   start_store s3|gcs|file       starts one and sets $url to an empty directory in it; credentials go into the environment
 
@@ -13,7 +14,7 @@ begin_stores() { # [DIRECTORY]: on whose disk the servers keep their data
 
 end_stores() {
   local pid
-  for pid in "${pids[@]}"; do kill "$pid" 2>/dev/null || true; done
+  for pid in ${pids[@]+"${pids[@]}"}; do kill "$pid" 2>/dev/null || true; done
   wait 2>/dev/null || true
   rm -rf "$work"
 }
@@ -23,7 +24,7 @@ serve() { # LOG COMMAND...
   local log=$1 apart=()
   shift
   ! command -v setsid >/dev/null || apart=(setsid)
-  "${apart[@]}" "$@" >"$log" 2>&1 &
+  ${apart[@]+"${apart[@]}"} "$@" >"$log" 2>&1 &
   pids+=($!)
 }
 
@@ -45,21 +46,30 @@ await() { # WHAT COMMAND...: until it succeeds, half a minute at most
   done
 }
 
-require_store() { # NAME
-  case " $STORES " in *" $1 "*) ;; *) say "unknown store '$1'; known: $STORES, or a URL"; exit 40 ;; esac
+need_store() { # NAME
+  case $1 in
+    s3) need_tools minio ;;
+    gcs) need_tools fake-gcs-server ;;
+    file) return ;;
+    *) say "unknown store '$1'; known: $STORES, or a URL"; exit 40 ;;
+  esac
+  need curl curl
 }
 
 start_store() { # NAME
-  require_store "$1"
-  "start_$1"
+  case $1 in
+    s3) start_s3 ;;
+    gcs) start_gcs ;;
+    file) start_file ;;
+  esac
 }
 
 start_s3() {
-  need curl curl
-  "$REKINDLE_ROOT/hack/tools" minio || die "MinIO did not build; see above"
   export AWS_ACCESS_KEY_ID=hack-stores AWS_SECRET_ACCESS_KEY=$RANDOM$RANDOM$RANDOM$RANDOM AWS_REGION=us-east-1
   start_minio http
 }
+
+need_s3_tls() { need openssl openssl; }
 
 # Starts a second MinIO, with TLS and the credentials of start_s3. Its CA goes into the environment.
 start_s3_tls() {
@@ -75,18 +85,16 @@ start_minio() { # SCHEME [OPTION...]
   address=127.0.0.1:$(free_port)
   mkdir -p "$data/backups" # a directory is a bucket to a MinIO that starts
   MINIO_ROOT_USER=$AWS_ACCESS_KEY_ID MINIO_ROOT_PASSWORD=$AWS_SECRET_ACCESS_KEY \
-    serve "$data.log" "$("$REKINDLE_ROOT/hack/tools" --print minio)/minio" server --address "$address" --quiet "${@:2}" "$data"
+    serve "$data.log" "$(tool minio)/minio" server --address "$address" --quiet "${@:2}" "$data"
   await MinIO curl -sf "$1://$address/minio/health/ready"
   url="s3://backups/prod/?endpoint=$1://$address"
 }
 
 start_gcs() {
   local port
-  need curl curl
-  "$REKINDLE_ROOT/hack/tools" fake-gcs-server || die "fake-gcs-server did not build; see above"
   port=$(free_port)
   mkdir -p "$work/gcs/backups"
-  serve "$work/gcs.log" "$("$REKINDLE_ROOT/hack/tools" --print fake-gcs-server)/fake-gcs-server" -scheme http -host 127.0.0.1 -port "$port" \
+  serve "$work/gcs.log" "$(tool fake-gcs-server)/fake-gcs-server" -scheme http -host 127.0.0.1 -port "$port" \
     -filesystem-root "$work/gcs" -public-host "127.0.0.1:$port"
   await fake-gcs-server curl -sf "http://127.0.0.1:$port/storage/v1/b"
   url="gs://backups/prod/?endpoint=http://127.0.0.1:$port&anonymous=true"

@@ -12,6 +12,17 @@ GROUP_SECONDS=500                                # the classes of a group take a
 # The directories of all modules, in the order of their dependencies.
 modules() { sed -n 's|^ *<module>\(.*\)</module>|\1|p' "$REKINDLE_ROOT/pom.xml"; }
 
+# What the tests run beside the tools.
+need_test_programs() {
+  use_jdk
+  need mvn maven
+  need git git
+  need strace strace
+  need cc build-essential
+  need ip iproute2
+  need ssh-keygen openssh-client
+}
+
 # Compiles and packages every changed module. A module that fails, and each that depends on it, has no class path afterwards. REKINDLE_AS_BUILT=1 skips this,
 # since tests may be running.
 compile_tests() {

@@ -3,6 +3,15 @@
 
 # Delete this directory to get a newer JDK.
 ARM64_ROOT=$REKINDLE_CACHE/packages/arm64-root
+DEBIAN_KEYRING=/usr/share/keyrings/debian-archive-keyring.gpg
+
+need_arm64_jdk() {
+  local otherwise='leave arm64 out with REKINDLE_ARCHITECTURES=amd64'
+  need qemu-aarch64-static qemu-user-static "$otherwise"
+  [ ! -d "$ARM64_ROOT" ] || return 0
+  debian_mirror >/dev/null
+  [ -f "$DEBIAN_KEYRING" ] || need_package "$DEBIAN_KEYRING" debian-archive-keyring "$otherwise"
+}
 
 # apt verifies the signatures. It keeps its state in the new directory and installs nothing.
 unpack_arm64_jdk() { # DIRECTORY
@@ -10,7 +19,7 @@ unpack_arm64_jdk() { # DIRECTORY
   mirror=$(debian_mirror)
   say "downloading Debian's JDK for arm64 (400 MB, once)"
   mkdir -p "$state/lists/partial"
-  echo "deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg target=Packages] $mirror trixie main" >"$state/sources.list"
+  echo "deb [signed-by=$DEBIAN_KEYRING target=Packages] $mirror trixie main" >"$state/sources.list"
   options=(-qq -o Dir::State="$state" -o Dir::State::status=/dev/null -o Dir::Cache="$state" -o Dir::Etc::sourcelist="$state/sources.list"
     -o Dir::Etc::sourceparts=- -o APT::Architecture=arm64 -o APT::Architectures=arm64)
   (cd "$state" && apt-get "${options[@]}" update &&
@@ -26,7 +35,6 @@ unpack_arm64_jdk() { # DIRECTORY
 # Sets TARGET_JDK and EMULATOR.
 # shellcheck disable=SC2034 # for layout.sh
 use_arm64_jdk() {
-  need qemu-aarch64-static qemu-user-static
   cached "$ARM64_ROOT" unpack_arm64_jdk
   TARGET_JDK=$ARM64_ROOT/usr/lib/jvm/java-25-openjdk-arm64
   # The default CPU has pointer authentication, which is slow to emulate.

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Lays out the self-contained folder of both programs from the jars as built. Source it after hack/lib.sh, and call use_jdk.
+# Lays out the self-contained folder of both programs from the jars as built. Source it after hack/lib.sh, and call use_jdk and need_runtime.
 
 PACKAGING=$REKINDLE_ROOT/packaging
 # shellcheck source=packaging/cache.sh
@@ -26,6 +26,11 @@ native_architecture() {
     'Linux aarch64') echo arm64 ;;
     *) die "packages are for Linux on amd64 and arm64, not for $(uname -sm); run hack/rekindle instead" ;;
   esac
+}
+
+need_runtime() { # ARCH
+  make_directory "$REKINDLE_CACHE/packages" "set REKINDLE_CACHE to one"
+  [ "$1" = "$(native_architecture)" ] || need_arm64_jdk
 }
 
 short_java() { LC_ALL=C.UTF-8 "$JAVA_HOME/bin/java" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 "$@"; }

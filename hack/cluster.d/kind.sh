@@ -5,13 +5,8 @@ KIND_NAME=rekindle
 # The node image of kind v0.33.0, by digest: tags are rebuilt for other releases of kind.
 KIND_IMAGE=kindest/node:v1.36.4@sha256:099e049362a1526b2db71494e1947aae99bd16290d7c895f2b7ea312e3cbfaed
 
-kind() { # the one on PATH, else the pinned one
-  if type -P kind >/dev/null; then
-    command kind "$@"
-  else
-    "$(tool kind)/kind" "$@"
-  fi
-}
+# An older kind on the PATH cannot load images into this node.
+kind() { "$(tool kind)/kind" "$@"; }
 
 kind_default_k8s() {
   local tagged=${KIND_IMAGE%@*}
@@ -19,13 +14,11 @@ kind_default_k8s() {
 }
 
 kind_check_machine() {
-  docker info >/dev/null 2>&1 || die "the kind driver needs Docker, and 'docker info' fails; start Docker, or use --driver local"
+  command -v docker >/dev/null && docker info >/dev/null 2>&1 ||
+    die "the kind driver needs Docker, and 'docker info' fails; start Docker, or use --driver local"
 }
 
-kind_prepare() {
-  "$REKINDLE_ROOT/hack/tools" kube-api || die "kubectl did not build; see above"
-  type -P kind >/dev/null || "$REKINDLE_ROOT/hack/tools" kind || die "kind did not build; see above"
-}
+kind_check_programs() { need_tools kube-api kind; }
 
 kind_check_free() {
   ! kind get clusters 2>/dev/null | grep -qxF "$KIND_NAME" ||
@@ -73,7 +66,7 @@ kind_status() { printf 'api servers  %s\n' "$(kubectl get endpointslice kubernet
 
 kind_env() {
   # shellcheck disable=SC2016 # the caller's shell expands its own PATH
-  type -P kind >/dev/null || printf 'export PATH=%q:"$PATH"\n' "$(tool kind)"
+  printf 'export PATH=%q:"$PATH"\n' "$(tool kind)"
 }
 
 kind_load() { kind load image-archive "$1" --name "$KIND_NAME"; } # FILE

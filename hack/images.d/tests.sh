@@ -6,8 +6,8 @@ TESTS='etcd-3.5 etcd-3.6 etcd-3.7 minio writer'
 
 test_image() { # NAME
   local name=$1 root=$OUT/$1.root directory version binary
-  directory=$("$REKINDLE_ROOT/hack/tools" --print "$name")
-  version=$("$REKINDLE_ROOT/hack/tools" --list | awk -v name="$name" '$1 == name { print $2 }')
+  directory=$(tool "$name")
+  version=$(tool_version "$name")
   rm -rf "$root"
   for binary in "$directory"/*; do install -D -m 755 "$binary" "$root/usr/local/bin/${binary##*/}"; done
   root_files "$root"

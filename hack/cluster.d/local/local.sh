@@ -8,7 +8,7 @@
 
 MARK=rekindle-node:$DIR # an argument of the node's processes, by which they are found
 
-local_default_k8s() { pinned kube-api; }
+local_default_k8s() { tool_version kube-api; }
 
 # Pids of the node's first process and of the one that made its namespaces, zombies left out.
 node_processes() {
@@ -37,18 +37,22 @@ local_check_options() { # K8S API_SERVERS
     die "the local driver has Kubernetes $(local_default_k8s), as hack/tools.d/kubernetes pins it; for $1 use --driver kind, or raise the pin"
   [ "$2" -le "$MAX_API_SERVERS" ] || die "the local driver has addresses for $MAX_API_SERVERS API servers, not $2"
   [ "${#DIR}" -le 80 ] || die "$DIR is too long a path: sockets in it would pass the 107 characters that Linux allows; set REKINDLE_CLUSTER to a shorter one"
+  [ -e "$DIR" ] || local_check_free
 }
 
 local_check_free() {
   [ ! -e "/sys/class/net/$LINK" ] || die "there is a network link $LINK already, of another cluster than that in $DIR; take that one down first"
 }
 
-local_prepare() {
+local_check_programs() {
   need ip iproute2
   need nft nftables
   need openssl openssl
   need runc runc
-  "$REKINDLE_ROOT/hack/tools" cluster || die "the cluster's programs did not build; see above"
+  need sysctl procps
+  need ps procps
+  need_script hack/mkimage
+  need_tools cluster
 }
 
 local_up() { # K8S API_SERVERS
@@ -94,8 +98,8 @@ write_configuration() { # API_SERVER_ADDRESS...
   printf 'server = "http://%s"\n' "$REGISTRY" >"$DIR/registries/$REGISTRY/hosts.toml"
 }
 
-pause_image() { echo "registry.k8s.io/pause:$(pinned pause)"; }
-coredns_image() { echo "registry.k8s.io/coredns/coredns:v$(pinned coredns)"; }
+pause_image() { echo "registry.k8s.io/pause:$(tool_version pause)"; }
+coredns_image() { echo "registry.k8s.io/coredns/coredns:v$(tool_version coredns)"; }
 
 write_images() {
   mkdir "$DIR/tmp" # so that what mkimage works on goes with the rest if this is killed
@@ -132,7 +136,7 @@ make_cgroups() {
 start_node() { # API_SERVERS
   local name path=''
   for name in etcd-3.6 kube-api kube-node containerd coredns provisioner; do path=$path$(tool "$name"):; done
-  PATH=$path$PATH:/usr/sbin:/sbin setsid unshare --fork --kill-child --pid --mount-proc --mount --net \
+  PATH=$path$PATH setsid unshare --fork --kill-child --pid --mount-proc --mount --net \
     bash "$REKINDLE_ROOT/hack/cluster.d/local/node" "$MARK" "$1" >"$DIR/log/node.log" 2>&1 </dev/null 9>&- &
   disown
 }
@@ -237,9 +241,9 @@ local_env() {
   printf 'export CONTAINERD_ADDRESS=%q REKINDLE_CLUSTER_REGISTRY=%q PATH=%q:"$PATH"\n' "$DIR/containerd.sock" "$REGISTRY" "$(tool containerd)"
 }
 
-local_load() { # FILE
-  "$(tool containerd)/ctr" --address "$DIR/containerd.sock" --namespace k8s.io images import "$1"
-}
+ctr() { "$(tool containerd)/ctr" "$@"; }
+
+local_load() { ctr --address "$DIR/containerd.sock" --namespace k8s.io images import "$1"; } # FILE
 
 local_logs() { # DIRECTORY
   mkdir -p "$1/node"

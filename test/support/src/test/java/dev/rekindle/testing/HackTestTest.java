@@ -38,7 +38,7 @@ class HackTestTest {
             Files.createFile(Files.createDirectories(repository.resolve(module)).resolve("pom.xml"));
         }
         StubScript.program(hack.resolve("tools"), "");
-        StubScript.program(hack.resolve("e2e"), pods(0));
+        e2e(pods(0));
         StubScript.program(
                 directory.resolve("bin/mvn"), compiled("one", "QuickTest") + compiled("two", "SlowTest", "OtherTest"));
         for (String name : List.of("strace", "docker", "unshare")) {
@@ -135,7 +135,7 @@ class HackTestTest {
 
     @Test
     void failsIfPodTestFails() throws IOException {
-        StubScript.program(repository.resolve("hack/e2e"), pods(1) + "exit 1\n");
+        e2e(pods(1) + "exit 1\n");
 
         CommandResult result = test();
 
@@ -159,21 +159,13 @@ class HackTestTest {
     @ParameterizedTest
     @ValueSource(strings = {"exit 1\n", ""})
     void failsIfPodTestsCouldRunButDidNot(String e2e) throws IOException {
-        StubScript.program(repository.resolve("hack/e2e"), e2e);
+        e2e(e2e);
 
         CommandResult result = test();
 
         assertThat(result.out())
                 .isEqualTo("3 passed, 0 failed, 0 skipped; NOT RUN in pods: images or cluster failed, see above\n");
         assertThat(result.exit()).isNotZero();
-    }
-
-    /** That cluster might be in real use. */
-    @Test
-    void ignoresClusterFromEnvironment() throws IOException {
-        command().environment("KUBECONFIG", "/production").run();
-
-        assertThat(Files.readAllLines(calls)).contains("--images in pods of ''");
     }
 
     /** Returns the simple names of the classes that Java was told to run. */
@@ -187,15 +179,18 @@ class HackTestTest {
     }
 
     private CommandResult test(String... arguments) {
-        return command().with(List.of(arguments)).run();
-    }
-
-    private Command command() {
         return Command.of(
                         Path.of("bash"),
                         repository.resolve("hack").resolve("test").toString())
                 .environment("PATH", directory.resolve("bin") + ":" + System.getenv("PATH"))
-                .environment("JAVA_HOME", directory.resolve("jdk").toString());
+                .environment("JAVA_HOME", directory.resolve("jdk").toString())
+                .with(List.of(arguments))
+                .run();
+    }
+
+    /** Stubs a {@code hack/e2e} whose checks pass. */
+    private void e2e(String work) throws IOException {
+        StubScript.program(repository.resolve("hack/e2e"), "[ -z \"${REKINDLE_CHECK_ONLY:-}\" ] || exit 0\n" + work);
     }
 
     /** Stubs a JVM that runs one test per class. The script in {@code first} may set {@code failed}. */
@@ -229,7 +224,7 @@ class HackTestTest {
 
     private String pods(int failed) {
         return """
-                echo "$* in pods of '${KUBECONFIG-}'" >>%s
+                echo "$* in pods" >>%s
                 mkdir -p "$REKINDLE_RESULTS/pods"
                 echo %2$d >"$REKINDLE_RESULTS/pods/exit"
                 echo '<testsuite tests="2" errors="0" skipped="0" failures="%2$d">' >"$REKINDLE_RESULTS/pods/TEST-pods.xml"

@@ -18,6 +18,11 @@ public record HowTo(String text) {
     private static final Path ROOT = Path.of("..", "..").toAbsolutePath().normalize();
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```\\w*\n(.*?)^```$");
     private static final Duration TIMEOUT = Duration.ofMinutes(8);
+    /** Replaces the caller's KUBECONFIG, as {@code @Cluster} does. It takes two steps, since eval would hide a failure. */
+    private static final String SELECT_CLUSTER = """
+            export KUBECONFIG=${REKINDLE_TEST_KUBECONFIG:-}
+            if [ -z "$KUBECONFIG" ]; then exports=$(hack/cluster env); eval "$exports"; fi
+            """;
 
     /** Reads the page with this name, such as {@code install}. */
     public static HowTo page(String name) {
@@ -59,8 +64,7 @@ public record HowTo(String text) {
         return Command.of(
                         Path.of("bash"),
                         "-c",
-                        "set -e; cd '" + ROOT + "'; [ -n \"${KUBECONFIG:-}\" ] || eval \"$(hack/cluster env)\"\n"
-                                + "PATH=\"" + kubectl + ":$PATH\"\n" + commands)
+                        "set -e; cd '" + ROOT + "'\n" + SELECT_CLUSTER + "PATH=\"" + kubectl + ":$PATH\"\n" + commands)
                 .within(TIMEOUT)
                 .run();
     }

@@ -10,9 +10,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Gives the tests of a class a whole cluster, with a node: the one that the variable {@code KUBECONFIG} names, else the one of {@code hack/cluster},
- * which
- * is started if necessary and then stopped after the last test. Tests do not know the type of cluster. Tests and their
+ * Gives the tests of a class a whole cluster, with a node: the one that the variable {@code REKINDLE_TEST_KUBECONFIG} names, else the one of
+ * {@code hack/cluster}, which is started if necessary and then stopped after the last test. Tests do not know the type of cluster. Tests and their
  * {@code @BeforeEach} methods may ask for
  *
  * <ul>

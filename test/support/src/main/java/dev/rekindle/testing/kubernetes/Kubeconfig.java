@@ -13,7 +13,7 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
 import java.util.stream.Collectors;
 
-/** Reads what {@code KUBECONFIG} names. */
+/** Reads a kubeconfig file. */
 final class Kubeconfig {
     private Kubeconfig() {}
 

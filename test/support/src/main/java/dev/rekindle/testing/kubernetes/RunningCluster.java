@@ -23,11 +23,14 @@ final class RunningCluster implements AutoCloseable {
         this.toEnd = toEnd;
     }
 
-    /** Uses the cluster of {@code KUBECONFIG}, or else that of {@code hack/cluster}. */
+    /** Uses the cluster of {@code REKINDLE_TEST_KUBECONFIG}, or else that of {@code hack/cluster}. {@code KUBECONFIG} may name one in production. */
     static RunningCluster find() {
-        String given = System.getenv("KUBECONFIG");
+        String given = System.getenv("REKINDLE_TEST_KUBECONFIG");
         if (given != null && !given.isEmpty()) {
-            return new RunningCluster(Path.of(given), Optional.empty());
+            var cluster = new RunningCluster(Path.of(given), Optional.empty());
+            System.err.println("using the context "
+                    + cluster.client.getConfiguration().getCurrentContext().getName() + " of " + given);
+            return cluster;
         }
         Path script = script();
         boolean ran = Command.of(script, "status").run().exit() == 0;
