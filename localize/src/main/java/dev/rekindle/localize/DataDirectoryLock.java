@@ -118,6 +118,11 @@ final class DataDirectoryLock {
         disk.syncDirectory(parent);
     }
 
+    /** Returns the data directory and its parents, as far as this run created them, outermost first. */
+    List<Path> created() {
+        return List.copyOf(created);
+    }
+
     /** Deletes the lock file while it is held, and {@code .rekindle} if that leaves it empty. */
     void remove() throws IOException {
         steps.at(CrashPoint.DELETE_LOCK).deleteTree(layout.work().lock());

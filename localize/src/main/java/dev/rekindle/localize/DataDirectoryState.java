@@ -20,10 +20,12 @@ import java.util.Optional;
 final class DataDirectoryState {
     private final Disk disk;
     private final RestorePaths layout;
+    private final MemberFiles files;
 
     DataDirectoryState(Disk disk, RestorePaths layout) {
         this.disk = disk;
         this.layout = layout;
+        this.files = new MemberFiles(layout.dataDir(), disk);
     }
 
     private enum Kind {
@@ -91,7 +93,7 @@ final class DataDirectoryState {
     /** Classifies the existing data. */
     private Kind kind() throws IOException {
         Optional<DiskEntry> member = disk.stat(layout.member());
-        List<Path> wal = walFiles();
+        List<Path> wal = files.walFiles(layout.walDir().orElse(files.defaultWalDir()));
         if (member.isEmpty()) {
             return wal.isEmpty() ? Kind.NONE : Kind.DATA;
         }
@@ -112,19 +114,41 @@ final class DataDirectoryState {
         }
         Optional<DiskEntry> member = disk.stat(layout.member());
         boolean movable = member.isEmpty() || member.get().isDirectory();
+        if (!movable) {
+            // The advice below must not make anyone move the files of a running etcd.
+            refuseIfInUse();
+        }
         if (!movable || (kind == Kind.DATA && policy == ExistingData.REFUSE)) {
             throw new TargetRefusedException(
                     Reason.TARGET_NOT_EMPTY,
-                    layout.dataDir() + ": holds " + describe() + ", which was not changed. To replace it, "
+                    layout.dataDir() + ": holds " + describe() + ", which was not changed"
                             + (movable
-                                    ? "set existing-data to Archive: it is then moved to " + layout.archive()
-                                    : "move it away yourself"),
+                                    ? ". To replace it, set existing-data to Archive: it is then moved to "
+                                            + layout.archive()
+                                    : "; to replace it, move it away yourself"),
                     "no data, or data that restore " + layout.token() + " created",
                     describe());
         }
         refuseIfInUse();
+        if (member.isPresent()) {
+            refuseIfMounted();
+        }
         refuseIfArchived();
         return Optional.of(layout.archive());
+    }
+
+    /** A mount would move to the archive, and come back over the restored files when the machine or pod starts. */
+    private void refuseIfMounted() throws IOException, TargetRefusedException {
+        Optional<Path> mount = disk.mountWithin(layout.member());
+        if (mount.isPresent()) {
+            throw new TargetRefusedException(
+                    Reason.TARGET_NOT_EMPTY,
+                    mount.get() + ": is a mount point, so a restore cannot replace " + layout.member()
+                            + " as a whole; mount that volume "
+                            + (mount.get().equals(files.defaultWalDir())
+                                    ? "elsewhere, and pass that path as --wal-dir to the restore and to etcd"
+                                    : "at " + layout.dataDir() + " instead"));
+        }
     }
 
     /** Keeps a pod that starts late from repeating a restore that was rolled back. */
@@ -168,36 +192,14 @@ final class DataDirectoryState {
                 .orElse("a member that no restore created");
     }
 
-    /** Rejects a target that a running etcd uses, detected by its locks on the WAL files. */
+    /** Rejects a target that a running etcd uses. */
     void refuseIfInUse() throws IOException, TargetRefusedException {
-        for (Path file : walFiles()) {
-            if (disk.isLockedByAnother(file)) {
-                throw new TargetRefusedException(
-                        Reason.TARGET_IN_USE,
-                        layout.dataDir() + ": an etcd process is using it (its WAL " + file
-                                + " is locked); stop that etcd first",
-                        "no running etcd",
-                        "a lock");
-            }
-        }
+        files.refuseIfInUse(layout.walDir());
     }
 
     /** Returns whether a file in a WAL directory belongs to etcd: a segment, or a temporary or broken one. */
     static boolean isWal(String name) {
         return name.endsWith(".wal") || name.endsWith(".tmp") || name.endsWith(".broken");
-    }
-
-    private List<Path> walFiles() throws IOException {
-        Path dir = layout.walDir().orElse(layout.member().resolve("wal"));
-        List<Path> files = new ArrayList<>();
-        if (disk.stat(dir).filter(DiskEntry::isDirectory).isPresent()) {
-            for (String name : disk.list(dir)) {
-                if (isWal(name)) {
-                    files.add(dir.resolve(name));
-                }
-            }
-        }
-        return files;
     }
 
     /**
@@ -206,7 +208,7 @@ final class DataDirectoryState {
      * every 100 ms), so such a member is archived like any other and never deleted.
      */
     private boolean neverWritten(List<Path> wal) throws IOException {
-        Path database = layout.member().resolve("snap/db");
+        Path database = files.database();
         Optional<DiskEntry> entry = disk.stat(database);
         if (entry.isEmpty()) {
             return wal.isEmpty();

@@ -21,8 +21,7 @@ final class EmptyReplacement implements Replacement {
     }
 
     @Override
-    public void stage(Progress progress, PipelineSizes shape) throws IOException {
-        new StagingArea(steps, layout).create();
+    public void stage(OwnerRules owner, Progress progress, PipelineSizes shape) throws IOException {
         StagingFiles files = new StagingFiles(steps, progress);
         byte[] marker = JsonWriter.writeUtf8(JsonObject.builder()
                 .put("token", layout.token())

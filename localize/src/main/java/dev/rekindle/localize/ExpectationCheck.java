@@ -5,6 +5,7 @@ import dev.rekindle.localize.failure.SnapshotRefusedException;
 import dev.rekindle.localize.failure.TargetRefusedException;
 import dev.rekindle.snapshot.EtcdMinor;
 import dev.rekindle.snapshot.HashKv;
+import dev.rekindle.snapshot.KeyspaceRules;
 import dev.rekindle.snapshot.SnapshotReport;
 import dev.rekindle.snapshot.VersionRules;
 import java.util.Optional;
@@ -43,7 +44,8 @@ final class ExpectationCheck {
             compare(Reason.REVISION_MISMATCH, "revision", expected.revision(), report.bootRevision());
         }
         checkClusterId(expected.clusterId(), report);
-        if (requirements.emptyKeyspace() == Acceptance.EmptyKeyspace.REFUSED && report.bootRevision() <= 1) {
+        if (requirements.emptyKeyspace() == Acceptance.EmptyKeyspace.REFUSED
+                && KeyspaceRules.isNeverWritten(report.bootRevision())) {
             throw new SnapshotRefusedException(
                     Reason.EMPTY_KEYSPACE,
                     source

@@ -1,5 +1,11 @@
 package dev.rekindle.localize;
 
+import dev.rekindle.localize.failure.UsageException;
+import dev.rekindle.localize.identity.ClusterIdentity;
+import dev.rekindle.localize.identity.InitialCluster;
+import dev.rekindle.localize.identity.PeerUrl;
+import java.util.List;
+
 /**
  * A member's identity in its new cluster, as etcd flag values. Parsed and validated when the restore starts.
  *
@@ -9,4 +15,10 @@ package dev.rekindle.localize;
  * @param clusterToken {@code --initial-cluster-token}; unique per restore, so that the new cluster's ids differ from
  *     those of any earlier cluster
  */
-public record MemberPlan(String name, String initialCluster, String advertisePeerUrls, String clusterToken) {}
+public record MemberPlan(String name, String initialCluster, String advertisePeerUrls, String clusterToken) {
+    /** Parses the values and computes the IDs of the new cluster. */
+    public ClusterIdentity identify() throws UsageException {
+        List<PeerUrl> advertised = PeerUrl.parseAll(List.of(advertisePeerUrls.split(",", -1)));
+        return InitialCluster.parse(initialCluster).identify(name, advertised, clusterToken);
+    }
+}

@@ -1,13 +1,10 @@
 package dev.rekindle.localize;
 
-import dev.rekindle.localize.disk.Disk;
-import dev.rekindle.localize.disk.DiskEntry;
 import dev.rekindle.localize.failure.EnvironmentException;
 import dev.rekindle.localize.failure.RestoreException;
 import dev.rekindle.localize.identity.ClusterIdentity;
 import dev.rekindle.localize.stream.PipelineSizes;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -18,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 final class MemberReplacement implements Replacement {
     private final DiskSteps steps;
     private final RestorePaths layout;
-    private final Ownership ownership;
     private final Content.FromSnapshot content;
     private final ClusterIdentity cluster;
     private final RestoredData.Use use;
@@ -27,32 +23,20 @@ final class MemberReplacement implements Replacement {
     MemberReplacement(
             DiskSteps steps,
             RestorePaths layout,
-            Ownership ownership,
             Content.FromSnapshot content,
             ClusterIdentity cluster,
             RestoredData.Use use) {
         this.steps = steps;
         this.layout = layout;
-        this.ownership = ownership;
         this.content = content;
         this.cluster = cluster;
         this.use = use;
     }
 
     @Override
-    public void stage(Progress progress, PipelineSizes shape)
+    public void stage(OwnerRules owner, Progress progress, PipelineSizes shape)
             throws RestoreException, IOException, InterruptedException {
-        StagingArea area = new StagingArea(steps, layout);
-        area.create();
-        Disk disk = steps.disk();
-        OwnerRules owner =
-                OwnerRules.of(ownership, entry(layout.dataDir()), disk.stat(layout.member()), entry(layout.staging()));
-        area.chownUnusedDirectories(owner);
         restored = new MemberStaging(steps, layout, content, owner, progress).stage(cluster, shape, use);
-    }
-
-    private DiskEntry entry(Path path) throws IOException {
-        return steps.disk().stat(path).orElseThrow(() -> new NoSuchFileException(path.toString()));
     }
 
     @Override

@@ -26,6 +26,7 @@ import dev.rekindle.snapshot.SnapshotReport;
 import dev.rekindle.snapshot.SnapshotScanner;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -81,7 +82,8 @@ final class MemberStaging {
         try (DiskFile file = steps.at(CrashPoint.CREATE_DATABASE).create(database, 0600)) {
             SnapshotReport report = transfer(file, database, shape, scanner, check);
             progress.entered(Progress.Step.MATERIALIZE);
-            List<String> notes = edit(file, database, cluster);
+            List<String> notes = new ArrayList<>(edit(file, database, cluster));
+            notes.addAll(new MemberFiles(layout.dataDir(), steps.disk()).linkNotes());
             Optional<HashKv> hash = switch (use) {
                 case SERVED -> Optional.empty();
                 case COMPARED -> Optional.of(restoredHash(database, scanner, report));

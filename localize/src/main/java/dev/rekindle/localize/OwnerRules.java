@@ -14,7 +14,7 @@ import java.util.Optional;
 record OwnerRules(int uid, int gid, int directoryMode, int fileMode, Strictness strict) {
     private static final int SET_GROUP_ID = 02000;
     private static final int GROUP_WRITE = 0020;
-    private static final int ROOT = 0;
+    static final int ROOT = 0;
 
     /** Whether owner and group were specified or only inferred. */
     enum Strictness {
@@ -46,6 +46,11 @@ record OwnerRules(int uid, int gid, int directoryMode, int fileMode, Strictness 
                         : new OwnerRules(uid, model.gid(), 0700, 0600, Strictness.BEST_EFFORT);
             }
         };
+    }
+
+    /** Returns the rules for a new directory above etcd's. It holds no data, and must let any later owner through. */
+    OwnerRules forParent() {
+        return new OwnerRules(uid, gid, directoryMode | 0055, fileMode, strict);
     }
 
     /** Sets the owner and mode of one path. Reports a notice if the owner cannot be changed. */

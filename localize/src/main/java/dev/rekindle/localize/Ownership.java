@@ -3,7 +3,7 @@ package dev.rekindle.localize;
 /** The owner and modes of the restored files. */
 public sealed interface Ownership {
     /**
-     * Uses owner and group of the old {@code member}, or else of the data directory. Directories get 0700 and files
+     * Uses owner and group of the old {@code member}, or else of the data directory, or of its parent if root creates it. Directories get 0700 and files
      * 0600. If that directory is set-group-ID and group-writable (Kubernetes' {@code fsGroup}), the group gets the
      * owner's permissions.
      */

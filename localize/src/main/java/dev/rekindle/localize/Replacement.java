@@ -12,7 +12,8 @@ import java.util.Optional;
 /** The replacement for a target's data. It is staged first, then published. */
 sealed interface Replacement permits MemberReplacement, EmptyReplacement {
     /** Builds, verifies and syncs it in the staging area. Changes nothing else. */
-    void stage(Progress progress, PipelineSizes shape) throws RestoreException, IOException, InterruptedException;
+    void stage(OwnerRules owner, Progress progress, PipelineSizes shape)
+            throws RestoreException, IOException, InterruptedException;
 
     /** Moves it into place. */
     void publish() throws IOException, EnvironmentException;

@@ -4,14 +4,10 @@ import dev.rekindle.localize.disk.Disk;
 import dev.rekindle.localize.disk.DiskLock;
 import dev.rekindle.localize.failure.RestoreException;
 import dev.rekindle.localize.failure.UsageException;
-import dev.rekindle.localize.identity.ClusterIdentity;
-import dev.rekindle.localize.identity.InitialCluster;
-import dev.rekindle.localize.identity.PeerUrl;
 import dev.rekindle.localize.stream.PipelineSizes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -62,7 +58,13 @@ public final class Restore {
      */
     public static RestoreResult run(RestoreRequest request, Disk disk, Progress progress)
             throws RestoreException, IOException, InterruptedException {
-        return new Restore(request, disk, progress, Options.DEFAULT).run();
+        return run(request, disk, progress, TargetCheck.NONE);
+    }
+
+    /** Runs a restore if the caller's check also accepts the target. */
+    public static RestoreResult run(RestoreRequest request, Disk disk, Progress progress, TargetCheck check)
+            throws RestoreException, IOException, InterruptedException {
+        return new Restore(request, disk, progress, Options.DEFAULT).run(check);
     }
 
     /** Runs a restore whose result includes the HashKV that etcd will return. */
@@ -86,6 +88,10 @@ public final class Restore {
     }
 
     RestoreResult run() throws RestoreException, IOException, InterruptedException {
+        return run(TargetCheck.NONE);
+    }
+
+    private RestoreResult run(TargetCheck check) throws RestoreException, IOException, InterruptedException {
         progress.entered(Progress.Step.INSPECT);
         DataDirectoryState state = new DataDirectoryState(steps.disk(), layout);
         Optional<RestoreResult> done = done(state);
@@ -96,7 +102,7 @@ public final class Restore {
         DataDirectoryLock lock = new DataDirectoryLock(steps, layout, progress);
         try (DiskLock _ = lock.acquire(options.lockTimeout())) {
             new InterruptedRestoreRecovery(steps, layout).recover();
-            RestoreResult result = state.hasToken() ? alreadyDone(state) : replace(replacement, state, lock);
+            RestoreResult result = state.hasToken() ? alreadyDone(state) : replace(replacement, state, lock, check);
             cleanUp(lock);
             return result;
         }
@@ -105,16 +111,9 @@ public final class Restore {
     private Replacement replacement() throws UsageException {
         return switch (content) {
             case Content.FromSnapshot snapshot ->
-                new MemberReplacement(
-                        steps, layout, target.ownership(), snapshot, identify(snapshot.member()), options.use());
+                new MemberReplacement(steps, layout, snapshot, snapshot.member().identify(), options.use());
             case Content.Nothing _ -> new EmptyReplacement(steps, layout);
         };
-    }
-
-    private static ClusterIdentity identify(MemberPlan member) throws UsageException {
-        List<PeerUrl> advertised =
-                PeerUrl.parseAll(List.of(member.advertisePeerUrls().split(",", -1)));
-        return InitialCluster.parse(member.initialCluster()).identify(member.name(), advertised, member.clusterToken());
     }
 
     private RestoreResult alreadyDone(DataDirectoryState state) throws IOException {
@@ -123,12 +122,17 @@ public final class Restore {
         return new RestoreResult.AlreadyDone(state.archive(), state.restoredHashKv());
     }
 
-    private RestoreResult replace(Replacement replacement, DataDirectoryState state, DataDirectoryLock lock)
+    private RestoreResult replace(
+            Replacement replacement, DataDirectoryState state, DataDirectoryLock lock, TargetCheck check)
             throws RestoreException, IOException, InterruptedException {
         Optional<Path> archive;
         try {
+            Optional<Path> _ = state.checkExistingData(target.existingData());
+            check.run();
+            OwnerRules owner = new StagingArea(steps, layout).create(target.ownership(), lock.created(), progress);
+            replacement.stage(owner, progress, options.shape());
+            // Staging can take minutes, in which systemd or the kubelet may have started etcd.
             archive = state.checkExistingData(target.existingData());
-            replacement.stage(progress, options.shape());
         } catch (RestoreException | IOException | InterruptedException | RuntimeException e) {
             undo(lock, e);
             throw e;

@@ -1,10 +1,13 @@
 package dev.rekindle.localize;
 
 import dev.rekindle.localize.disk.Disk;
+import dev.rekindle.localize.disk.DiskEntry;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /** The staging directories of one restore: one in the data directory, and one in a separate WAL directory, each on its own volume. */
@@ -19,29 +22,63 @@ final class StagingArea {
         this.layout = layout;
     }
 
-    /** Creates and syncs the empty staging directories. */
-    void create() throws IOException {
+    /** Creates and syncs the empty staging directories. Returns the directories that it created for a separate WAL. */
+    List<Path> create() throws IOException {
+        List<Path> created = new ArrayList<>();
         for (WorkDirectory work : workDirectories()) {
-            createDirectories(work.parent());
+            created.addAll(createDirectories(work.parent()));
             createDirectories(work.path());
             createDirectories(work.staging(layout.token()));
         }
+        return created;
     }
 
-    private void createDirectories(Path directory) throws IOException {
-        Path parent = directory.getParent();
-        if (disk.stat(directory).isEmpty() && parent != null) {
-            createDirectories(parent);
-            steps.at(CrashPoint.CREATE_STAGING).createDirectory(directory, 0700);
-            disk.syncDirectory(parent);
+    /**
+     * Creates the staging directories, and gives etcd's user the directories that this restore created for it.
+     *
+     * @param createdBefore the data directory and its parents, as far as they are new, outermost first
+     * @return the rules for the member's files
+     */
+    OwnerRules create(Ownership ownership, List<Path> createdBefore, Progress progress) throws IOException {
+        List<Path> created = new ArrayList<>(createdBefore);
+        created.addAll(create());
+        DiskEntry staged = entry(layout.staging());
+        // A directory that root has just created says nothing about etcd's user, but the one above it may.
+        Path model = createdBefore.isEmpty() || staged.uid() != OwnerRules.ROOT
+                ? layout.dataDir()
+                : Objects.requireNonNull(createdBefore.getFirst().getParent());
+        OwnerRules owner = OwnerRules.of(ownership, entry(model.toRealPath()), disk.stat(layout.member()), staged);
+        for (Path directory : created) {
+            boolean isEtcds = workDirectories().contains(new WorkDirectory(directory));
+            (isEtcds ? owner : owner.forParent()).apply(steps, directory, progress);
+            disk.syncDirectory(directory);
         }
+        chownUnusedDirectories(owner);
+        return owner;
+    }
+
+    private DiskEntry entry(Path path) throws IOException {
+        return disk.stat(path).orElseThrow(() -> new NoSuchFileException(path.toString()));
+    }
+
+    /** Returns what it created, outermost first. */
+    private List<Path> createDirectories(Path directory) throws IOException {
+        Path parent = directory.getParent();
+        if (disk.stat(directory).isPresent() || parent == null) {
+            return new ArrayList<>();
+        }
+        List<Path> created = createDirectories(parent);
+        steps.at(CrashPoint.CREATE_STAGING).createDirectory(directory, 0700);
+        disk.syncDirectory(parent);
+        created.add(directory);
+        return created;
     }
 
     /**
      * Gives an explicitly specified owner any data or WAL directory that contains only Rekindle's files, because
      * Rekindle may have created it.
      */
-    void chownUnusedDirectories(OwnerRules owner) throws IOException {
+    private void chownUnusedDirectories(OwnerRules owner) throws IOException {
         if (owner.strict() == OwnerRules.Strictness.BEST_EFFORT) {
             return;
         }

@@ -88,6 +88,16 @@ class DelegatingDisk implements Disk {
     }
 
     @Override
+    public boolean isDatabaseLocked(Path file) throws IOException {
+        return disk.isDatabaseLocked(file);
+    }
+
+    @Override
+    public Optional<Path> mountWithin(Path directory) throws IOException {
+        return disk.mountWithin(directory);
+    }
+
+    @Override
     public void setOwner(Path path, int uid, int gid) throws IOException {
         disk.setOwner(path, uid, gid);
     }

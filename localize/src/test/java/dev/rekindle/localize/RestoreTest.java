@@ -13,6 +13,7 @@ import dev.rekindle.localize.failure.SnapshotRefusedException;
 import dev.rekindle.localize.failure.TargetRefusedException;
 import dev.rekindle.localize.failure.UsageException;
 import dev.rekindle.localize.source.FileSource;
+import dev.rekindle.localize.stream.PipelineSizes;
 import dev.rekindle.snapshot.EtcdMinor;
 import dev.rekindle.snapshot.TrailerPolicy;
 import dev.rekindle.testing.EtcdProcess;
@@ -27,6 +28,9 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -216,6 +220,26 @@ class RestoreTest {
                     .satisfies(e -> assertThat(e.reason()).isEqualTo(Reason.TARGET_IN_USE));
 
             assertThat(etcd.api().get("served")).isPresent();
+        }
+    }
+
+    @Test
+    void leavesTheDataOfAnEtcdAloneThatStartsDuringTheRestore() throws Exception {
+        var started = new ArrayList<EtcdProcess>();
+        CrashHook startEtcd = point -> {
+            if (point == CrashPoint.CREATE_DATABASE) {
+                started.add(
+                        EtcdProcess.of(SmallSnapshot.VERSION).dataDir(dataDir).start());
+            }
+        };
+        var options = new Restore.Options(startEtcd, PipelineSizes.DEFAULT, Duration.ZERO, RestoredData.Use.SERVED);
+        try {
+            assertThatExceptionOfType(TargetRefusedException.class)
+                    .isThrownBy(() -> new Restore(request("t1"), disk, Progress.SILENT, options).run())
+                    .satisfies(e -> assertThat(e.reason()).isEqualTo(Reason.TARGET_IN_USE));
+            assertThat(dataDir.resolve(".rekindle")).doesNotExist();
+        } finally {
+            started.forEach(EtcdProcess::close);
         }
     }
 
@@ -420,6 +444,43 @@ class RestoreTest {
                     .withMessageContaining("not permitted");
             assertThat(dataDir.resolve("member")).doesNotExist();
         }
+    }
+
+    /** Only root can give files away. Other users keep what they create. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void givesNewDirectoriesToTheOwnerOfTheDataDirectorysParent(boolean joiner) throws Exception {
+        Path home = Files.createDirectory(directory.resolve("a"));
+        int user = giveAwayIfRoot(home);
+        Path wal = directory.resolve("fast/wal");
+        var target = new Target(dataDir, Optional.of(wal), ExistingData.REFUSE, new Ownership.Inherited());
+
+        run(new RestoreRequest("t1", target, joiner ? new Content.Nothing() : CrashScenario.content(snapshot)));
+
+        for (Path path :
+                List.of(home.resolve("b"), dataDir, wal, joiner ? dataDir : dataDir.resolve("member/snap/db"))) {
+            assertThat(disk.stat(path).orElseThrow().uid()).as("%s", path).isEqualTo(user);
+        }
+        assertThat(mode("")).isEqualTo(0700);
+        assertThat(mode("..")).isEqualTo(0755);
+    }
+
+    @Test
+    void inheritsOwnerThroughLinkedDataDirectory() throws Exception {
+        Path real = Files.createDirectory(directory.resolve("real"));
+        int user = giveAwayIfRoot(real);
+        dataDir = Files.createSymbolicLink(directory.resolve("link"), real);
+
+        run(request("t1"));
+
+        assertThat(entry("member/snap/db").uid()).isEqualTo(user);
+    }
+
+    private int giveAwayIfRoot(Path path) throws IOException {
+        if (disk.stat(path).orElseThrow().uid() == 0) {
+            disk.setOwner(path, 12345, 54321);
+        }
+        return disk.stat(path).orElseThrow().uid();
     }
 
     private RestoreRequest requestFor(int uid, int gid) {

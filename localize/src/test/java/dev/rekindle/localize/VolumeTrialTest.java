@@ -96,6 +96,19 @@ class VolumeTrialTest {
         assertThat(DirectoryTrees.of(volume.view())).isEqualTo(before);
     }
 
+    @Test
+    void restoreRefusesMemberWithMountedWal() throws Exception {
+        volume.close();
+        Path wal = Files.createDirectories(dataDir.resolve("member/wal"));
+        volume = PrivateMount.tmpfs(wal, VOLUME);
+
+        JsonObject end = end(restore("t1"));
+
+        assertThat(end.text("reason")).isEqualTo("TargetNotEmpty");
+        assertThat(end.text("message")).contains(wal + ": is a mount point", "--wal-dir");
+        assertThat(dataDir.resolve(".rekindle")).doesNotExist();
+    }
+
     /** The other roles read the data directory from etcd's command. */
     @Test
     void otherRolesRefuseTheOption() {

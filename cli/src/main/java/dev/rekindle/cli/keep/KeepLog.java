@@ -13,11 +13,13 @@ import dev.rekindle.cli.console.Elapsed;
 import dev.rekindle.cli.console.Printable;
 import dev.rekindle.cli.console.TextOutput;
 import dev.rekindle.cli.failure.ErrorReport;
+import dev.rekindle.snapshot.KeyspaceRules;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.Optional;
 
 /** Logs the events of {@code rekindle keep} to stdout, one per line. */
 final class KeepLog {
@@ -50,6 +52,10 @@ final class KeepLog {
                     json.writeNumberField("revision", result.report().revision());
                     json.writeNumberField("durationMs", took.toMillis());
                 });
+        Optional<String> warning = KeyspaceRules.warning(result.report().bootRevision());
+        if (warning.isPresent()) {
+            log("BackupNote", "warning: " + warning.get(), json -> json.writeStringField("note", warning.get()));
+        }
     }
 
     /** Logs the notes and deletions of a retention pass, if any. */

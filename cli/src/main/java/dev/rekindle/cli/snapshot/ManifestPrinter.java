@@ -7,8 +7,10 @@ import dev.rekindle.cli.console.ByteSize;
 import dev.rekindle.cli.console.Elapsed;
 import dev.rekindle.cli.console.KeyValueList;
 import dev.rekindle.cli.console.TextOutput;
+import dev.rekindle.snapshot.KeyspaceRules;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 
 /** Prints the manifest of a new backup. */
 public final class ManifestPrinter {
@@ -27,6 +29,7 @@ public final class ManifestPrinter {
                                 + source.etcdVersion())
                 .add("  members", comparison(source))
                 .add("  time", Elapsed.of(Duration.ofMillis(manifest.time().durationMillis())));
+        warnings(manifest).forEach(warning -> facts.add("  warning", warning));
         facts.print(out);
         for (SeenMember member : source.members()) {
             if (!member.verdict().equals("equal")) {
@@ -62,6 +65,21 @@ public final class ManifestPrinter {
         }
         json.writeEndArray();
         json.writeNumberField("durationMillis", manifest.time().durationMillis());
+        writeWarnings(warnings(manifest), json);
+    }
+
+    /** Writes the field {@code warnings} into the current JSON object. */
+    public static void writeWarnings(List<String> warnings, JsonGenerator json) throws IOException {
+        json.writeArrayFieldStart("warnings");
+        for (String warning : warnings) {
+            json.writeString(warning);
+        }
+        json.writeEndArray();
+    }
+
+    private static List<String> warnings(Manifest manifest) {
+        return KeyspaceRules.warning(manifest.snapshot().bootRevision()).stream()
+                .toList();
     }
 
     private static String comparison(Manifest.Source source) {

@@ -5,14 +5,11 @@ import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.cli.failure.ErrorReport;
 import dev.rekindle.localize.MemberPlan;
 import dev.rekindle.localize.failure.UsageException;
-import dev.rekindle.localize.identity.InitialCluster;
-import dev.rekindle.localize.identity.PeerUrl;
 import dev.rekindle.localize.materialize.PasswordReset;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.crypto.bcrypt.BCrypt;
@@ -72,12 +69,7 @@ final class PasswordResetOptions {
      * encodes zero.
      */
     private static String salt(MemberPlan member, String user) throws UsageException, NoSuchAlgorithmException {
-        long cluster = InitialCluster.parse(member.initialCluster())
-                .identify(
-                        member.name(),
-                        PeerUrl.parseAll(List.of(member.advertisePeerUrls().split(",", -1))),
-                        member.clusterToken())
-                .id();
+        long cluster = member.identify().id();
         byte[] digest = MessageDigest.getInstance("SHA-256")
                 .digest((Long.toHexString(cluster) + " " + user).getBytes(StandardCharsets.UTF_8));
         return HexFormat.of().formatHex(digest).substring(0, SALT) + ".";

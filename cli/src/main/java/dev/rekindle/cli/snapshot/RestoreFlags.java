@@ -11,6 +11,7 @@ import dev.rekindle.localize.Acceptance.EmptyKeyspace;
 import dev.rekindle.localize.Content;
 import dev.rekindle.localize.ExistingData;
 import dev.rekindle.localize.Expectations;
+import dev.rekindle.localize.MemberFiles;
 import dev.rekindle.localize.MemberPlan;
 import dev.rekindle.localize.Ownership;
 import dev.rekindle.localize.Restore;
@@ -27,10 +28,12 @@ import dev.rekindle.snapshot.EtcdMinor;
 import dev.rekindle.snapshot.TrailerPolicy;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -47,29 +50,32 @@ public final class RestoreFlags {
     @Option(
             names = "--wal-dir",
             paramLabel = "DIR",
-            description = "The member's WAL directory (default: inside the data directory).")
+            description = "The member's WAL directory; required if etcd has one (default: inside the data directory).")
     private @Nullable Path walDir;
 
     @Option(names = "--name", paramLabel = "NAME", description = "The member's name (default: default).")
-    private String name = "default";
+    private @Nullable String name;
 
     @Option(
             names = "--initial-cluster",
             paramLabel = "NAME=URL,…",
-            description = {"All members of the new cluster.", "Default: default=" + DEFAULT_PEER_URL})
-    private String initialCluster = "default=" + DEFAULT_PEER_URL;
+            description = {
+                "All members of the new cluster; required to replace one of several members.",
+                "Default: default=" + DEFAULT_PEER_URL
+            })
+    private @Nullable String initialCluster;
 
     @Option(
             names = "--initial-advertise-peer-urls",
             paramLabel = "URL,…",
             description = {"This member's peer URLs, as in the initial cluster.", "Default: " + DEFAULT_PEER_URL})
-    private String advertisePeerUrls = DEFAULT_PEER_URL;
+    private @Nullable String advertisePeerUrls;
 
     @Option(
             names = "--initial-cluster-token",
             paramLabel = "TOKEN",
             description = "A new token gives the cluster and its members new IDs (default: etcd-cluster).")
-    private String clusterToken = "etcd-cluster";
+    private @Nullable String clusterToken;
 
     @Option(
             names = "--bump-revision",
@@ -118,15 +124,31 @@ public final class RestoreFlags {
      */
     public void restore(Console console, SnapshotSource from, Expectations expectations, TrailerPolicy trailer)
             throws Exception {
-        Path directory = dataDir == null ? Path.of(name + ".etcd") : dataDir;
+        var settings = new RestoreSettings(console.environment());
+        MemberPlan member = member(settings);
+        Path directory = Path.of(settings.add("data-dir", dataDir, member.name() + ".etcd"));
+        settings.add("wal-dir", walDir, directory.resolve("member/wal"));
+        Target target = Target.of(directory, Optional.ofNullable(walDir), existingData, new Ownership.Inherited());
         RestoreRequest request = RestoreRequest.of(
                 restoreId == null ? freshToken() : restoreId,
-                Target.of(directory, Optional.ofNullable(walDir), existingData, new Ownership.Inherited()),
+                target,
                 new Content.FromSnapshot(
-                        from, member(), acceptance(expectations, trailer), bump(), password.reset(member(), console)));
+                        from, member, acceptance(expectations, trailer), bump(), password.reset(member, console)));
+        var warnings = new ArrayList<String>();
+        Consumer<String> warn = warning -> {
+            warnings.add(warning);
+            console.note("warning: " + warning);
+        };
+        var disk = new PosixDisk();
+        var old = new MemberFiles(target.dataDir(), disk);
+        var membership = new MembershipCheck(member.identify(), settings, warn);
         RestoreResult result;
         try (var progress = new RestoreProgress(console, from.describe())) {
-            result = Restore.run(request, new PosixDisk(), progress);
+            result = Restore.run(request, disk, progress, () -> {
+                settings.warnings().forEach(warn);
+                new DirectoryCheck(target, old, settings, warn).run();
+                membership.compareWith(old, target.walDir().orElse(old.defaultWalDir()));
+            });
         } catch (SnapshotCorruptException e) {
             ErrorReport error = ErrorReports.ofSnapshot(from.describe(), e);
             throw (e.kind() == Kind.TRAILER_MISSING ? error.withNext(MISSING_HASH_HINT) : error).asException();
@@ -137,7 +159,11 @@ public final class RestoreFlags {
                     .during("restoring " + from.describe() + " to " + directory)
                     .asException();
         }
-        console.result(new RestoreOutput(result, request.target().dataDir(), name, bump()));
+        if (result instanceof RestoreResult.Restored restored) {
+            membership.compareWith(restored.report().members());
+            DirectoryCheck.walOwnerWarning(target).ifPresent(warn);
+        }
+        console.result(new RestoreOutput(result, target, member.identify(), bump(), warnings));
     }
 
     private Acceptance acceptance(Expectations expectations, TrailerPolicy trailer) throws UsageException {
@@ -151,8 +177,12 @@ public final class RestoreFlags {
         return new Acceptance(expectations, trailer, allowEmpty ? EmptyKeyspace.ALLOWED : EmptyKeyspace.REFUSED, limit);
     }
 
-    private MemberPlan member() {
-        return new MemberPlan(name, initialCluster, advertisePeerUrls, clusterToken);
+    private MemberPlan member(RestoreSettings settings) {
+        return new MemberPlan(
+                settings.add("name", name, "default"),
+                settings.add("initial-cluster", initialCluster, "default=" + DEFAULT_PEER_URL),
+                settings.add("initial-advertise-peer-urls", advertisePeerUrls, DEFAULT_PEER_URL),
+                settings.add("initial-cluster-token", clusterToken, "etcd-cluster"));
     }
 
     private OptionalLong bump() throws CommandFailedException {
@@ -174,7 +204,8 @@ public final class RestoreFlags {
     /** Replaces the engine's hints, which refer to ticket fields, with hints about flags. */
     private static ErrorReport withFlagHints(RestoreException e) {
         ErrorReport error = ErrorReports.of(e);
-        if (e.reason() == Reason.TARGET_NOT_EMPTY) {
+        if (e.reason() == Reason.TARGET_NOT_EMPTY
+                && String.valueOf(e.getMessage()).contains("set existing-data")) {
             return error.firstSentence()
                     .withNext("choose another --data-dir, or archive the old data with --existing-data archive");
         }

@@ -9,23 +9,31 @@ import dev.rekindle.cli.console.TextOutput;
 import dev.rekindle.localize.Progress.Step;
 import dev.rekindle.localize.RestoreResult;
 import dev.rekindle.localize.RestoreResult.Restored;
+import dev.rekindle.localize.Target;
+import dev.rekindle.localize.identity.ClusterIdentity;
+import dev.rekindle.localize.identity.PeerUrl;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
 
 /** The result of a successful restore. */
-record RestoreOutput(RestoreResult result, Path dataDir, String name, OptionalLong bump) implements CommandOutput {
+record RestoreOutput(
+        RestoreResult result, Target target, ClusterIdentity cluster, OptionalLong bump, List<String> warnings)
+        implements CommandOutput {
     @Override
     public void writeText(TextOutput out) throws IOException {
         switch (result) {
             case RestoreResult.AlreadyDone _ ->
-                out.line("already restored: " + dataDir + " has the same restore ID; nothing was changed");
+                out.line("already restored: " + target.dataDir() + " has the same restore ID; nothing was changed");
             case RestoreResult.StartsEmpty(Optional<Path> archived) ->
-                out.line("empty: " + dataDir
+                out.line("empty: " + target.dataDir()
                         + archived.map(path -> ", old data in " + path).orElse(""));
             case Restored restored -> print(restored, out);
         }
@@ -37,11 +45,11 @@ record RestoreOutput(RestoreResult result, Path dataDir, String name, OptionalLo
         switch (result) {
             case RestoreResult.AlreadyDone _ -> {
                 json.writeStringField("result", "alreadyDone");
-                json.writeStringField("dataDir", dataDir.toString());
+                json.writeStringField("dataDir", target.dataDir().toString());
             }
             case RestoreResult.StartsEmpty(Optional<Path> archived) -> {
                 json.writeStringField("result", "startsEmpty");
-                json.writeStringField("dataDir", dataDir.toString());
+                json.writeStringField("dataDir", target.dataDir().toString());
                 writeArchived(json, archived);
             }
             case Restored restored -> write(restored, json);
@@ -51,9 +59,9 @@ record RestoreOutput(RestoreResult result, Path dataDir, String name, OptionalLo
 
     private void print(Restored restored, TextOutput out) throws IOException {
         Duration total = restored.timings().values().stream().reduce(Duration.ZERO, Duration::plus);
-        out.line("restored: " + dataDir);
+        out.line("restored: " + target.dataDir());
         var facts = new KeyValueList()
-                .add("  member", name + " " + Long.toHexString(restored.memberId()))
+                .add("  member", cluster.local().name() + " " + Long.toHexString(restored.memberId()))
                 .add("  cluster", Long.toHexString(restored.clusterId()))
                 .add(
                         "  revision",
@@ -69,14 +77,40 @@ record RestoreOutput(RestoreResult result, Path dataDir, String name, OptionalLo
                                 + restored.report().sha256())
                 .add("  time", Elapsed.of(total));
         restored.archived().ifPresent(path -> facts.add("  old data", path));
-        facts.add("  next", "start etcd with --name " + name + " --data-dir " + dataDir + " and the same peer URL");
+        facts.add(
+                "  owner",
+                owner() + "; if etcd runs as another user: chown -R USER: "
+                        + quote(target.dataDir().toRealPath())
+                        + (target.walDir().isPresent()
+                                ? " " + quote(target.walDir().get().toRealPath())
+                                : ""));
+        facts.add("  next", next());
         facts.print(out);
+    }
+
+    private String owner() throws IOException {
+        return Files.getOwner(target.dataDir().resolve("member")).getName();
+    }
+
+    private String next() {
+        return (cluster.members().size() > 1 ? "restore the other members from the same snapshot, then " : "")
+                + "start etcd with --name " + quote(cluster.local().name())
+                + " --data-dir " + quote(target.dataDir())
+                + target.walDir().map(dir -> " --wal-dir " + quote(dir)).orElse("")
+                + " --initial-advertise-peer-urls "
+                + quote(cluster.local().peerUrls().stream().map(PeerUrl::text).collect(Collectors.joining(",")));
+    }
+
+    private static String quote(Object word) {
+        return ShellWord.quote(word.toString());
     }
 
     private void write(Restored restored, JsonGenerator json) throws IOException {
         json.writeStringField("result", "restored");
-        json.writeStringField("dataDir", dataDir.toString());
-        json.writeStringField("name", name);
+        json.writeStringField("dataDir", target.dataDir().toString());
+        json.writeStringField("walDir", target.walDir().map(Path::toString).orElse(null));
+        json.writeStringField("owner", owner());
+        json.writeStringField("name", cluster.local().name());
         json.writeStringField("memberId", Long.toHexString(restored.memberId()));
         json.writeStringField("clusterId", Long.toHexString(restored.clusterId()));
         json.writeNumberField("revision", restored.report().bootRevision());
@@ -90,6 +124,7 @@ record RestoreOutput(RestoreResult result, Path dataDir, String name, OptionalLo
             json.writeString(note);
         }
         json.writeEndArray();
+        ManifestPrinter.writeWarnings(warnings, json);
         writeTimings(json, restored.timings());
     }
 

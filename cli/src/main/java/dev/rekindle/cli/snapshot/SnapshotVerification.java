@@ -2,11 +2,14 @@ package dev.rekindle.cli.snapshot;
 
 import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.backup.manifest.Manifest.Difference;
+import dev.rekindle.bbolt.SnapshotCorruptException;
 import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.cli.failure.ErrorReport;
 import dev.rekindle.localize.failure.ExitCode;
 import dev.rekindle.localize.failure.Reason;
+import dev.rekindle.localize.materialize.RestoredDatabase;
 import dev.rekindle.snapshot.HashKv;
+import dev.rekindle.snapshot.KeyspaceRules;
 import dev.rekindle.snapshot.RevisionUnavailableException;
 import dev.rekindle.snapshot.SnapshotFile;
 import dev.rekindle.snapshot.SnapshotReport;
@@ -60,6 +63,21 @@ final class SnapshotVerification {
         if (choice.manifest().snapshot().hashKv().isPresent()) {
             compareHashKv(choice.manifest().snapshot().hashKv().get(), open);
         }
+    }
+
+    /** Returns the reasons why a restore would refuse this valid snapshot. */
+    List<String> warnings(SnapshotFile open) throws IOException {
+        List<String> warnings = new ArrayList<>();
+        KeyspaceRules.warning(report.bootRevision()).ifPresent(warnings::add);
+        if (report.trailer() != Trailer.VERIFIED) {
+            warnings.add("the file has no trailing SHA-256, so a restore needs --skip-hash-check");
+        }
+        try {
+            RestoredDatabase.rehearse(open.bbolt());
+        } catch (SnapshotCorruptException e) {
+            warnings.add("a restore refuses it: " + e.getMessage());
+        }
+        return warnings;
     }
 
     /** Returns the checks passed so far, in order. */

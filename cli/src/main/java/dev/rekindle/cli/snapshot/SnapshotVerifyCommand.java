@@ -75,7 +75,12 @@ final class SnapshotVerifyCommand implements Subcommand {
             }
             boolean bound = sha256 != null || choice.isPresent();
             return new VerifyOutput(
-                    file, scan, verification.steps(), bound ? Binding.MATCHED : Binding.NONE, console.detail());
+                    file,
+                    scan,
+                    verification.steps(),
+                    bound ? Binding.MATCHED : Binding.NONE,
+                    verification.warnings(open),
+                    console.detail());
         });
         console.result(verdict);
     }
@@ -86,7 +91,8 @@ final class SnapshotVerifyCommand implements Subcommand {
         NONE
     }
 
-    private record VerifyOutput(Path file, Scan scan, List<PassedCheck> steps, Binding binding, Detail detail)
+    private record VerifyOutput(
+            Path file, Scan scan, List<PassedCheck> steps, Binding binding, List<String> warnings, Detail detail)
             implements CommandOutput {
         @Override
         public void writeText(TextOutput out) throws IOException {
@@ -106,6 +112,9 @@ final class SnapshotVerifyCommand implements Subcommand {
             };
             out.line("sound: " + file + " is a valid snapshot at revision "
                     + scan.report().revision() + " with " + scan.keys().readable() + " live keys" + which);
+            for (String warning : warnings) {
+                out.line("warning: " + warning);
+            }
         }
 
         @Override
@@ -124,6 +133,7 @@ final class SnapshotVerifyCommand implements Subcommand {
             json.writeNumberField("hash", scan.report().statusHash());
             json.writeNumberField("revision", scan.report().revision());
             json.writeNumberField("liveKeys", scan.keys().readable());
+            ManifestPrinter.writeWarnings(warnings, json);
             new ReportJson(json).writeFields(scan.report());
             json.writeEndObject();
         }

@@ -1,7 +1,20 @@
 package dev.rekindle.cli.store;
 
+import dev.rekindle.snapshot.KeyspaceRules;
+
 /** The result of {@code verify} for one backup. */
 record BackupVerdict(String key, Validity validity, String detail) {
+    /** Creates the verdict on a valid backup, with the reason why a restore would refuse it all the same. */
+    static BackupVerdict valid(String key, String detail, long bootRevision) {
+        return new BackupVerdict(
+                key,
+                Validity.VALID,
+                detail
+                        + KeyspaceRules.warning(bootRevision)
+                                .map(warning -> "; warning: " + warning)
+                                .orElse(""));
+    }
+
     boolean valid() {
         return validity == Validity.VALID;
     }

@@ -15,6 +15,7 @@ import dev.rekindle.localize.source.SnapshotStream;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.url.StoreUrl;
 import dev.rekindle.snapshot.ScanOptions;
+import dev.rekindle.snapshot.SnapshotReport;
 import dev.rekindle.snapshot.SnapshotScanner;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -51,11 +52,12 @@ final class OtherToolsSnapshot {
             while (stream.read(buffer.clear()) >= 0) {
                 scanner.update(buffer.flip());
             }
-            return new BackupVerdict(
+            SnapshotReport report = scanner.finish();
+            return BackupVerdict.valid(
                     key,
-                    Validity.VALID,
-                    "every byte verified, revision " + scanner.finish().revision()
-                            + "; the source cluster is unknown without a manifest");
+                    "every byte verified, revision " + report.revision()
+                            + "; the source cluster is unknown without a manifest",
+                    report.bootRevision());
         } catch (SnapshotCorruptException | SnapshotRefusedException e) {
             return new BackupVerdict(key, Validity.INVALID, String.valueOf(e.getMessage()));
         } catch (RestoreException e) {

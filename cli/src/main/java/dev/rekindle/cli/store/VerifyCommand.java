@@ -177,13 +177,17 @@ final class VerifyCommand implements Subcommand {
             return new BackupVerdict(key, untrusted ? Validity.NOT_TRUSTED : Validity.INVALID, entry.explanation());
         }
         if (!deep) {
-            return new BackupVerdict(key, Validity.VALID, "object and manifest agree in name and size; not read");
+            return BackupVerdict.valid(
+                    key,
+                    "object and manifest agree in name and size; not read",
+                    manifest.snapshot().bootRevision());
         }
         try {
             SnapshotReport report = scan(store, entry.object().orElseThrow(), manifest, console);
             List<Manifest.Difference> differences = manifest.verify(report);
             return differences.isEmpty()
-                    ? new BackupVerdict(key, Validity.VALID, "every byte verified, revision " + report.revision())
+                    ? BackupVerdict.valid(
+                            key, "every byte verified, revision " + report.revision(), report.bootRevision())
                     : new BackupVerdict(
                             key,
                             Validity.INVALID,

@@ -12,6 +12,7 @@ import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.controller.status.StatusText;
 import dev.rekindle.controller.status.StatusText.Sizes;
 import dev.rekindle.objectstore.StoredObject;
+import dev.rekindle.snapshot.KeyspaceRules;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -119,7 +120,10 @@ record VerifiedBackup(String destination, Manifest manifest, StoredObject object
 
     /** Returns the text for {@code status.message}. */
     String summary() {
-        return "stored " + size() + " at revision " + manifest.snapshot().revision() + ", " + agreement();
+        return "stored " + size() + " at revision " + manifest.snapshot().revision() + ", " + agreement()
+                + KeyspaceRules.warning(manifest.snapshot().bootRevision())
+                        .map(warning -> "; warning: " + warning)
+                        .orElse("");
     }
 
     String size() {

@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /**
  * The engine's only interface for changing a file system, small enough for a test to record and replay. Paths belong to
- * the default file system. No method follows a symbolic link in the last element of a path. Implementations are
+ * the default file system. Unless stated, no method follows a symbolic link in the last element of a path. Implementations are
  * thread-safe for different files.
  *
  * <p>Only synced changes are guaranteed to survive a power cut: file content after {@link DiskFile#sync()}, a directory
@@ -64,6 +64,12 @@ public interface Disk {
 
     /** Returns whether another process holds a {@code fcntl} lock on this existing file, as etcd does on its WAL. */
     boolean isLockedByAnother(Path file) throws IOException;
+
+    /** Returns whether a process holds an exclusive {@code flock} on this file, as etcd does on its database. Follows links. */
+    boolean isDatabaseLocked(Path file) throws IOException;
+
+    /** Returns a mount point at or below an existing directory, if there is one. */
+    Optional<Path> mountWithin(Path directory) throws IOException;
 
     /** Sets owner and group by number. */
     void setOwner(Path path, int uid, int gid) throws IOException;

@@ -253,6 +253,16 @@ public final class PosixDisk implements Disk {
     }
 
     @Override
+    public boolean isDatabaseLocked(Path file) throws IOException {
+        return Flock.isHeld(file);
+    }
+
+    @Override
+    public Optional<Path> mountWithin(Path directory) throws IOException {
+        return MountPoints.within(directory);
+    }
+
+    @Override
     public void setOwner(Path path, int uid, int gid) throws IOException {
         Files.setAttribute(path, "unix:uid", uid, LinkOption.NOFOLLOW_LINKS);
         Files.setAttribute(path, "unix:gid", gid, LinkOption.NOFOLLOW_LINKS);

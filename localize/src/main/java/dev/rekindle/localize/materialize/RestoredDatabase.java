@@ -15,6 +15,7 @@ import dev.rekindle.localize.failure.UsageException;
 import dev.rekindle.localize.identity.ClusterIdentity;
 import dev.rekindle.localize.identity.EtcdMemberJson;
 import dev.rekindle.localize.identity.MemberIdentity;
+import dev.rekindle.localize.identity.PeerUrl;
 import dev.rekindle.localize.wal.RestoredWal;
 import dev.rekindle.snapshot.Alarm;
 import java.io.IOException;
@@ -77,6 +78,21 @@ public final class RestoredDatabase {
             restored.putPassword(password.get());
         }
         return restored.finish();
+    }
+
+    /**
+     * Computes an edit and discards it.
+     *
+     * @throws SnapshotCorruptException if {@link #edit} rejects this database for every cluster
+     */
+    public static void rehearse(BboltFile database) throws IOException {
+        try {
+            var member = MemberIdentity.of("any", List.of(PeerUrl.parse("http://localhost:2380")), "any");
+            DatabaseEdit _ =
+                    edit(database, ClusterIdentity.of(List.of(member), "any"), Optional.empty(), Optional.empty());
+        } catch (UsageException e) {
+            throw new IllegalStateException("the identity is valid, and no password is set", e);
+        }
     }
 
     private void putMembers(ClusterIdentity cluster) throws IOException {

@@ -54,6 +54,11 @@ public record EncodedField(int number, MemorySegment bytes, MemorySegment value)
         }
     }
 
+    /** Decodes the value of a varint field. */
+    public long varint() {
+        return varint(value.asByteBuffer());
+    }
+
     private static long varint(ByteBuffer in) {
         long value = 0;
         for (int i = 0; i < MAX_VARINT_BYTES; i++) {

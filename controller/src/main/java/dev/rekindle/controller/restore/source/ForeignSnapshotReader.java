@@ -13,6 +13,7 @@ import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectVersion;
 import dev.rekindle.snapshot.Alarm;
+import dev.rekindle.snapshot.KeyspaceRules;
 import dev.rekindle.snapshot.SnapshotFile;
 import dev.rekindle.snapshot.SnapshotReport.Authentication;
 import dev.rekindle.snapshot.packed.FileKind;
@@ -138,7 +139,7 @@ final class ForeignSnapshotReader {
                 if (!withoutHash) {
                     requireHash(snapshot);
                 }
-                if (snapshot.revision() <= 1) {
+                if (KeyspaceRules.isNeverWritten(snapshot.revision())) {
                     throw new ProblemException(
                             Reason.EMPTY_KEYSPACE,
                             "no key was ever written to the etcd that it was taken from; restore another backup");
