@@ -2,6 +2,7 @@ package dev.rekindle.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rekindle.testing.ClusterPlan;
 import dev.rekindle.api.backup.BackupPhase;
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.backup.EtcdBackupStatus;
@@ -99,6 +100,27 @@ class VolumeRestoreTest {
         assertThat(files()).contains("production/" + stored.key(), "production/" + stored.manifestKey());
         assertThat(ticket.get("ca")).contains("BEGIN CERTIFICATE").doesNotContain("PRIVATE KEY");
         assertThat(ticket).doesNotContainKey("request-secret");
+    }
+
+    /** etcd 3.4 drops the deletion's row, so the snapshot has no rows although keys were written. */
+    @Test
+    void warnsOfEtcdWithoutKeysButRestoresOneWhoseKeysWereDeleted() throws IOException {
+        serve();
+        try (EtcdProcess old = EtcdProcess.of(EtcdVersion.V3_4).start()) {
+            site.backup("empty", destination, old.clientUrl());
+            assertThat(site.awaitEnd("empty").message()).contains("warning: the snapshot has no keys");
+            old.api().put("deleted", "value");
+            old.api().delete("deleted");
+            old.api().compact(3);
+            tickets.backup(destination, old);
+
+            tickets.restore("back", "{backup: {name: nightly}}");
+
+            Map<String, String> ticket = tickets.ticket("back");
+            try (var plan = ClusterPlan.loopback(1)) {
+                new LocalizeRun(Files.createDirectory(work.resolve("member")), plan).run(ticket).orFail();
+            }
+        }
     }
 
     @Test

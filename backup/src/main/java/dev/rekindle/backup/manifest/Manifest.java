@@ -91,9 +91,18 @@ public record Manifest(
             alarms = List.copyOf(alarms);
         }
 
-        /** Returns the revision for HashKV. An etcd that never had a key is at revision 1, which has no row. */
+        /** Returns the revision that a restore expects: that of the HashKV, if there is one. */
         public long hashedRevision() {
-            return Math.max(1, revision);
+            return hashKv.map(Hash::revision).orElse(revision);
+        }
+
+        /**
+         * Returns whether the HashKV is for this snapshot's revision. That is later than the last row if no key was ever
+         * written, or if a compaction removed the last deletions, as it does in older etcds.
+         */
+        public boolean isHashConsistent() {
+            long compacted = Math.max(compactRevision.orElse(1), scheduledCompactRevision.orElse(1));
+            return hashedRevision() == revision || hashedRevision() == Math.max(revision, compacted);
         }
     }
 

@@ -49,6 +49,10 @@ final class MembershipCheck {
                             + " " + clusterFlag(members) + " and a new --initial-cluster-token."
                             + " To continue with one member, list only that one in --initial-cluster");
         }
+        if (ids.isPresent() && !members.isEmpty() && local.isEmpty()) {
+            warnings.accept("the WAL in " + walDir + " belongs to none of the members in " + old.database()
+                    + "; check that --data-dir and --wal-dir are those of the same etcd");
+        }
         reportShrinking("the old member's cluster", members);
         local.filter(member -> !isLocal(member))
                 .ifPresent(member -> warnings.accept("the old member had " + identityFlags(member)

@@ -52,20 +52,20 @@ public final class RestoreSource {
     public static Expectations expectations(Manifest manifest) throws CommandFailedException {
         Manifest.Content content = manifest.snapshot();
         Optional<Manifest.Hash> hash = content.hashKv();
-        if (hash.isPresent() && hash.get().revision() != content.hashedRevision()) {
+        if (!content.isHashConsistent()) {
             throw new ErrorReport(
                             ExitCode.SNAPSHOT,
                             "BackupNotVerified",
                             "the manifest of " + manifest.object().key() + " contradicts itself",
                             "revision " + content.revision() + " in its HashKV as well",
-                            "revision " + hash.get().revision(),
+                            "revision " + content.hashedRevision(),
                             "the manifest was modified; restore from another backup and find out who changed it")
                     .asException();
         }
         return new Expectations(
                 OptionalLong.of(manifest.plain().size()),
                 Optional.of(manifest.plain().sha256()),
-                OptionalLong.of(hash.map(Manifest.Hash::revision).orElse(content.revision())),
+                OptionalLong.of(content.hashedRevision()),
                 hash.isPresent() ? OptionalLong.of(Long.parseLong(hash.get().hash(), 16)) : OptionalLong.empty(),
                 hash.isPresent() ? OptionalLong.of(hash.get().compactRevision()) : OptionalLong.empty(),
                 content.memberClusterId().isPresent()

@@ -201,6 +201,16 @@ class RestoreTargetTest {
     }
 
     @Test
+    void warnsOfWalOfAnotherMember() {
+        Path log = data.resolve("log");
+        restore(data).orFail();
+        restore(directory.resolve("other"), "--wal-dir=" + log, "--initial-cluster-token=other").orFail();
+
+        assertThat(warnings(data)).singleElement().asString().endsWith("--wal-dir " + log);
+        assertThat(warnings(data, "--wal-dir=" + log)).anyMatch(warning -> warning.contains("belongs to none of the members"));
+    }
+
+    @Test
     void rejectsWalDirectoryThatLeadsIntoTheMember() throws IOException {
         restore(data).orFail();
         Path link = Files.createSymbolicLink(directory.resolve("link"), data.resolve("member/wal"));

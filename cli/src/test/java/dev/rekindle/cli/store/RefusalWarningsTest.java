@@ -29,6 +29,21 @@ class RefusalWarningsTest {
         }
     }
 
+    /** etcd 3.4 drops the deletion's row, so the snapshot's last row is older than its revision. */
+    @Test
+    void restoresBackupWhoseLastWriteWasCompactedAway() throws IOException {
+        String store = Files.createDirectory(directory.resolve("store")).toUri().toString();
+        try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_4).start()) {
+            etcd.api().put("kept", "value");
+            etcd.api().put("deleted", "value");
+            etcd.api().delete("deleted");
+            etcd.api().compact(4);
+            assertThat(output("backup", "--endpoints", etcd.clientUrl(), "--to", store)).contains("revision  2").doesNotContain("warning");
+        }
+
+        assertThat(output("restore", "--latest", store, "--data-dir", directory.resolve("data"))).contains("revision  4");
+    }
+
     @Test
     void warnsOfMissingTrailer() {
         Path bare = SnapshotShape.BARE_DB.of(EtcdVersion.V3_6).file();

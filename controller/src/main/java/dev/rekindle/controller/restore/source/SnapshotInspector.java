@@ -1,5 +1,6 @@
 package dev.rekindle.controller.restore.source;
 
+import dev.rekindle.snapshot.KeyspaceRules;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.SnapshotReport;
 import dev.rekindle.api.backup.StoredObjectReport;
@@ -183,7 +184,7 @@ final class SnapshotInspector {
                         + manifest.object().size() + " in the manifest"));
         manifest.snapshot()
                 .hashKv()
-                .filter(hash -> hash.revision() != manifest.snapshot().hashedRevision())
+                .filter(_ -> !manifest.snapshot().isHashConsistent())
                 .ifPresent(hash ->
                         differences.add("revision " + manifest.snapshot().revision() + " for the snapshot, "
                                 + hash.revision() + " for its key hash"));
@@ -193,7 +194,7 @@ final class SnapshotInspector {
                     "its metadata is inconsistent: " + String.join("; ", differences)
                             + "; find the cause before you restore it");
         }
-        if (manifest.snapshot().revision() == 0) {
+        if (KeyspaceRules.isNeverWritten(manifest.snapshot().bootRevision())) {
             throw problem(
                     Reason.EMPTY_KEYSPACE,
                     "no key was ever written to the etcd that it was taken from; restore another backup");

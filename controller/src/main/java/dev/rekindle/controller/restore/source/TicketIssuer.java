@@ -117,7 +117,7 @@ final class TicketIssuer {
     private static SortedMap<String, String> expectations(Manifest manifest) {
         var values = new TreeMap<String, String>();
         Manifest.Content content = manifest.snapshot();
-        values.put("revision", String.valueOf(content.revision()));
+        values.put("revision", String.valueOf(content.hashedRevision()));
         content.hashKv().ifPresent(hash -> {
             values.put("hash-kv", String.valueOf(Long.parseLong(hash.hash(), 16)));
             values.put("compact-revision", String.valueOf(hash.compactRevision()));
