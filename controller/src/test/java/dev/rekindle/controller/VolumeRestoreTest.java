@@ -2,7 +2,6 @@ package dev.rekindle.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rekindle.testing.ClusterPlan;
 import dev.rekindle.api.backup.BackupPhase;
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.backup.EtcdBackupStatus;
@@ -10,6 +9,7 @@ import dev.rekindle.api.backup.StoredObjectReport;
 import dev.rekindle.controller.restore.steps.InstalledApi;
 import dev.rekindle.controller.volume.SimulatedVolumeServer;
 import dev.rekindle.testing.Await;
+import dev.rekindle.testing.ClusterPlan;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.ExpectedKeyspace;
@@ -118,7 +118,9 @@ class VolumeRestoreTest {
 
             Map<String, String> ticket = tickets.ticket("back");
             try (var plan = ClusterPlan.loopback(1)) {
-                new LocalizeRun(Files.createDirectory(work.resolve("member")), plan).run(ticket).orFail();
+                new LocalizeRun(Files.createDirectory(work.resolve("member")), plan)
+                        .run(ticket)
+                        .orFail();
             }
         }
     }

@@ -106,7 +106,10 @@ final class DirectoryCheck {
             walDir.ifPresent(dir -> warnings.accept("the old member has its WAL in " + old.defaultWalDir()
                     + ", and the restored one in " + dir + "; start etcd with --wal-dir " + dir + " from now on"));
             if (walDir.isEmpty()) {
-                below.walDirs().forEach(dir -> warnings.accept(dir + " holds another WAL, which is not replaced; if etcd uses that one, restore with --wal-dir " + dir));
+                below.walDirs()
+                        .forEach(dir -> warnings.accept(dir
+                                + " holds another WAL, which is not replaced; if etcd uses that one, restore with --wal-dir "
+                                + dir));
             }
             return;
         }

@@ -204,10 +204,12 @@ class RestoreTargetTest {
     void warnsOfWalOfAnotherMember() {
         Path log = data.resolve("log");
         restore(data).orFail();
-        restore(directory.resolve("other"), "--wal-dir=" + log, "--initial-cluster-token=other").orFail();
+        restore(directory.resolve("other"), "--wal-dir=" + log, "--initial-cluster-token=other")
+                .orFail();
 
         assertThat(warnings(data)).singleElement().asString().endsWith("--wal-dir " + log);
-        assertThat(warnings(data, "--wal-dir=" + log)).anyMatch(warning -> warning.contains("belongs to none of the members"));
+        assertThat(warnings(data, "--wal-dir=" + log))
+                .anyMatch(warning -> warning.contains("belongs to none of the members"));
     }
 
     @Test

@@ -38,10 +38,13 @@ class RefusalWarningsTest {
             etcd.api().put("deleted", "value");
             etcd.api().delete("deleted");
             etcd.api().compact(4);
-            assertThat(output("backup", "--endpoints", etcd.clientUrl(), "--to", store)).contains("revision  2").doesNotContain("warning");
+            assertThat(output("backup", "--endpoints", etcd.clientUrl(), "--to", store))
+                    .contains("revision  2")
+                    .doesNotContain("warning");
         }
 
-        assertThat(output("restore", "--latest", store, "--data-dir", directory.resolve("data"))).contains("revision  4");
+        assertThat(output("restore", "--latest", store, "--data-dir", directory.resolve("data")))
+                .contains("revision  4");
     }
 
     @Test

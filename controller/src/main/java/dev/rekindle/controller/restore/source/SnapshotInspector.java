@@ -1,6 +1,5 @@
 package dev.rekindle.controller.restore.source;
 
-import dev.rekindle.snapshot.KeyspaceRules;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.SnapshotReport;
 import dev.rekindle.api.backup.StoredObjectReport;
@@ -22,6 +21,7 @@ import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.ObjectVersion;
 import dev.rekindle.objectstore.StoredObject;
+import dev.rekindle.snapshot.KeyspaceRules;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.Channels;
