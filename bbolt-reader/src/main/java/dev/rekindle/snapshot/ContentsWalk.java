@@ -32,6 +32,7 @@ final class ContentsWalk {
     private final TreeWalk trees;
     private final SchemaRows schema = new SchemaRows();
     private final Optional<LiveKeys> liveKeys;
+    private final RowChecksums.Builder checksums = new RowChecksums.Builder();
     private final Set<EtcdBucket> seen = EnumSet.noneOf(EtcdBucket.class);
     private int hash;
     private long entries;
@@ -90,6 +91,11 @@ final class ContentsWalk {
     Optional<LiveKeys> liveKeys() {
         return liveKeys.filter(rows ->
                 scanned.rows().buffer().filter(log -> !log.isOverBudget()).isPresent());
+    }
+
+    /** Returns the checksums of the rows, if all of them were collected. */
+    Optional<RowChecksums> checksums(SnapshotReport report) {
+        return scanned.rows().checksums().map(_ -> checksums.build(report));
     }
 
     private void rootLeaf(long page, Leaf leaf, int depth) throws SnapshotCorruptException {
@@ -189,6 +195,7 @@ final class ContentsWalk {
             case ROWS -> {
                 revision = leaf.last().main();
                 liveKeys.ifPresent(rows -> rows.addLeaf(leaf.pointer(), leaf.count()));
+                scanned.rows().checksums().ifPresent(rows -> rows.copy(leaf, checksums));
             }
             case INVALID_ROWS ->
                 throw scanned.finding(page)

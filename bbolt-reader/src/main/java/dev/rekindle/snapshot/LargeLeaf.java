@@ -75,7 +75,8 @@ final class LargeLeaf implements SpanningPage {
             content = rows.valid() ? LeafContent.ROWS : LeafContent.INVALID_ROWS;
         }
         long pointer = content == LeafContent.ROWS ? all.append(rows) : LeafSummary.NO_POINTER;
-        return new LeafSummary(keys, (int) crc.getValue(), length, content, pointer);
+        long checksums = content == LeafContent.ROWS ? all.appendChecksums(rows) : LeafSummary.NO_POINTER;
+        return new LeafSummary(keys, (int) crc.getValue(), length, content, pointer, checksums);
     }
 
     /** Consumes up to {@code count} bytes of one table, key, value or gap, and returns how many. */

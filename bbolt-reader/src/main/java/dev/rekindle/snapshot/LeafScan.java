@@ -68,7 +68,8 @@ final class LeafScan {
         for (int i = 0; i < count; i++) {
             entry(leaf, i, tableEnd);
         }
-        return new LeafSummary(keys, checksum(leaf, tableEnd), length, content(), pointer(leaf));
+        long checksums = content() == LeafContent.ROWS ? rows.checksumsOfLeaf() : LeafSummary.NO_POINTER;
+        return new LeafSummary(keys, checksum(leaf, tableEnd), length, content(), pointer(leaf), checksums);
     }
 
     /** Treats any later leaf that contains buckets as a stale root. */

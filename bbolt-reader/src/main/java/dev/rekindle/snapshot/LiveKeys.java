@@ -56,14 +56,23 @@ final class LiveKeys {
      * @param compactRevision the last compaction, or −1
      */
     Result result(long revision, long compactRevision) {
+        return result(revision, compactRevision, readable);
+    }
+
+    /** Computes the hash of the rows up to an earlier revision. */
+    HashKv hashAt(long revision, long compactRevision) {
+        return result(revision, compactRevision, new BitSet()).hashKv();
+    }
+
+    private Result result(long revision, long compactRevision, BitSet visible) {
         var fed = new BitSet();
         var superseded = new BitSet();
-        long live = walkBackwards(compactRevision, fed, superseded);
+        long live = walkBackwards(revision, compactRevision, fed, superseded, visible);
         if (live == 0) {
             fed.or(superseded);
         }
         return new Result(
-                live, readable.cardinality(), new HashKv(Integer.toUnsignedLong(crc(fed)), revision, compactRevision));
+                live, visible.cardinality(), new HashKv(Integer.toUnsignedLong(crc(fed)), revision, compactRevision));
     }
 
     /** Computes the hash after a bump, whose row replaces any earlier one of the empty key. Call {@link #result} first. */
@@ -76,7 +85,7 @@ final class LiveKeys {
     }
 
     /** Marks the rows, and returns the number of live keys. */
-    private long walkBackwards(long compactRevision, BitSet fed, BitSet superseded) {
+    private long walkBackwards(long revision, long compactRevision, BitSet fed, BitSet superseded, BitSet visible) {
         var seen = new FingerprintSet(rowCount);
         long live = 0;
         int index = Math.toIntExact(rowCount);
@@ -84,11 +93,14 @@ final class LiveKeys {
             Rows leafRows = read(leaf);
             for (int i = leafRows.count() - 1; i >= 0; i--) {
                 index--;
+                if (leafRows.main[i] > revision) {
+                    continue;
+                }
                 boolean newest = seen.add(leafRows.first[i], leafRows.second[i]);
                 boolean alive = newest && !leafRows.deletion[i];
                 if (alive) {
                     live++;
-                    readable.set(index, !leafRows.isOf(emptyKey, i));
+                    visible.set(index, !leafRows.isOf(emptyKey, i));
                 }
                 if (leafRows.main[i] > compactRevision || alive) {
                     fed.set(index);

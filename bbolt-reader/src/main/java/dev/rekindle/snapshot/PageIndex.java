@@ -12,7 +12,7 @@ import dev.rekindle.snapshot.PageRecord.Unknown;
  *
  * <pre>
  *   record   = UNKNOWN | DAMAGED | LATE pointer | leaf | BRANCH count children
- *   leaf     = ( content | content+POINTER pointer ) count length crc [ first last ]
+ *   leaf     = content+flags [ pointer ] [ checksums ] count length crc [ first last ]
  * </pre>
  */
 final class PageIndex {
@@ -21,6 +21,8 @@ final class PageIndex {
     private static final int BRANCH = 7;
     private static final int LATE = 8;
     private static final int HAS_POINTER = 0x10;
+    private static final int HAS_CHECKSUMS = 0x20;
+    private static final int CONTENT = 0x0f;
     private static final int INDEX_EVERY = 16;
     private static final Key NO_KEY = new Key(new byte[0]);
 
@@ -121,9 +123,13 @@ final class PageIndex {
 
     private static void writeLeaf(ChunkedBuffer buffer, LeafSummary leaf) {
         boolean pointer = leaf.pointer() != LeafSummary.NO_POINTER;
-        buffer.put(leaf.content().code() | (pointer ? HAS_POINTER : 0));
+        boolean checksums = leaf.checksums() != LeafSummary.NO_POINTER;
+        buffer.put(leaf.content().code() | (pointer ? HAS_POINTER : 0) | (checksums ? HAS_CHECKSUMS : 0));
         if (pointer) {
             buffer.putVarint(leaf.pointer());
+        }
+        if (checksums) {
+            buffer.putVarint(leaf.checksums());
         }
         buffer.putVarint(leaf.keys().count());
         buffer.putVarint(leaf.length());
@@ -152,7 +158,8 @@ final class PageIndex {
 
     private static Leaf readLeaf(ChunkedBuffer.Reader reader, int type, long overflow) {
         long pointer = (type & HAS_POINTER) == 0 ? LeafSummary.NO_POINTER : reader.getVarint();
-        LeafContent content = LeafContent.of(type & ~HAS_POINTER);
+        long checksums = (type & HAS_CHECKSUMS) == 0 ? LeafSummary.NO_POINTER : reader.getVarint();
+        LeafContent content = LeafContent.of(type & CONTENT);
         int count = (int) reader.getVarint();
         long length = reader.getVarint();
         int crc = reader.getInt();
@@ -166,7 +173,7 @@ final class PageIndex {
             first = new Key(reader.getBytes((int) reader.getVarint()));
             last = new Key(reader.getBytes((int) reader.getVarint()));
         }
-        return new Leaf(overflow, count, first, last, crc, length, content, pointer);
+        return new Leaf(overflow, count, first, last, crc, length, content, pointer, checksums);
     }
 
     private static void skip(ChunkedBuffer.Reader reader) {
@@ -186,10 +193,13 @@ final class PageIndex {
         if ((type & HAS_POINTER) != 0) {
             reader.getVarint();
         }
+        if ((type & HAS_CHECKSUMS) != 0) {
+            reader.getVarint();
+        }
         long count = reader.getVarint();
         reader.getVarint();
         reader.skip(Integer.BYTES);
-        if (isRows(LeafContent.of(type & ~HAS_POINTER))) {
+        if (isRows(LeafContent.of(type & CONTENT))) {
             RowKey.skip(reader);
             RowKey.skip(reader);
         } else if (count > 0) {

@@ -16,7 +16,16 @@ sealed interface PageRecord {
      * @param last its last key
      * @param crc see {@link LeafSummary}
      */
-    record Leaf(long overflow, int count, Key first, Key last, int crc, long length, LeafContent content, long pointer)
+    record Leaf(
+            long overflow,
+            int count,
+            Key first,
+            Key last,
+            int crc,
+            long length,
+            LeafContent content,
+            long pointer,
+            long checksums)
             implements PageRecord {}
 
     /** A branch; its children are in the {@link BranchIndex}. */

@@ -41,8 +41,16 @@ record RowKey(long main, long sub, Mark deletion) {
 
     /** Appends a row key as its distance from {@code base}, the main revision of an earlier one, or 0. */
     static void write(ChunkedBuffer log, long base, byte[] bytes, int from, int to) {
-        long tail = (sub(bytes, from) << 1) + (to - from - Revision.KEY_LENGTH);
-        log.putVarint(((main(bytes, from) - base) << 1) + (tail == 0 ? 0 : 1));
+        write(log, main(bytes, from) - base, (sub(bytes, from) << 1) + (to - from - Revision.KEY_LENGTH));
+    }
+
+    /** Appends this key in the same form. */
+    void write(ChunkedBuffer log, long base) {
+        write(log, main - base, (sub << 1) + (deletion == Mark.DELETION ? 1 : 0));
+    }
+
+    private static void write(ChunkedBuffer log, long distance, long tail) {
+        log.putVarint((distance << 1) + (tail == 0 ? 0 : 1));
         if (tail != 0) {
             log.putVarint(tail);
         }

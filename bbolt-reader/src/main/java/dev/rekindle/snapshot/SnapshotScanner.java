@@ -38,15 +38,29 @@ public final class SnapshotScanner {
     private final BodyDigest digest = new BodyDigest();
     private final PageFeed feed;
     private Optional<LiveKeys> collected = Optional.empty();
+    private Optional<RowChecksums> checksums = Optional.empty();
+    private Optional<HashKv> newest = Optional.empty();
 
     /** Creates a scanner for one snapshot. */
     public SnapshotScanner(ScanOptions options) {
+        this(options, rowScan(options));
+    }
+
+    private SnapshotScanner(ScanOptions options, RowScan rows) {
         this.options = options;
-        RowScan rows = switch (options.rows()) {
+        this.feed = new PageFeed(options.trailer(), rows);
+    }
+
+    /** Creates a scanner that also collects {@link #rowChecksums}, in at most {@code budgetBytes} bytes. */
+    public static SnapshotScanner withRowChecksums(ScanOptions options, long budgetBytes) {
+        return new SnapshotScanner(options, rowScan(options).with(new ChecksumBuffer(budgetBytes)));
+    }
+
+    private static RowScan rowScan(ScanOptions options) {
+        return switch (options.rows()) {
             case RowPolicy.None() -> RowScan.verifying();
             case RowPolicy.Collect(long budget) -> RowScan.collecting(new RowBuffer(budget));
         };
-        this.feed = new PageFeed(options.trailer(), rows);
     }
 
     /** Consumes the next bytes of the file, for both the digest and the pages. */
@@ -89,6 +103,8 @@ public final class SnapshotScanner {
             ContentsWalk contents = ContentsWalk.of(pages);
             SnapshotReport report = report(pages.meta(), digests.whole(), trailer, contents);
             collected = contents.liveKeys();
+            checksums = contents.checksums(report);
+            newest = report.hashKv();
             return report;
         }
     }
@@ -101,6 +117,20 @@ public final class SnapshotScanner {
      */
     public Optional<HashKv> hashKvAfterBump(long revision) {
         return collected.map(rows -> rows.afterBump(revision));
+    }
+
+    /**
+     * Computes the HashKV that the snapshot's etcd reports for an earlier revision. Empty before {@link #finish}, if the
+     * report has no HashKV, and for a revision that is compacted or not reached.
+     */
+    public Optional<HashKv> hashKvAt(long revision) {
+        return newest.filter(last -> last.compactRevision() <= revision && revision <= last.revision())
+                .flatMap(last -> collected.map(rows -> rows.hashAt(revision, last.compactRevision())));
+    }
+
+    /** Returns the checksums of the rows. Empty before {@link #finish}, and if they were not collected or did not fit. */
+    public Optional<RowChecksums> rowChecksums() {
+        return checksums;
     }
 
     private Trailer trailer(BodyDigest.Result digests) throws SnapshotCorruptException {

@@ -130,11 +130,20 @@ class PageIndexTest {
         }
         int crc = random.nextInt();
         long pointer = random.nextBoolean() ? LeafSummary.NO_POINTER : random.nextLong(1L << 38);
+        long checksums = random.nextBoolean() ? LeafSummary.NO_POINTER : random.nextLong(1L << 38);
         expected.put(
                 page,
                 new PageRecord.Leaf(
-                        overflow, all.size(), key(all.getFirst()), key(all.getLast()), crc, 4000, content, pointer));
-        return new LeafSummary(keys, crc, 4000, content, pointer);
+                        overflow,
+                        all.size(),
+                        key(all.getFirst()),
+                        key(all.getLast()),
+                        crc,
+                        4000,
+                        content,
+                        pointer,
+                        checksums));
+        return new LeafSummary(keys, crc, 4000, content, pointer, checksums);
     }
 
     private static List<Child> children(Random random, KeyForm form, int count) {
