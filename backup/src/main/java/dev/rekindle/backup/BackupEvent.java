@@ -23,6 +23,9 @@ public sealed interface BackupEvent {
     /** The snapshot passed its integrity checks. */
     record Proved(SnapshotReport report) implements BackupEvent {}
 
+    /** Progress of another member's snapshot, which is read for the comparison. */
+    record Comparing(long bytes, long total) implements BackupEvent {}
+
     /** The snapshot was compared with the members. */
     record Compared(CrossMemberResult result) implements BackupEvent {}
 

@@ -3,6 +3,7 @@ package dev.rekindle.backup;
 import dev.rekindle.backup.encoding.ObjectEncoding;
 import dev.rekindle.backup.etcd.StreamLimits;
 import dev.rekindle.backup.member.MemberDiscovery;
+import dev.rekindle.backup.member.MemberScan;
 import dev.rekindle.backup.spool.Spool;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
@@ -11,7 +12,9 @@ import java.util.Optional;
 /**
  * Options of a backup.
  *
- * @param hashTimeout the limit for each member's HashKV, which reads the whole database
+ * @param hashTimeout the limit for each member's HashKV
+ * @param maxHashKvBytes the largest database that is compared by HashKV, which blocks the member's writes. A larger one
+ *     is compared with another member's snapshot.
  * @param rowBudgetBytes memory for the rows that HashKV needs. If exceeded, a plain local file is read again; for a
  *     network store or an encoded object, the hash is skipped.
  * @param spool a disk buffer for a slow store; without it, etcd waits
@@ -21,6 +24,7 @@ public record BackupOptions(
         StreamLimits stream,
         Comparison comparison,
         Duration hashTimeout,
+        long maxHashKvBytes,
         MemberDiscovery discovery,
         long rowBudgetBytes,
         ObjectEncoding encoding,
@@ -36,21 +40,22 @@ public record BackupOptions(
         SURVIVOR
     }
 
-    /** Whether HashKV of every member is compared with the snapshot. */
+    /** Whether other members are compared with the snapshot. */
     public enum Comparison {
         /** Compares. A mismatch at the source fails the backup. */
         COMPARE,
-        /** Skips the comparison if reading every database costs too much. The manifest records {@code not-compared}. */
+        /** Skips the comparison if reading another database costs too much. The manifest records {@code not-compared}. */
         SKIP
     }
 
     /**
-     * Compares all advertised members, allows ten minutes per hash and 32 MiB for rows, and stores a plain snapshot.
+     * Compares with the advertised members, allows ten minutes per hash and 32 MiB for rows, and stores a plain snapshot.
      */
     public static final BackupOptions DEFAULTS = new BackupOptions(
             StreamLimits.DEFAULTS,
             Comparison.COMPARE,
             Duration.ofMinutes(10),
+            MemberScan.MAX_HASH_KV_BYTES,
             MemberDiscovery.ADVERTISED,
             32L << 20,
             ObjectEncoding.PLAIN,

@@ -13,14 +13,18 @@ import dev.rekindle.backup.member.ClusterView;
 import dev.rekindle.backup.member.CorruptAlarm;
 import dev.rekindle.backup.member.CrossMemberCheck;
 import dev.rekindle.backup.member.CrossMemberResult;
+import dev.rekindle.backup.member.CrossMemberResult.Method;
 import dev.rekindle.backup.member.HashSurvey;
 import dev.rekindle.backup.member.MemberChoice.Candidate;
+import dev.rekindle.backup.member.MemberScan;
+import dev.rekindle.backup.member.RowSurvey;
 import dev.rekindle.backup.spool.Spool;
 import dev.rekindle.backup.spool.SpooledUpload;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.Upload;
 import dev.rekindle.snapshot.HashKv;
+import dev.rekindle.snapshot.RowChecksums;
 import dev.rekindle.snapshot.ScanOptions;
 import dev.rekindle.snapshot.SnapshotReport;
 import dev.rekindle.snapshot.SnapshotScanner;
@@ -29,7 +33,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
@@ -47,6 +50,9 @@ final class SnapshotAttempt {
 
     /** The source member and its cluster. */
     record Origin(ClusterView cluster, Candidate member, EtcdConnection connection, ClusterSurvey survey) {}
+
+    /** The results of the scan; {@code rows} if the comparison needs them and they fit into memory. */
+    private record Scan(SnapshotReport report, Optional<RowChecksums> rows) {}
 
     /** The results of the scan and the member comparison. */
     private record ScanAndComparison(SnapshotReport report, Optional<HashKv> hashKv, CrossMemberResult comparison) {}
@@ -81,9 +87,10 @@ final class SnapshotAttempt {
                         origin.member().status().databaseSize()));
                 var encoded = new EncodedUpload(
                         upload, request.options().encoding(), origin.cluster().hexId(), started)) {
-            SnapshotReport report = transfer(encoded, spooled(upload));
+            Scan scan = transfer(encoded, spooled(upload));
+            SnapshotReport report = scan.report();
             requireRecent(report);
-            proof = compare(report, encoded);
+            proof = compare(scan, encoded);
             EncodedUpload.StoredForm form = encoded.finish(report.size(), report.sha256());
             stored = new Stored(upload.complete(), form);
         }
@@ -113,13 +120,29 @@ final class SnapshotAttempt {
         return upload instanceof SpooledUpload spooling ? spooling::spooled : () -> 0;
     }
 
-    private SnapshotReport transfer(EncodedUpload upload, LongSupplier spooled) throws IOException {
-        var scanner = new SnapshotScanner(
-                ScanOptions.snapshot().collectingRows(request.options().rowBudgetBytes()));
+    /** Chooses HashKV only if it delays no member's writes noticeably. */
+    private Method comparisonMethod() {
+        if (request.options().comparison() == Comparison.SKIP) {
+            return Method.NONE;
+        }
+        boolean small = origin.cluster().members().stream()
+                .flatMap(member -> member.status().stream())
+                .allMatch(status ->
+                        MemberScan.hashedBytes(status) <= request.options().maxHashKvBytes());
+        return small ? Method.HASH_KV : Method.ROWS;
+    }
+
+    private Scan transfer(EncodedUpload upload, LongSupplier spooled) throws IOException {
+        ScanOptions options =
+                ScanOptions.snapshot().collectingRows(request.options().rowBudgetBytes());
+        SnapshotScanner scanner =
+                comparisonMethod() == Method.ROWS && origin.cluster().members().size() > 1
+                        ? MemberScan.comparableScanner(options)
+                        : new SnapshotScanner(options);
         try (SnapshotStream stream = origin.connection().snapshot(request.options().stream())) {
             SnapshotReport report = new SnapshotTransfer(stream, scanner, upload, spooled, listener).run();
             listener.on(new BackupEvent.Proved(report));
-            return report;
+            return new Scan(report, scanner.rowChecksums());
         }
     }
 
@@ -137,18 +160,17 @@ final class SnapshotAttempt {
         }
     }
 
-    private ScanAndComparison compare(SnapshotReport report, EncodedUpload upload) throws IOException {
+    private ScanAndComparison compare(Scan scan, EncodedUpload upload) throws IOException {
+        SnapshotReport report = scan.report();
         var hashes = new ReportHashes(report, upload.staged());
-        if (request.options().comparison() == Comparison.SKIP) {
-            var skipped = new CrossMemberResult(CrossMemberResult.Finding.NOT_COMPARED, List.of());
-            return new ScanAndComparison(report, report.hashKv(), skipped);
+        if (comparisonMethod() == Method.NONE) {
+            return new ScanAndComparison(report, report.hashKv(), CrossMemberResult.SKIPPED);
         }
-        var survey = new HashSurvey(origin.survey(), request.options().hashTimeout());
-        var replies = survey.queryHashes(origin.cluster(), report.bootRevision());
+        CrossMemberResult result =
+                comparisonMethod() == Method.ROWS ? compareRows(scan) : compareHashes(report, hashes);
         if (Thread.currentThread().isInterrupted()) {
             throw new BackupException(Reason.CANCELLED, "the backup was interrupted; nothing was stored");
         }
-        CrossMemberResult result = new CrossMemberCheck(origin.member().member().id(), hashes).judge(replies);
         listener.on(new BackupEvent.Compared(result));
         if (!result.permits()) {
             throw new BackupException(Reason.MEMBERS_DIFFER, disagreement(result));
@@ -156,6 +178,24 @@ final class SnapshotAttempt {
         failOnCorruptAlarm(
                 CorruptAlarm.rejectionReason(origin.cluster(), origin.member().member(), result));
         return new ScanAndComparison(report, hashes.own(), result);
+    }
+
+    private CrossMemberResult compareRows(Scan scan) {
+        var survey = new RowSurvey(
+                origin.survey(),
+                request.options().stream(),
+                (bytes, total) -> listener.on(new BackupEvent.Comparing(bytes, total)));
+        return survey.compare(
+                origin.cluster(),
+                origin.member().member().id(),
+                scan.rows(),
+                scan.report().bootRevision());
+    }
+
+    private CrossMemberResult compareHashes(SnapshotReport report, ReportHashes hashes) throws IOException {
+        var survey = new HashSurvey(origin.survey(), request.options().hashTimeout());
+        return new CrossMemberCheck(origin.member().member().id(), hashes)
+                .judge(survey.queryHashes(origin.cluster(), report.bootRevision()));
     }
 
     private static void failOnCorruptAlarm(Optional<String> objection) throws BackupException {
@@ -169,8 +209,8 @@ final class SnapshotAttempt {
         return switch (result.finding()) {
             case SOURCE_DIFFERS ->
                 "the data of member " + source
-                        + " differs from the other members' at the same revision (HashKV: " + result.differing()
-                        + "); replace that member and back up from another";
+                        + " differs from the other members' at the same revision: " + result.differing()
+                        + "; replace that member and back up from another";
             case UNDECIDED ->
                 "the snapshot of member " + source + " differs from as many members as it matches ("
                         + result.differing() + "), so there is no majority; find the damaged member first";
@@ -195,6 +235,7 @@ final class SnapshotAttempt {
                 member.status().version(),
                 origin.cluster().linearizableRevision(),
                 ManifestContent.kebabCase(proof.comparison().finding()),
+                ManifestContent.comparedBy(proof.comparison()),
                 request.options().quorum() == Quorum.SURVIVOR ? Optional.of(true) : Optional.empty(),
                 ManifestContent.members(proof.comparison()));
         var times = new Manifest.Times(

@@ -41,6 +41,9 @@ class ClusterBackupTest {
     private static final ConnectionOptions SHORT_TIMEOUTS =
             ConnectionOptions.DEFAULTS.withTimeouts(Duration.ofSeconds(30), Duration.ofSeconds(3));
 
+    /** Treats any database as too large for the HashKV call. */
+    private static final BackupOptions BY_ROWS = BackupOptions.DEFAULTS.withMaxHashKvBytes(0);
+
     @TempDir
     private Path directory;
 
@@ -93,22 +96,89 @@ class ClusterBackupTest {
             EtcdProcess damaged = follower(cluster);
             flipABit(damaged);
 
+            for (BackupOptions options : List.of(BackupOptions.DEFAULTS, BY_ROWS)) {
+                int before = snapshots().size();
+
+                BackupResult backup = save(urls(cluster.members()), options);
+
+                assertThat(backup.manifest().source().memberName())
+                        .isNotEqualTo(damaged.plan().name());
+                assertThat(backup.comparison().finding()).isEqualTo(Finding.OTHERS_DIFFER);
+                assertThat(backup.comparison().members())
+                        .filteredOn(verdict -> verdict.verdict() == Verdict.DIFFERS)
+                        .extracting(verdict -> verdict.member().name())
+                        .containsExactly(damaged.plan().name());
+
+                assertThatThrownBy(() -> save(List.of(damaged.clientUrl()), options))
+                        .hasMessageContaining(
+                                "the data of member " + damaged.plan().name())
+                        .isInstanceOfSatisfying(
+                                BackupException.class,
+                                e -> assertThat(e.reason()).isEqualTo(BackupException.Reason.MEMBERS_DIFFER));
+                assertThat(snapshots()).hasSize(before + 1);
+            }
+        }
+    }
+
+    @Test
+    void neverAsksMembersOfALargeClusterForHashKv() throws IOException {
+        try (EtcdCluster cluster = EtcdCluster.start(EtcdVersion.V3_6, 3, directory.resolve("etcd"))) {
+            for (int i = 0; i < 18; i++) {
+                cluster.member(0).api().put("large" + i, "v".repeat(1 << 20));
+            }
+            // Commits the rows, so that the member reports their size.
+            cluster.leader().api().maintenance().defragment();
+
             BackupResult backup = save(urls(cluster.members()), BackupOptions.DEFAULTS);
 
-            assertThat(backup.manifest().source().memberName())
-                    .isNotEqualTo(damaged.plan().name());
-            assertThat(backup.comparison().finding()).isEqualTo(Finding.OTHERS_DIFFER);
-            assertThat(backup.comparison().members())
-                    .filteredOn(verdict -> verdict.verdict() == Verdict.DIFFERS)
-                    .extracting(verdict -> verdict.member().name())
-                    .containsExactly(damaged.plan().name());
+            assertThat(cluster.members()).extracting(EtcdProcess::hashKvScans).containsOnly(0L);
+            assertThat(backup.manifest().source().comparison()).isEqualTo("agreed");
+            assertThat(backup.manifest().source().comparedBy()).hasValue("rows");
+            assertThat(backup.manifest().source().members())
+                    .extracting(member -> member.comparedRows().orElse(0))
+                    .containsExactlyInAnyOrder(18L, 0L, 0L);
+            assertThat(verdicts(backup)).containsExactlyInAnyOrder(Verdict.EQUAL, Verdict.EQUAL, Verdict.UNKNOWN);
+            assertThat(backup.manifest().snapshot().hashKv().orElseThrow().hash())
+                    .isEqualTo("%08x".formatted(cluster.leader().hashKv(0).hash()));
+            assertThat(cluster.leader().hashKvScans()).isEqualTo(1);
+        }
+    }
 
-            assertThatThrownBy(() -> save(List.of(damaged.clientUrl()), BackupOptions.DEFAULTS))
+    @Test
+    void comparesRowsAlthoughClientsWriteAndCompactBetweenTheStreams() throws IOException {
+        try (EtcdCluster cluster = EtcdCluster.start(EtcdVersion.V3_6, 3, directory.resolve("etcd"))) {
+            SnapshotSaveTest.fill(cluster.member(0).api(), 20);
+            cluster.member(0).api().put("target", TARGET);
+            BackupListener compacting = event -> {
+                if (event instanceof BackupEvent.Proved) {
+                    cluster.leader().api().put("busy", "1");
+                    cluster.leader().api().compact(cluster.leader().api().put("busy", "2"));
+                }
+            };
+
+            assertThat(save(urls(cluster.members()), BY_ROWS, compacting)
+                            .comparison()
+                            .finding())
+                    .isEqualTo(Finding.AGREED);
+
+            EtcdProcess damaged = follower(cluster);
+            flipABit(damaged);
+            assertThatThrownBy(() -> save(List.of(damaged.clientUrl()), BY_ROWS, compacting))
                     .hasMessageContaining("the data of member " + damaged.plan().name())
-                    .isInstanceOfSatisfying(
-                            BackupException.class,
-                            e -> assertThat(e.reason()).isEqualTo(BackupException.Reason.MEMBERS_DIFFER));
-            assertThat(snapshots()).hasSize(1);
+                    .hasMessageContaining("rows differ, the first at revision");
+        }
+    }
+
+    @Test
+    void claimsNoComparisonOfRowsForASingleMember() throws IOException {
+        try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start()) {
+            SnapshotSaveTest.fill(etcd.api(), 10);
+
+            BackupResult backup = save(List.of(etcd.clientUrl()), BY_ROWS);
+
+            assertThat(backup.manifest().source().comparison()).isEqualTo("not-compared");
+            assertThat(backup.manifest().source().comparedBy()).isEmpty();
+            assertThat(etcd.hashKvScans()).isZero();
         }
     }
 
@@ -134,6 +204,8 @@ class ClusterBackupTest {
                     BackupOptions.DEFAULTS.withDiscovery(MemberDiscovery.NAMED_ONLY),
                     "1 of 3 do");
             assertThat(snapshots()).hasSize(1);
+            assertThat(verdicts(save(urls(cluster.members()), BY_ROWS)))
+                    .containsExactlyInAnyOrder(Verdict.EQUAL, Verdict.EQUAL, Verdict.DIFFERS);
         }
     }
 

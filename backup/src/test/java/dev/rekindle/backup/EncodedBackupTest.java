@@ -86,15 +86,7 @@ class EncodedBackupTest {
     @Test
     void doesNotReadAnEncodedObjectAgainForItsHash() throws IOException {
         var encoding = new ObjectEncoding(Compression.GZIP, Optional.of(BOTH));
-        var options = new BackupOptions(
-                BackupOptions.DEFAULTS.stream(),
-                BackupOptions.DEFAULTS.comparison(),
-                BackupOptions.DEFAULTS.hashTimeout(),
-                BackupOptions.DEFAULTS.discovery(),
-                0,
-                encoding,
-                BackupOptions.Quorum.REQUIRED,
-                Optional.empty());
+        var options = BackupOptions.DEFAULTS.withRowBudgetBytes(0).withEncoding(encoding);
         try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start();
                 FileStore store = FileStore.open(directory)) {
             SnapshotSaveTest.fill(etcd.api(), 50);

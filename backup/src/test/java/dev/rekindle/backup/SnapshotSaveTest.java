@@ -151,15 +151,7 @@ class SnapshotSaveTest {
 
     @Test
     void rereadsFileIfRowsExceedBudget() throws IOException {
-        var options = new BackupOptions(
-                StreamLimits.DEFAULTS,
-                BackupOptions.Comparison.COMPARE,
-                Duration.ofMinutes(2),
-                BackupOptions.DEFAULTS.discovery(),
-                0,
-                BackupOptions.DEFAULTS.encoding(),
-                BackupOptions.Quorum.REQUIRED,
-                Optional.empty());
+        var options = BackupOptions.DEFAULTS.withRowBudgetBytes(0);
         try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start()) {
             fill(etcd.api(), 50);
 

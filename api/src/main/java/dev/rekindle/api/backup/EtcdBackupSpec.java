@@ -84,7 +84,7 @@ public record EtcdBackupSpec(
         DeletionPolicy deletionPolicy,
 
         @JsonPropertyDescription(
-                "Whether to compare every member's hash with the snapshot's. Use Skip if reading every member's database is too expensive. Cannot be changed.")
+                "Whether to compare the snapshot with other members. Use Skip if streaming a second member's database is too expensive. Cannot be changed.")
         @Default("Compare")
         MemberComparison memberComparison,
 

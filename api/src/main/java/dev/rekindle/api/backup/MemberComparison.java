@@ -2,12 +2,12 @@ package dev.rekindle.api.backup;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** Whether the members' hashes are compared with the snapshot's. */
+/** Whether the snapshot is compared with other members. */
 public enum MemberComparison {
-    /** Compares every member's HashKV. The backup fails if its source member differs. */
+    /** Compares. The backup fails if its source member differs. */
     @JsonProperty("Compare")
     COMPARE,
-    /** Skips the comparison, which reads every member's database. */
+    /** Skips the comparison, which reads other members' databases. */
     @JsonProperty("Skip")
     SKIP
 }

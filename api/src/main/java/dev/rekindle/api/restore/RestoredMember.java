@@ -36,7 +36,10 @@ public record RestoredMember(
 
         @JsonPropertyDescription("Member ID in the restored cluster. Example: 8e9e05c52164694d.") @Word @Nullable String memberId,
 
-        @JsonPropertyDescription("HashKV reported by the member. Example: 5d1c9f02.") @Word @Nullable String hashKv,
+        @JsonPropertyDescription(
+                "The member's HashKV. Absent if clients already write to it and it has too many rows to hash from its snapshot. Example: 5d1c9f02.")
+        @Word
+        @Nullable String hashKv,
 
         @JsonPropertyDescription(
                 "Path of the old data on the volume, which is kept until you delete it. Example: /var/lib/etcd/.rekindle/archive-7f3k2m9q-prod.")

@@ -62,7 +62,7 @@ public record BackupTemplate(
         DeletionPolicy deletionPolicy,
 
         @JsonPropertyDescription(
-                "Whether to compare every member's hash with the snapshot's. Use Skip if reading every member's database is too expensive.")
+                "Whether to compare the snapshot with other members. Use Skip if streaming a second member's database is too expensive.")
         @Default("Compare")
         MemberComparison memberComparison,
 

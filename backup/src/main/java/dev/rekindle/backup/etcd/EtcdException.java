@@ -56,7 +56,8 @@ public final class EtcdException extends IOException {
         this.survivor = Optional.empty();
     }
 
-    EtcdException(Kind kind, Endpoint endpoint, String message, Throwable cause) {
+    /** Creates the failure of a call to an endpoint. */
+    public EtcdException(Kind kind, Endpoint endpoint, String message, Throwable cause) {
         super("etcd " + endpoint + ": " + message, cause);
         this.kind = kind;
         this.endpoint = endpoint;

@@ -126,6 +126,7 @@ public record Manifest(
      *
      * @param linearizableRevision the cluster's committed revision before the snapshot
      * @param comparison {@code agreed}, {@code others-differ} or {@code not-compared}
+     * @param comparedBy {@code hash-kv} or {@code rows}; absent if nothing was compared, and in older manifests
      * @param withoutQuorum true if the cluster had no quorum, so the data may be stale; otherwise absent
      */
     public record Source(
@@ -136,6 +137,7 @@ public record Manifest(
             String etcdVersion,
             long linearizableRevision,
             String comparison,
+            Optional<String> comparedBy,
             Optional<Boolean> withoutQuorum,
             List<SeenMember> members) {
         public Source {
@@ -163,7 +165,13 @@ public record Manifest(
                     linearizableRevision,
                     comparison,
                     Optional.empty(),
+                    Optional.empty(),
                     members);
+        }
+
+        /** Returns whether the snapshot was compared with those of other members rather than with their HashKV. */
+        public boolean wasComparedByRows() {
+            return comparedBy.equals(Optional.of("rows"));
         }
 
         /** Returns whether the snapshot was taken without quorum and may lack data that other members had. */
@@ -175,6 +183,7 @@ public record Manifest(
     /**
      * A member of the live cluster.
      *
+     * @param comparedRows the number of rows that were compared with this member's snapshot
      * @param verdict {@code equal}, {@code differs} or {@code unknown}
      * @param reason of a verdict that is not {@code equal}
      */
@@ -184,6 +193,7 @@ public record Manifest(
             boolean learner,
             Optional<String> etcdVersion,
             Optional<Hash> hashKv,
+            OptionalLong comparedRows,
             String verdict,
             Optional<String> reason) {
         public SeenMember {

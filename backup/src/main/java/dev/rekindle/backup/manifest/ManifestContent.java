@@ -47,6 +47,13 @@ public final class ManifestContent {
         return comparison.members().stream().map(ManifestContent::member).toList();
     }
 
+    /** Returns how the members were compared; empty if none was. */
+    public static Optional<String> comparedBy(CrossMemberResult comparison) {
+        return comparison.finding() == CrossMemberResult.Finding.NOT_COMPARED
+                ? Optional.empty()
+                : Optional.of(kebabCase(comparison.method()));
+    }
+
     /** Returns the manifest for a copy, with the new key, version and store checksum. */
     public static Manifest forCopy(Manifest manifest, StoredObject copy) {
         var object = new Manifest.StoredBytes(
@@ -91,6 +98,7 @@ public final class ManifestContent {
                 verdict.member().role() == EtcdMember.Role.LEARNER,
                 verdict.version(),
                 verdict.hash().map(ManifestContent::hash),
+                verdict.rows(),
                 kebabCase(verdict.verdict()),
                 verdict.reason().isEmpty() ? Optional.empty() : Optional.of(verdict.reason()));
     }

@@ -29,6 +29,9 @@ public final class ClusterSurvey implements AutoCloseable {
     /** Followers are often briefly behind. One counts as lagging only after this time. */
     private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(2);
 
+    /** How long a follower may take to reach the revision of a snapshot. */
+    private static final Duration SNAPSHOT_CATCH_UP_TIMEOUT = Duration.ofSeconds(5);
+
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     private final List<Endpoint> named;
@@ -91,6 +94,23 @@ public final class ClusterSurvey implements AutoCloseable {
     /** Returns the connection to a member that has responded. */
     public Optional<EtcdConnection> connection(long memberId) {
         return Optional.ofNullable(byMember.get(memberId));
+    }
+
+    /** Waits briefly until a member has reached the revision of a snapshot. Returns false on an interrupt too. */
+    static boolean awaitRevision(EtcdConnection member, long revision) throws EtcdException {
+        long deadline = System.nanoTime() + SNAPSHOT_CATCH_UP_TIMEOUT.toNanos();
+        try {
+            while (member.maintenance().status().revision() < revision) {
+                if (System.nanoTime() > deadline) {
+                    return false;
+                }
+                TimeUnit.NANOSECONDS.sleep(POLL_INTERVAL.toNanos());
+            }
+            return true;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
     }
 
     @Override

@@ -59,7 +59,7 @@ public final class CorruptAlarm {
                 + voters(cluster) + " do (not " + others + "); bring the others back, or replace the damaged member");
     }
 
-    private static boolean isRaised(ClusterView cluster) {
+    static boolean isRaised(ClusterView cluster) {
         return cluster.alarms().contains(new EtcdAlarm(0, EtcdAlarm.Type.CORRUPT));
     }
 

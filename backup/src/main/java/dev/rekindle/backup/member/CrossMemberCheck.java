@@ -2,7 +2,6 @@ package dev.rekindle.backup.member;
 
 import dev.rekindle.backup.etcd.HashKvAnswer;
 import dev.rekindle.backup.etcd.MemberStatus;
-import dev.rekindle.backup.member.CrossMemberResult.Finding;
 import dev.rekindle.backup.member.CrossMemberResult.MemberVerdict;
 import dev.rekindle.backup.member.CrossMemberResult.Verdict;
 import dev.rekindle.backup.member.MemberHash.Reply;
@@ -12,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Compares a snapshot with every member by HashKV. A snapshot of a corrupt database still has a valid trailer, so only
@@ -47,11 +47,16 @@ public final class CrossMemberCheck {
                     switch (reply.reply()) {
                         case Reply.Silent(String reason) ->
                             new MemberVerdict(
-                                    reply.member(), Verdict.UNKNOWN, Optional.empty(), Optional.empty(), reason);
+                                    reply.member(),
+                                    Verdict.UNKNOWN,
+                                    Optional.empty(),
+                                    Optional.empty(),
+                                    OptionalLong.empty(),
+                                    reason);
                         case Reply.Hashed hashed -> compare(reply, hashed, source);
                     });
         }
-        return new CrossMemberResult(finding(verdicts), verdicts);
+        return CrossMemberResult.byMajority(CrossMemberResult.Method.HASH_KV, sourceId, verdicts);
     }
 
     private MemberVerdict compare(MemberHash member, Reply.Hashed hashed, Optional<Reply.Hashed> source)
@@ -99,35 +104,6 @@ public final class CrossMemberCheck {
                         "hash " + hex(hashed.answer().hash()) + ", the source answers " + hex(expected));
     }
 
-    /** Decides by majority. The source counts as agreeing unless its hash differs. */
-    private Finding finding(List<MemberVerdict> verdicts) {
-        long equal = count(verdicts, Verdict.EQUAL);
-        long differing = count(verdicts, Verdict.DIFFERS);
-        Verdict source = verdicts.stream()
-                .filter(verdict -> verdict.member().id() == sourceId)
-                .map(MemberVerdict::verdict)
-                .findFirst()
-                .orElse(Verdict.UNKNOWN);
-        if (source == Verdict.DIFFERS) {
-            return Finding.SOURCE_DIFFERS;
-        }
-        if (equal + differing == 0) {
-            return Finding.NOT_COMPARED;
-        }
-        if (differing == 0) {
-            return Finding.AGREED;
-        }
-        long agreeing = source == Verdict.EQUAL ? equal : equal + 1;
-        if (agreeing > differing) {
-            return Finding.OTHERS_DIFFER;
-        }
-        return agreeing == differing ? Finding.UNDECIDED : Finding.SOURCE_DIFFERS;
-    }
-
-    private static long count(List<MemberVerdict> verdicts, Verdict wanted) {
-        return verdicts.stream().filter(verdict -> verdict.verdict() == wanted).count();
-    }
-
     /**
      * Since 3.4.34, 3.5.16 and 3.6, a tombstone at the compact revision is not hashed (etcd changelogs, "HashKV").
      * Older servers hash it if a compaction is unfinished and no key is live, which causes a harmless mismatch.
@@ -155,7 +131,12 @@ public final class CrossMemberCheck {
         var hash =
                 new HashKv(answer.hash(), answer.revision(), answer.compacted().orElse(NEVER));
         return new MemberVerdict(
-                member.member(), verdict, Optional.of(hashed.status().version()), Optional.of(hash), reason);
+                member.member(),
+                verdict,
+                Optional.of(hashed.status().version()),
+                Optional.of(hash),
+                OptionalLong.empty(),
+                reason);
     }
 
     private static String hex(long hash) {

@@ -9,15 +9,9 @@ import dev.rekindle.backup.member.MemberView.Observation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
-/** Requests every member's HashKV at one revision. Each member reads its whole database. */
+/** Requests every member's HashKV at one revision. A member applies no write while it hashes, so this is for small databases. */
 public final class HashSurvey {
-    /** How long a follower may take to reach the snapshot's revision. */
-    private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(5);
-
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
-
     private final ClusterSurvey connections;
     private final Duration timeout;
 
@@ -49,26 +43,12 @@ public final class HashSurvey {
         if (connection.isEmpty()) {
             return new Reply.Silent("no connection to it");
         }
-        long deadline = System.nanoTime() + CATCH_UP_TIMEOUT.toNanos();
-        while (true) {
-            try {
-                return new Reply.Hashed(status, connection.get().maintenance().hashKv(revision, timeout));
-            } catch (EtcdException e) {
-                boolean behind = e.kind() == EtcdException.Kind.FUTURE_REVISION && System.nanoTime() < deadline;
-                if (!behind || !pause()) {
-                    return new Reply.Silent(String.valueOf(e.getMessage()));
-                }
-            }
-        }
-    }
-
-    private static boolean pause() {
         try {
-            TimeUnit.NANOSECONDS.sleep(POLL_INTERVAL.toNanos());
-            return true;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
+            return ClusterSurvey.awaitRevision(connection.get(), revision)
+                    ? new Reply.Hashed(status, connection.get().maintenance().hashKv(revision, timeout))
+                    : new Reply.Silent("it has not reached revision " + revision);
+        } catch (EtcdException e) {
+            return new Reply.Silent(String.valueOf(e.getMessage()));
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.rekindle.backup.member;
 
 import dev.rekindle.backup.etcd.EtcdMember;
 import dev.rekindle.backup.etcd.MemberStatus;
+import java.util.Optional;
 
 /** A member list entry with the member's own status. */
 public record MemberView(EtcdMember member, Origin origin, Observation observation) {
@@ -21,6 +22,11 @@ public record MemberView(EtcdMember member, Origin origin, Observation observati
 
         /** The call failed; {@code reason} is for users. */
         record Unreachable(String reason) implements Observation {}
+    }
+
+    /** Returns the member's status, if it responded. */
+    public Optional<MemberStatus> status() {
+        return observation instanceof Observation.Seen(MemberStatus status) ? Optional.of(status) : Optional.empty();
     }
 
     /** Returns a copy with a newer observation. */

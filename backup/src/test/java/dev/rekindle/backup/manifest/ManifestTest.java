@@ -222,6 +222,7 @@ class ManifestTest {
                                         false,
                                         Optional.of("3.6.16"),
                                         Optional.of(hash),
+                                        OptionalLong.empty(),
                                         "equal",
                                         Optional.empty()),
                                 new Manifest.SeenMember(
@@ -230,6 +231,7 @@ class ManifestTest {
                                         true,
                                         Optional.empty(),
                                         Optional.empty(),
+                                        OptionalLong.empty(),
                                         "unknown",
                                         Optional.of("a learner does not hash")))),
                 new Manifest.Subject(

@@ -13,6 +13,7 @@ import dev.rekindle.backup.member.MemberView.Origin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -106,8 +107,9 @@ class CorruptAlarmTest {
                     verdict,
                     Optional.empty(),
                     Optional.empty(),
+                    OptionalLong.empty(),
                     verdict == Verdict.EQUAL ? "" : "no answer"));
         }
-        return new CrossMemberResult(Finding.AGREED, members);
+        return new CrossMemberResult(CrossMemberResult.Method.HASH_KV, Finding.AGREED, members);
     }
 }

@@ -52,6 +52,7 @@ public final class ManifestPrinter {
         json.writeStringField("endpoint", source.endpoint());
         json.writeStringField("etcdVersion", source.etcdVersion());
         json.writeStringField("comparison", source.comparison());
+        json.writeStringField("comparedBy", source.comparedBy().orElse(""));
         json.writeBooleanField("withoutQuorum", source.isOfSurvivor());
         json.writeArrayFieldStart("members");
         for (SeenMember member : source.members()) {
@@ -87,7 +88,9 @@ public final class ManifestPrinter {
                 .filter(member -> member.verdict().equals("equal"))
                 .count();
         return switch (source.comparison()) {
-            case "agreed" -> equal + " of " + source.members().size() + " have the same keys (HashKV), none differs";
+            case "agreed" ->
+                equal + " of " + source.members().size() + " have the same keys ("
+                        + (source.wasComparedByRows() ? "row by row" : "HashKV") + "), none differs";
             case "others-differ" -> "other members differ from the source and need repair; the snapshot is valid";
             default -> source.isOfSurvivor() ? "NO QUORUM: this data may not be the newest" : "not compared";
         };

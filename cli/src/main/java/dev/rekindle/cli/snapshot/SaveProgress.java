@@ -31,6 +31,7 @@ public final class SaveProgress implements BackupListener, AutoCloseable {
             }
             case BackupEvent.Sent(long bytes, long total) -> bar.update(bytes, OptionalLong.of(total));
             case BackupEvent.Proved _ -> bar.startPhase("comparing with the members");
+            case BackupEvent.Comparing(long bytes, long total) -> bar.update(bytes, OptionalLong.of(total));
             case BackupEvent.Compared _ -> bar.startPhase("publishing " + name);
             case BackupEvent.Retrying(Candidate source, String reason) ->
                 console.note("note: " + source.member().label() + ": " + reason + "; trying another member");

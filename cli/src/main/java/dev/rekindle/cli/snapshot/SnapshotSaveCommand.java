@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
         header = "Takes a snapshot of a live etcd.",
         description = {
             "Prefers a healthy follower among the endpoints, and never uses a learner or a lagging member. The"
-                    + " snapshot is verified while it streams and compared with every member's HashKV. FILE is created"
+                    + " snapshot is verified while it streams and compared with other members. FILE is created"
                     + " atomically, then FILE.manifest.json. Existing files are never overwritten."
         },
         footer = {
@@ -66,7 +66,8 @@ final class SnapshotSaveCommand implements Subcommand {
 
     @Option(
             names = "--no-compare",
-            description = "Skip the HashKV comparison, which makes every member read its whole database.")
+            description =
+                    "Skip the comparison with other members. For a database above 16 MiB, it streams a second member's snapshot.")
     private boolean notCompared;
 
     @Mixin

@@ -41,7 +41,7 @@ import picocli.CommandLine.TypeConversionException;
         header = "Backs up a live etcd to a store.",
         description = {
             "The snapshot is verified while it streams from a healthy follower to the store; it is spooled to disk only with --spool. The backup becomes"
-                    + " visible only after it is fully verified, compared with every member and read back. The object is named NAME-TIME.db, and its manifest is"
+                    + " visible only after it is fully verified, compared with other members and read back. The object is named NAME-TIME.db, and its manifest is"
                     + " written last. Existing objects are never overwritten."
         },
         footer = {

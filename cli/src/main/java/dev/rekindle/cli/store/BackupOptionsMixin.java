@@ -54,7 +54,8 @@ public final class BackupOptionsMixin {
 
     @Option(
             names = "--no-compare",
-            description = "Skip the HashKV comparison, which makes every member read its whole database.")
+            description =
+                    "Skip the comparison with other members. For a database above 16 MiB, it streams a second member's snapshot.")
     private boolean notCompared;
 
     @Option(names = "--compress", description = "Compress the backup with gzip and add .gz to its name.")

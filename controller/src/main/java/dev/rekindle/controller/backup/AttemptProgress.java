@@ -69,6 +69,10 @@ final class AttemptProgress implements BackupListener {
                 total = received.total();
             }
             case BackupEvent.Proved _ -> enter(Step.COMPARE);
+            case BackupEvent.Comparing comparing -> {
+                done = comparing.bytes();
+                total = comparing.total();
+            }
             case BackupEvent.Compared _ -> enter(Step.STORE);
             case BackupEvent.Retrying _ -> enter(Step.CHOOSE);
             case BackupEvent.Sent sent -> {

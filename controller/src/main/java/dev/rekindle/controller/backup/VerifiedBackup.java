@@ -140,7 +140,10 @@ record VerifiedBackup(String destination, Manifest manifest, StoredObject object
             case "agreed" ->
                 equal == members.size()
                         ? members.size() == 1 ? "its one member agrees" : "all " + equal + " members agree"
-                        : equal + " of " + members.size() + " members agree, the others could not be checked";
+                        : equal + " of " + members.size() + " members agree"
+                                + (manifest.source().wasComparedByRows()
+                                        ? " row by row, the others were not compared"
+                                        : ", the others could not be checked");
             case "others-differ" ->
                 "the members "
                         + String.join(

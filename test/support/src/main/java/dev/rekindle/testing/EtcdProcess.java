@@ -1,7 +1,10 @@
 package dev.rekindle.testing;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.Proxy;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -99,6 +102,24 @@ public final class EtcdProcess implements AutoCloseable {
         return version().atLeast(EtcdVersion.V3_5)
                 ? api.maintenance().hashKv(revision)
                 : etcdctl().hashKv(revision);
+    }
+
+    /** Returns how often this process has scanned its database for a HashKV call. Needs a client URL without TLS. */
+    public long hashKvScans() {
+        String metric = "etcd_mvcc_hash_rev_duration_seconds_count ";
+        try (InputStream in = URI.create(clientUrl() + "/metrics")
+                .toURL()
+                .openConnection(Proxy.NO_PROXY)
+                .getInputStream()) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> line.startsWith(metric))
+                    .mapToLong(line -> Long.parseLong(line.substring(metric.length())))
+                    .findFirst()
+                    .orElseThrow();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     public long pid() {
