@@ -77,6 +77,12 @@ final class KeyComparison {
         if (member.maintenance().status().leader() == 0) {
             return notCounted("etcd has no quorum");
         }
+        // Counting holds the lock of etcd's index, so a count that is bound to exceed the limit is not asked for.
+        long backedUp = Optional.ofNullable(chosen.snapshot().liveKeys())
+                .orElse(chosen.snapshot().totalKeys());
+        if (backedUp > 2 * MAX_KEYS) {
+            return notCounted("the backup has far more than " + MAX_KEYS + " keys");
+        }
         RangeQuery all = RangeQuery.prefix(ByteString.EMPTY);
         RangeResult now = member.kv().range(all.countOnly());
         if (now.count() > MAX_KEYS) {

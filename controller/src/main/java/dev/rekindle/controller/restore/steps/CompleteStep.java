@@ -12,16 +12,19 @@ import dev.rekindle.backup.etcd.MemberList;
 import dev.rekindle.backup.etcd.MemberStatus;
 import dev.rekindle.backup.etcd.RangeQuery;
 import dev.rekindle.controller.etcd.InitialClusterFlag;
+import dev.rekindle.controller.restore.source.ChosenSnapshot.EtcdState;
 import dev.rekindle.controller.restore.steps.MemberPodState.MemberState;
 import dev.rekindle.controller.restore.steps.MemberVerifier.MemberVerification.Hash;
 import dev.rekindle.controller.restore.steps.PodDeleter.GracePeriod;
 import dev.rekindle.controller.restore.steps.RestoreStatusDraft.AftermathReports;
 import dev.rekindle.controller.restore.steps.RestoreStep.StepResult;
 import dev.rekindle.controller.status.ProblemException;
+import dev.rekindle.snapshot.RowChecksums;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -209,16 +212,47 @@ final class CompleteStep implements RestoreStep {
         }
 
         /**
-         * Compares the hashes of all members, each of which reads its whole database.
+         * Compares the data of all members, each of which reads its whole database.
          *
          * @param healthy the result of {@link #members}
          */
         ClusterHealth hashes(RestoreContext context, ClusterHealth.Healthy healthy) throws ProblemException {
             try {
+                var contents = new MemberContents(EtcdState.revisionOf(context.snapshot()) + context.revisionBump());
+                for (Pod pod : pods(context)) {
+                    if (!call(
+                            context,
+                            pod,
+                            etcd -> contents.allowsHashKvCall(etcd.maintenance().status()))) {
+                        return compareRows(context, healthy);
+                    }
+                }
                 return compareHashes(context, healthy);
             } catch (EtcdException e) {
                 return new ClusterHealth.Incomplete(String.valueOf(e.getMessage()));
             }
+        }
+
+        /** Members whose checksums do not fit into memory are not compared. */
+        private ClusterHealth compareRows(RestoreContext context, ClusterHealth.Healthy healthy)
+                throws EtcdException, ProblemException {
+            List<Pod> pods = pods(context);
+            Optional<RowChecksums> first =
+                    pods.size() > 1 ? call(context, pods.getFirst(), MemberContents::rows) : Optional.empty();
+            if (first.isEmpty()) {
+                return healthy;
+            }
+            for (Pod pod : pods.subList(1, pods.size())) {
+                OptionalLong difference = call(context, pod, MemberContents::rows)
+                        .map(rows -> first.get().compare(rows).firstDifference())
+                        .orElse(OptionalLong.empty());
+                if (difference.isPresent()) {
+                    return new ClusterHealth.Diverged("the members differ at revision " + difference.getAsLong() + ": "
+                            + pods.getFirst().getMetadata().getName() + ", "
+                            + pod.getMetadata().getName());
+                }
+            }
+            return healthy;
         }
 
         private ClusterHealth compareHashes(RestoreContext context, ClusterHealth.Healthy healthy)
@@ -229,7 +263,7 @@ final class CompleteStep implements RestoreStep {
                     .revision();
             var hashes = new ArrayList<Hash>();
             for (Pod pod : pods) {
-                hashes.add(call(context, pod, etcd -> MemberVerifier.hash(etcd, revision)));
+                hashes.add(call(context, pod, etcd -> MemberContents.callHashKv(etcd, revision)));
             }
             Hash first = hashes.getFirst();
             if (hashes.stream().anyMatch(hash -> !hash.isComparableTo(first))) {

@@ -6,7 +6,6 @@ import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.SnapshotReport;
 import dev.rekindle.backup.etcd.EtcdConnection;
 import dev.rekindle.backup.etcd.EtcdException;
-import dev.rekindle.backup.etcd.HashKvAnswer;
 import dev.rekindle.backup.etcd.MemberStatus;
 import dev.rekindle.backup.etcd.RangeQuery;
 import dev.rekindle.controller.restore.steps.InjectedPod.InitContainerResult;
@@ -26,21 +25,18 @@ import java.util.OptionalLong;
 record MemberVerifier(ExpectedData expected, Optional<String> clusterId) {
     private static final Duration LEASE = Duration.ofMinutes(1);
 
-    /** HashKV reads the whole database. */
-    private static final Duration HASH_TIMEOUT = Duration.ofMinutes(5);
-
     /** Verifies the first or only member. */
     MemberVerification verify(EtcdConnection etcd) throws EtcdException {
-        return verify(etcd, expected.revision());
+        return verify(etcd, Optional.of(expected.revision()));
     }
 
     /**
      * Verifies a member at a given revision.
      *
      * @param hashed the revision at which another member was hashed; the latest revision keeps changing while clients
-     *     write
+     *     write. Empty if that member had too many rows to be hashed.
      */
-    MemberVerification verify(EtcdConnection etcd, long hashed) throws EtcdException {
+    MemberVerification verify(EtcdConnection etcd, Optional<Long> hashed) throws EtcdException {
         MemberStatus status = etcd.maintenance().status();
         String found = Long.toHexString(status.clusterId());
         if (clusterId.isPresent() && !clusterId.get().equals(found)) {
@@ -78,14 +74,18 @@ record MemberVerifier(ExpectedData expected, Optional<String> clusterId) {
         }
     }
 
-    private MemberVerification verifyContents(EtcdConnection etcd, MemberStatus status, long hashed)
+    private MemberVerification verifyContents(EtcdConnection etcd, MemberStatus status, Optional<Long> hashed)
             throws EtcdException {
-        Hash hash = hash(etcd, hashed);
-        Optional<Hash> restored = expected.hashKv().filter(hash::isComparableTo);
-        if (restored.isPresent() && restored.get().value() != hash.value()) {
+        Optional<Hash> hash =
+                hashed.isEmpty() ? Optional.empty() : new MemberContents(expected.revision()).hash(etcd, hashed.get());
+        Optional<Hash> restored = hash.flatMap(served -> expected.hashKv().filter(served::isComparableTo));
+        if (hash.isPresent()
+                && restored.isPresent()
+                && restored.get().value() != hash.get().value()) {
             return new MemberVerification.Failed(
                     Reason.PROOF_FAILED,
-                    etcd.endpoint() + ": HashKV at revision " + hash.revision() + " is " + hash.hex()
+                    etcd.endpoint() + ": HashKV at revision " + hash.get().revision() + " is "
+                            + hash.get().hex()
                             + ", but that of the restored data is "
                             + restored.get().hex() + "; do not use it");
         }
@@ -116,30 +116,16 @@ record MemberVerifier(ExpectedData expected, Optional<String> clusterId) {
         }
     }
 
-    /**
-     * Returns the hash at a revision, or at the latest one if it is compacted. Before 3.5, etcd cannot hash the
-     * compaction revision itself, which after a revision bump is the latest until the first write.
-     */
-    static Hash hash(EtcdConnection etcd, long revision) throws EtcdException {
-        try {
-            return hashOf(etcd.maintenance().hashKv(revision, HASH_TIMEOUT));
-        } catch (EtcdException e) {
-            if (e.kind() == EtcdException.Kind.COMPACTED) {
-                return hashOf(etcd.maintenance().hashKv(0, HASH_TIMEOUT));
-            }
-            throw e;
-        }
-    }
-
-    private static Hash hashOf(HashKvAnswer answer) {
-        return new Hash(answer.hash(), answer.revision(), answer.compacted().orElse(-1));
-    }
-
     /** The result of verifying one member. */
     sealed interface MemberVerification {
 
-        /** The member belongs to the restored cluster, accepts writes and has the snapshot's data. */
-        record Passed(long memberId, long clusterId, long revision, Hash hash) implements MemberVerification {}
+        /**
+         * The member belongs to the restored cluster, accepts writes and has the snapshot's data.
+         *
+         * @param hash empty if the member has too many rows to be hashed while clients write
+         */
+        record Passed(long memberId, long clusterId, long revision, Optional<Hash> hash)
+                implements MemberVerification {}
 
         /** The member is unreachable or has no leader yet. */
         record NotYet(Reason reason, String message) implements MemberVerification {}

@@ -64,19 +64,9 @@ final class VerifyMembersStep implements RestoreStep {
             RestoreContext context, List<MemberVerification.Passed> results, List<RestoredMember> members) {
         MemberVerification.Passed first = results.getFirst();
         for (MemberVerification.Passed other : results) {
-            Hash hash = other.hash();
-            if (other.clusterId() != first.clusterId()
-                    || (hash.isComparableTo(first.hash())
-                            && hash.value() != first.hash().value())) {
-                return new StepResult.Failed(
-                        Reason.PROOF_FAILED,
-                        "members " + Long.toHexString(first.memberId()) + " and " + Long.toHexString(other.memberId())
-                                + " differ (cluster " + Long.toHexString(first.clusterId()) + " and "
-                                + Long.toHexString(other.clusterId()) + ", HashKV at revision " + hash.revision() + " "
-                                + first.hash().hex() + " and " + hash.hex() + "); do not use them");
-            }
-            if (!hash.isComparableTo(first.hash())) {
-                return new StepResult.Wait(Reason.RUNNING, "the members were hashed at different revisions; retrying");
+            Optional<StepResult> mismatch = compare(first, other);
+            if (mismatch.isPresent()) {
+                return mismatch.get();
             }
         }
         context.status().members(members);
@@ -94,6 +84,32 @@ final class VerifyMembersStep implements RestoreStep {
         String message = "the restored members are verified; waiting for the cluster to reach its full size";
         context.draft().transition(RestorePhase.PROVING, Reason.RUNNING, message);
         return new StepResult.Done();
+    }
+
+    private static Optional<StepResult> compare(MemberVerification.Passed first, MemberVerification.Passed other) {
+        String differ = "members " + Long.toHexString(first.memberId()) + " and " + Long.toHexString(other.memberId())
+                + " differ (";
+        if (other.clusterId() != first.clusterId()) {
+            return Optional.of(new StepResult.Failed(
+                    Reason.PROOF_FAILED,
+                    differ + "cluster " + Long.toHexString(first.clusterId()) + " and "
+                            + Long.toHexString(other.clusterId()) + "); do not use them"));
+        }
+        if (first.hash().isEmpty() || other.hash().isEmpty()) {
+            return Optional.empty();
+        }
+        Hash ours = first.hash().get();
+        Hash theirs = other.hash().get();
+        if (!theirs.isComparableTo(ours)) {
+            return Optional.of(
+                    new StepResult.Wait(Reason.RUNNING, "the members were hashed at different revisions; retrying"));
+        }
+        return theirs.value() == ours.value()
+                ? Optional.empty()
+                : Optional.of(new StepResult.Failed(
+                        Reason.PROOF_FAILED,
+                        differ + "HashKV at revision " + ours.revision() + " " + ours.hex() + " and " + theirs.hex()
+                                + "); do not use them"));
     }
 
     /** Returns the snapshot as recorded with the backup, or else as the init container found it. */
@@ -125,7 +141,7 @@ final class VerifyMembersStep implements RestoreStep {
                     member -> before.isEmpty()
                             ? verification.verify(member)
                             : verification.verify(
-                                    member, before.getFirst().hash().revision()));
+                                    member, before.getFirst().hash().map(Hash::revision)));
         } catch (EtcdException e) {
             return new MemberVerification.NotYet(Reason.RUNNING, String.valueOf(e.getMessage()));
         }
@@ -135,7 +151,7 @@ final class VerifyMembersStep implements RestoreStep {
         return RestoredMemberBuilder.builder(member)
                 .state(MemberState.PROVED.toString())
                 .memberId(Long.toHexString(verification.memberId()))
-                .hashKv(verification.hash().hex())
+                .hashKv(verification.hash().map(Hash::hex).orElse(null))
                 .build();
     }
 

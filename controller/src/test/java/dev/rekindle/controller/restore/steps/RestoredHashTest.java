@@ -16,6 +16,7 @@ import dev.rekindle.backup.etcd.ConnectionOptions;
 import dev.rekindle.backup.etcd.Endpoint;
 import dev.rekindle.backup.etcd.EtcdConnection;
 import dev.rekindle.backup.etcd.EtcdException;
+import dev.rekindle.backup.member.MemberScan;
 import dev.rekindle.controller.LocalizeRun;
 import dev.rekindle.controller.restore.steps.MemberVerifier.ExpectedData;
 import dev.rekindle.controller.restore.steps.MemberVerifier.MemberVerification;
@@ -102,7 +103,7 @@ class RestoredHashTest {
                 assertThat(verifier(reported).verify(connection))
                         .isInstanceOfSatisfying(
                                 MemberVerification.Passed.class,
-                                proved -> assertThat(proved.hash()).isEqualTo(hash));
+                                proved -> assertThat(proved.hash()).hasValue(hash));
                 var otherHash = new Hash(hash.value() ^ 1, hash.revision(), hash.compactRevision());
                 assertBroken(
                         new ExpectedData(reported.revision(), Optional.of(otherHash), reported.keys()), connection);
@@ -110,9 +111,29 @@ class RestoredHashTest {
                 assertBroken(new ExpectedData(reported.revision(), reported.hashKv(), otherCount), connection);
                 assertBroken(
                         new ExpectedData(reported.revision() + 1, Optional.empty(), OptionalLong.empty()), connection);
+
+                growBeyondHashKv(etcd);
+                long scans = etcd.hashKvScans();
+                assertThat(verifier(reported).verify(connection))
+                        .isInstanceOfSatisfying(
+                                MemberVerification.Passed.class,
+                                proved -> assertThat(proved.hash()).hasValue(hash));
+                assertBroken(
+                        new ExpectedData(reported.revision(), Optional.of(otherHash), reported.keys()), connection);
+                assertThat(etcd.hashKvScans())
+                        .as("calls that block a member that clients write to")
+                        .isEqualTo(scans);
             }
             return RestoredHash.of(pod).orElseThrow().complete(unrecorded());
         }
+    }
+
+    private static void growBeyondHashKv(EtcdProcess etcd) {
+        for (long bytes = 0; bytes <= MemberScan.MAX_HASH_KV_BYTES; bytes += 1 << 20) {
+            etcd.api().put("written/after/the/restore/" + bytes, "v".repeat(1 << 20));
+        }
+        // Commits the rows, so that the member reports their size.
+        etcd.api().maintenance().defragment();
     }
 
     private static void assertBroken(ExpectedData expected, EtcdConnection connection) throws EtcdException {
