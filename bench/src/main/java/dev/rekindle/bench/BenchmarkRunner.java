@@ -77,6 +77,12 @@ final class BenchmarkRunner {
         add(step, Map.of(Metric.SECONDS, seconds), Map.of());
     }
 
+    /** Adds a value that was observed beside the last process. */
+    void addToLast(Metric metric, double value) {
+        runs.getLast().metrics().put(metric, Math.rint(value));
+        System.err.printf("%-66s %s=%.0f%n", "", metric.toString().toLowerCase(Locale.ROOT), value);
+    }
+
     private void add(Step step, Map<Metric, Double> metrics, Map<String, Double> threads) {
         Map<Metric, Double> rounded = new TreeMap<>(metrics);
         rounded.replaceAll((_, value) -> Math.rint(value * 1000) / 1000);

@@ -135,6 +135,7 @@ public final class Compare implements Callable<Integer> {
             case VERIFY -> new VerifyBenchmark(runner, programs, snapshot).run(rounds);
             case RESTORE -> restore.run(rounds, initContainer(part, workspace));
             case BACKUP -> new BackupBenchmark(runner, programs, workspace, backups.tls(), snapshot).run(rounds);
+            case WRITES -> new WriteDelayBenchmark(runner, programs, workspace, before, snapshot).run(rounds);
             case THREADS -> {
                 restore.runAlone(rekindle, Step.RESTORE_FILE, Step.RESTORE_TLS);
                 if (before.isPresent()) {
@@ -155,6 +156,8 @@ public final class Compare implements Callable<Integer> {
                 new RestoreBenchmark(runner, programs, workspace, backups, large)
                         .run(1, initContainer(part, workspace));
             case LARGE_BACKUP -> new BackupBenchmark(runner, programs, workspace, backups.tls(), large).run(1);
+            case LARGE_WRITES ->
+                new WriteDelayBenchmark(runner, programs, workspace, before, large).run(Math.min(rounds, 3));
         }
         return runner.results();
     }

@@ -53,6 +53,15 @@ record Figure(String title, Part part, String format, Function<Results, Optional
                 Optional.empty());
     }
 
+    static Figure longestPut(Step step) {
+        return new Figure(
+                "longest put during " + step.title(),
+                Part.WRITES,
+                "%.0f ms",
+                results -> results.series(Metric.LONGEST_PUT_MILLIS, step).median(),
+                Optional.empty());
+    }
+
     static Figure cached(String title, Step step) {
         return new Figure(
                 title,

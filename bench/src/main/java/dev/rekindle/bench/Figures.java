@@ -82,6 +82,23 @@ final class Figures {
             Figure.cached("database in the page cache after a local restore", Step.RESTORE_FILE),
             Figure.cached("database in the page cache after a restore from S3", Step.RESTORE_TLS));
 
+    static final List<Figure> WRITES = List.of(
+            Figure.longestPut(Step.BACKUP_FILE),
+            Figure.longestPut(Step.BACKUP_FILE_UNCOMPARED),
+            Figure.longestPut(Step.ETCDCTL_SAVE),
+            Figure.ratio(
+                            "longest put during a backup / during `etcdctl snapshot save`",
+                            Part.WRITES,
+                            Metric.LONGEST_PUT_MILLIS,
+                            List.of(Step.BACKUP_FILE),
+                            List.of(Step.ETCDCTL_SAVE))
+                    .withGoal("longest-put", 1.5),
+            Figure.timeRatio(
+                    "backup, compared with a second member / `etcdctl snapshot save`",
+                    Part.WRITES,
+                    Step.BACKUP_FILE,
+                    Step.ETCDCTL_SAVE));
+
     static final List<Figure> START = List.of(
             Figure.startTime("`restore-localize`, start to first request, with the TLS handshake", Step.LOCALIZE_TLS)
                     .withGoal("localize", 0.25),

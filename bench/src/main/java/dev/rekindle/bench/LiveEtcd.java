@@ -25,36 +25,54 @@ record LiveEtcd(Process process, double secondsToFirstWrite) implements AutoClos
     static LiveEtcd start(Path binaries, Path data) throws IOException, InterruptedException {
         Path log = data.resolveSibling("etcd.log");
         long start = System.nanoTime();
-        Process process = Invocation.of(
-                        binaries.resolve("etcd"),
-                        "--data-dir=" + data,
-                        "--listen-client-urls=" + ENDPOINT,
-                        "--advertise-client-urls=" + ENDPOINT,
-                        "--listen-peer-urls=http://127.0.0.1:12380",
-                        "--quota-backend-bytes=" + (64L << 30))
-                .start(log);
-        while (!put()) {
+        Process process =
+                command(binaries, data, ENDPOINT, "http://127.0.0.1:12380").start(log);
+        awaitWrite(process, ENDPOINT, log);
+        return new LiveEtcd(process, (System.nanoTime() - start) / 1e9);
+    }
+
+    static Invocation command(Path binaries, Path data, String clientUrl, String peerUrl) {
+        return Invocation.of(
+                binaries.resolve("etcd"),
+                "--data-dir=" + data,
+                "--listen-client-urls=" + clientUrl,
+                "--advertise-client-urls=" + clientUrl,
+                "--listen-peer-urls=" + peerUrl,
+                "--quota-backend-bytes=" + (64L << 30));
+    }
+
+    /** Waits until a member accepts a write, and kills it if it does not. */
+    static void awaitWrite(Process process, String endpoint, Path log) throws IOException, InterruptedException {
+        long start = System.nanoTime();
+        while (!acceptsWrite(endpoint)) {
             if (process.waitFor(POLL_INTERVAL) || System.nanoTime() - start > START_TIMEOUT.toNanos()) {
                 process.destroyForcibly();
                 throw new IOException("etcd accepted no write: " + Files.readString(log));
             }
         }
-        return new LiveEtcd(process, (System.nanoTime() - start) / 1e9);
     }
 
-    private static boolean put() throws IOException {
-        var request =
-                (HttpURLConnection) URI.create(ENDPOINT + "/v3/kv/put").toURL().openConnection(Proxy.NO_PROXY);
-        request.setDoOutput(true);
-        request.setReadTimeout((int) START_TIMEOUT.toMillis());
+    private static boolean acceptsWrite(String endpoint) {
         try {
-            request.getOutputStream().write("{\"key\":\"YmVuY2g=\"}".getBytes(StandardCharsets.UTF_8));
-            return request.getResponseCode() == HttpURLConnection.HTTP_OK;
+            return put(endpoint);
         } catch (IOException notListening) {
             return false;
-        } finally {
-            request.disconnect();
         }
+    }
+
+    /** Sends a put and returns whether etcd acknowledged it. The connection stays open for the next one. */
+    static boolean put(String endpoint) throws IOException {
+        var request =
+                (HttpURLConnection) URI.create(endpoint + "/v3/kv/put").toURL().openConnection(Proxy.NO_PROXY);
+        request.setDoOutput(true);
+        request.setReadTimeout((int) START_TIMEOUT.toMillis());
+        request.getOutputStream().write("{\"key\":\"YmVuY2g=\"}".getBytes(StandardCharsets.UTF_8));
+        if (request.getResponseCode() != HttpURLConnection.HTTP_OK) {
+            request.disconnect();
+            return false;
+        }
+        request.getInputStream().close();
+        return true;
     }
 
     @Override

@@ -13,5 +13,7 @@ enum Metric {
     ANONYMOUS_MIB,
     /** The share of the restored database that is in the page cache afterwards. */
     CACHED_PERCENT,
+    /** The longest time that a put to etcd took meanwhile. */
+    LONGEST_PUT_MILLIS,
     SNAPSHOT_GB
 }

@@ -9,12 +9,14 @@ enum Part {
     VERIFY,
     RESTORE,
     BACKUP,
+    WRITES,
     THREADS,
     LIMITS,
     COLD,
     LARGE_VERIFY,
     LARGE_RESTORE,
-    LARGE_BACKUP;
+    LARGE_BACKUP,
+    LARGE_WRITES;
 
     /** Returns the part that repeats this one with the large snapshot. */
     Optional<Part> large() {
@@ -22,6 +24,7 @@ enum Part {
             case VERIFY -> Optional.of(LARGE_VERIFY);
             case RESTORE -> Optional.of(LARGE_RESTORE);
             case BACKUP -> Optional.of(LARGE_BACKUP);
+            case WRITES -> Optional.of(LARGE_WRITES);
             default -> Optional.empty();
         };
     }

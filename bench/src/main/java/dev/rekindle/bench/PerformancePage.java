@@ -32,7 +32,8 @@ record PerformancePage(Map<Part, Results> results, Properties reasons) {
         return "# Performance\n\n`hack/bench` writes this page. Ratios are Rekindle / the other side, so smaller is better. Missed goals are bold.\n\n"
                 + "Machine: "
                 + results.values().stream().map(Results::machine).distinct().collect(Collectors.joining("; ")) + ".\n"
-                + section("Restore and backup", mainTable())
+                + section("Restore and backup", bothSizes(Figures.MAIN, ", one pair"))
+                + section("Writes during a backup", writes())
                 + section("Start", table(Figures.START))
                 + section("Under limits", table(Figures.LIMITS))
                 + section("Missed goals", misses())
@@ -41,15 +42,22 @@ record PerformancePage(Map<Part, Results> results, Properties reasons) {
                 + section("Commands", commands());
     }
 
-    private String mainTable() {
-        List<Part> parts = Figures.MAIN.stream().map(Figure::part).toList();
+    private String writes() {
+        return Stream.of(Part.WRITES, Part.LARGE_WRITES).noneMatch(results::containsKey)
+                ? ""
+                : "Three members share the cores and the disk with the backup. Each gets a put every 20 ms. The other backups on this page are of one member.\n\n"
+                        + bothSizes(Figures.WRITES, "");
+    }
+
+    private String bothSizes(List<Figure> figures, String largeRemark) {
+        List<Part> parts = figures.stream().map(Figure::part).toList();
         return row(
                         "figure",
                         "goal",
                         sizes(parts.stream()),
-                        sizes(parts.stream().flatMap(part -> part.large().stream())) + ", one pair")
+                        sizes(parts.stream().flatMap(part -> part.large().stream())) + largeRemark)
                 + "|---|--:|--:|--:|\n"
-                + join(Figures.MAIN.stream()
+                + join(figures.stream()
                         .map(figure -> row(
                                 figure.title(),
                                 goal(figure),
@@ -89,7 +97,7 @@ record PerformancePage(Map<Part, Results> results, Properties reasons) {
     }
 
     private String misses() {
-        return join(Stream.of(Figures.MAIN, Figures.START, Figures.LIMITS)
+        return join(Stream.of(Figures.MAIN, Figures.WRITES, Figures.START, Figures.LIMITS)
                 .flatMap(List::stream)
                 .filter(this::isMissed)
                 .map(figure -> {
