@@ -117,8 +117,8 @@ final class ExpectationCheck {
     private SnapshotRefusedException mismatch(Reason reason, String what, String expected, String found) {
         return new SnapshotRefusedException(
                 reason,
-                source + ": this is not the expected snapshot: " + what + " expected " + expected + ", found " + found
-                        + "; use the snapshot that belongs to this manifest",
+                source + ": this is not the expected snapshot: " + what
+                        + " differs; use the snapshot that belongs to this manifest",
                 expected,
                 found);
     }

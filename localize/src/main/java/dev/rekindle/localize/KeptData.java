@@ -2,6 +2,7 @@ package dev.rekindle.localize;
 
 import dev.rekindle.localize.disk.Disk;
 import dev.rekindle.localize.disk.DiskEntry;
+import dev.rekindle.snapshot.Sizes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,7 +62,7 @@ public record KeptData(Path path, long bytes, Instant since) {
                 ? ""
                 : ", for example by deleting data that earlier restores moved aside, if it is no longer needed: "
                         + kept.stream()
-                                .map(one -> one.path() + " (" + one.bytes() + " bytes)")
+                                .map(one -> one.path() + " (" + Sizes.of(one.bytes()) + ")")
                                 .collect(Collectors.joining(", "));
     }
 }

@@ -21,6 +21,7 @@ import dev.rekindle.snapshot.HashKv;
 import dev.rekindle.snapshot.RevisionUnavailableException;
 import dev.rekindle.snapshot.RowPolicy;
 import dev.rekindle.snapshot.ScanOptions;
+import dev.rekindle.snapshot.Sizes;
 import dev.rekindle.snapshot.SnapshotFile;
 import dev.rekindle.snapshot.SnapshotReport;
 import dev.rekindle.snapshot.SnapshotScanner;
@@ -174,13 +175,12 @@ final class MemberStaging {
             if (usable < needed) {
                 throw new EnvironmentException(
                         Reason.NO_SPACE,
-                        layout.dataDir() + ": the snapshot needs " + needed + " bytes on this volume, of which "
-                                + HEADROOM_BYTES
-                                + " are for etcd to start, and " + usable
+                        layout.dataDir() + ": the snapshot needs " + Sizes.needed(needed) + " on this volume, of which "
+                                + Sizes.of(HEADROOM_BYTES) + " are for etcd to start, and " + Sizes.available(usable)
                                 + " are free; free space or enlarge the volume"
                                 + KeptData.advice(KeptData.in(layout.work(), steps.disk())),
-                        needed + " bytes",
-                        usable + " bytes");
+                        Sizes.needed(needed),
+                        Sizes.available(usable));
             }
         }
     }

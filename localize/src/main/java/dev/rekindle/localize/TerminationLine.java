@@ -7,6 +7,7 @@ import dev.rekindle.localize.json.JsonObject;
 import dev.rekindle.localize.json.JsonValue;
 import dev.rekindle.localize.json.JsonWriter;
 import dev.rekindle.snapshot.HashKv;
+import dev.rekindle.snapshot.Sizes;
 import dev.rekindle.snapshot.SnapshotReport;
 import java.nio.file.Path;
 import java.util.List;
@@ -89,7 +90,7 @@ record TerminationLine(ExitCode exitCode, String json) {
                 .toList();
         JsonObject.Builder line = start(options.restore(), options.token())
                 .put("reason", "Completed")
-                .put("message", trial.free() + " bytes are free on this volume; nothing was written")
+                .put("message", Sizes.available(trial.free()) + " are free on this volume; nothing was written")
                 .put("freeBytes", trial.free())
                 .put("reservedBytes", trial.reserve())
                 .put("kept", new JsonArray(kept));

@@ -293,7 +293,8 @@ class RestoreTest {
         assertThatExceptionOfType(SnapshotRefusedException.class)
                 .isThrownBy(() -> restoreExpecting(later.hash() ^ 1, later))
                 .satisfies(e -> assertThat(e.reason()).isEqualTo(Reason.HASH_KV_MISMATCH))
-                .withMessageContaining("compacted at " + later.compactRevision());
+                .satisfies(refusal -> assertThat(refusal.expected() + refusal.found())
+                        .contains("compacted at " + later.compactRevision()));
         restoreExpecting(later.hash(), later);
 
         assertThat(dataDir.resolve("member/snap/db")).exists();
@@ -350,7 +351,7 @@ class RestoreTest {
         assertThatExceptionOfType(EnvironmentException.class)
                 .isThrownBy(() -> Restore.run(request("t1"), small, Progress.SILENT))
                 .satisfies(e -> assertThat(e.reason()).isEqualTo(Reason.NO_SPACE))
-                .withMessageContaining("1000 are free");
+                .withMessageContaining("1.0 kB are free");
         assertThat(dataDir.resolve(".rekindle")).doesNotExist();
     }
 

@@ -7,6 +7,7 @@ import dev.rekindle.localize.failure.UsageException;
 import dev.rekindle.localize.json.JsonArray;
 import dev.rekindle.localize.json.JsonObject;
 import dev.rekindle.localize.json.JsonReader;
+import dev.rekindle.snapshot.Sizes;
 import dev.rekindle.testing.Command;
 import dev.rekindle.testing.CommandResult;
 import dev.rekindle.testing.PrivateMount;
@@ -92,7 +93,7 @@ class VolumeTrialTest {
         JsonObject end = end(restore("t2"));
 
         assertThat(end.text("reason")).isEqualTo("NoSpace");
-        assertThat(end.text("message")).contains(dataDir + "/.rekindle/archive-t1 (" + OLD + " bytes)");
+        assertThat(end.text("message")).contains(dataDir + "/.rekindle/archive-t1 (" + Sizes.of(OLD) + ")");
         assertThat(DirectoryTrees.of(volume.view())).isEqualTo(before);
     }
 

@@ -38,7 +38,7 @@ public record RetentionReport(
         @JsonPropertyDescription("Decision and reason for each backup, at most 200.") @Size(max = 200) List<Decided> decisions,
 
         @JsonPropertyDescription(
-                "Warnings about the plan as a whole. Example: the rules keep 120 bytes, more than maxTotalSize (100): keep fewer, or allow more.")
+                "Warnings about the plan as a whole. Example: the rules keep 120.0 GB, more than maxTotalSize (100.0 GB): keep fewer, or allow more.")
         @Size(max = 32) List<@Size(max = 4096) String> notes,
 
         @JsonPropertyDescription("Time when the plan was executed. Example: 2026-11-27T03:01:15Z.") @Timestamp @Nullable Instant actedTime,

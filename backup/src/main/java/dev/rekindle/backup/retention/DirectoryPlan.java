@@ -9,6 +9,7 @@ import dev.rekindle.backup.lineage.RestoredClusters;
 import dev.rekindle.backup.lineage.RevisionRegression;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.StoredObject;
+import dev.rekindle.snapshot.Sizes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -121,8 +122,8 @@ final class DirectoryPlan {
                 .mapToLong(CatalogueEntry::bytes)
                 .sum();
         if (max.isPresent() && kept > max.getAsLong()) {
-            notes.add("the rules keep " + kept + " bytes, more than maxTotalSize (" + max.getAsLong()
-                    + "): keep fewer backups, or raise the limit");
+            notes.add("the rules keep " + Sizes.needed(kept) + ", more than maxTotalSize ("
+                    + Sizes.available(max.getAsLong()) + "): keep fewer backups, or raise the limit");
         }
         return notes;
     }

@@ -4,6 +4,7 @@ import dev.rekindle.backup.catalogue.BackupState;
 import dev.rekindle.backup.catalogue.CatalogueEntry;
 import dev.rekindle.backup.retention.RetentionPolicy.Limits;
 import dev.rekindle.objectstore.ObjectKey;
+import dev.rekindle.snapshot.Sizes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -63,8 +64,8 @@ final class RuleEvaluation {
                     && total > limits.maxTotalSize().getAsLong()) {
                 reject(
                         entry,
-                        "there are " + total + " bytes of backups, more than "
-                                + limits.maxTotalSize().getAsLong() + ", and no rule keeps this one");
+                        "there are " + Sizes.needed(total) + " of backups, more than "
+                                + Sizes.available(limits.maxTotalSize().getAsLong()) + ", and no rule keeps this one");
                 total -= bytes(entry);
             } else {
                 kept.put(entry.key(), List.of("within the limits"));

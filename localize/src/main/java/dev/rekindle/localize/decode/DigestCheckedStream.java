@@ -62,8 +62,8 @@ final class DigestCheckedStream implements SnapshotStream {
         if (!expected.equals(found)) {
             throw new SnapshotRefusedException(
                     Reason.DIGEST_MISMATCH,
-                    name + ": this is not the expected object: SHA-256 of the stored bytes expected " + expected
-                            + ", found " + found + "; it is damaged, or belongs to another manifest",
+                    name
+                            + ": this is not the expected object: SHA-256 of the stored bytes differs; it is damaged, or belongs to another manifest",
                     expected,
                     found);
         }
@@ -73,8 +73,8 @@ final class DigestCheckedStream implements SnapshotStream {
         if (expected != found) {
             throw new SnapshotRefusedException(
                     Reason.SIZE_MISMATCH,
-                    name + ": this is not the expected object: " + what + " expected " + expected + " bytes, found "
-                            + found + "; it is damaged, or belongs to another manifest",
+                    name + ": this is not the expected object: " + what
+                            + " differs; it is damaged, or belongs to another manifest",
                     Long.toString(expected),
                     Long.toString(found));
         }
