@@ -225,6 +225,10 @@ spec:
     - alert: EtcdBackupAdmissionPolicyMissing
       expr: >-
         min by (policy) (etcd_backup_admission_policy_enforced) == 0
+        unless on (policy) (
+          etcd_backup_admission_policy_enforced{policy=~"restore-injection|restore-injection-trial|bootstrap-guard"}
+          and on () max(etcd_backup_admission_policy_enforced{policy=~"restore-injection|restore-injection-trial|bootstrap-guard"}) == 0
+        )
       labels:
         severity: critical
       annotations:
@@ -233,6 +237,16 @@ spec:
           People may reach backups that are not theirs. Scheduled backups go on. The condition PoliciesEnforced of each
           EtcdBackupDestination says what is wrong, and has the command that brings the policy back.
         runbook: docs/how-to/alerts.md#etcdbackupadmissionpolicymissing
+    - alert: EtcdBackupMutatingPoliciesMissing
+      expr: >-
+        max(etcd_backup_admission_policy_enforced{policy=~"restore-injection|restore-injection-trial|bootstrap-guard"}) == 0
+      labels:
+        severity: warning
+      annotations:
+        summary: "Rekindle's mutating admission policies are missing"
+        description: >-
+          This follows an upgrade to Kubernetes 1.36. Backups go on, but only StatefulSets without an owner can be restored. Repeat the install.
+        runbook: docs/how-to/alerts.md#etcdbackupmutatingpoliciesmissing
     - alert: EtcdBackupNamespaceDominates
       expr: >-
         max by (destination, namespace) (etcd_backup_namespace_stored_bytes > 10 * 2^30)

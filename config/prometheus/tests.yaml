@@ -470,6 +470,36 @@ tests:
   - expr: ALERTS{alertname="EtcdBackupAdmissionPolicyMissing", alertstate="firing"}
     eval_time: 3m
     exp_samples: []
+- name: EtcdBackupMutatingPoliciesMissing fires instead of the critical alert after an upgrade to 1.36
+  interval: 1m
+  input_series:
+  - {series: 'etcd_backup_admission_policy_enforced{policy="restore-access"}', values: '1 1'}
+  - {series: 'etcd_backup_admission_policy_enforced{policy="restore-injection"}', values: '0 0'}
+  - {series: 'etcd_backup_admission_policy_enforced{policy="restore-injection-trial"}', values: '0 0'}
+  - {series: 'etcd_backup_admission_policy_enforced{policy="bootstrap-guard"}', values: '0 0'}
+  promql_expr_test:
+  - expr: ALERTS{alertname="EtcdBackupMutatingPoliciesMissing", alertstate="firing"}
+    eval_time: 1m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="EtcdBackupMutatingPoliciesMissing", alertstate="firing", severity="warning"}', value: 1}
+  - expr: ALERTS{alertname="EtcdBackupAdmissionPolicyMissing", alertstate="firing"}
+    eval_time: 1m
+    exp_samples: []
+- name: EtcdBackupMutatingPoliciesMissing is quiet if one policy was deleted, which is critical
+  interval: 1m
+  input_series:
+  - {series: 'etcd_backup_admission_policy_enforced{policy="restore-access"}', values: '1 1'}
+  - {series: 'etcd_backup_admission_policy_enforced{policy="restore-injection"}', values: '1 1'}
+  - {series: 'etcd_backup_admission_policy_enforced{policy="restore-injection-trial"}', values: '1 1'}
+  - {series: 'etcd_backup_admission_policy_enforced{policy="bootstrap-guard"}', values: '0 0'}
+  promql_expr_test:
+  - expr: ALERTS{alertname="EtcdBackupMutatingPoliciesMissing", alertstate="firing"}
+    eval_time: 1m
+    exp_samples: []
+  - expr: ALERTS{alertname="EtcdBackupAdmissionPolicyMissing", alertstate="firing"}
+    eval_time: 1m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="EtcdBackupAdmissionPolicyMissing", alertstate="firing", severity="critical", policy="bootstrap-guard"}', value: 1}
 - name: EtcdBackupNamespaceDominates fires for the large one of two
   interval: 1m
   input_series:

@@ -92,6 +92,7 @@ final class Statuses {
                 - {pod: prod-1, role: Joiner, state: Awaited}
                 undo: {possible: false, message: the archives were deleted, requestTime: "2026-11-27T04:00:00Z", refusalTime: "2026-11-27T04:00:00Z"}
                 archiveDeletionTime: "2026-11-28T09:00:00Z"
+                stepStartTime: "2026-11-28T09:00:00Z"
                 archives:
                 - {pod: prod-0, path: /var/lib/etcd/.rekindle/archive-7f3k2m9q-prod, bytes: 149000000, state: Failed, message: etcd has no quorum}
                 - {pod: prod-0, path: /var/lib/wal/.rekindle/archive-7f3k2m9q-prod, state: Kept}

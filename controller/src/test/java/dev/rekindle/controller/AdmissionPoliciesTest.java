@@ -62,6 +62,16 @@ class AdmissionPoliciesTest {
     }
 
     @Test
+    void upgradeOfKubernetesIsNamed() {
+        installation.kubectl("delete", "mutatingadmissionpolicies,mutatingadmissionpolicybindings", "--all");
+
+        assertThat(AdmissionPolicies.describe(AdmissionPolicies.read(installation.admin())))
+                .get()
+                .asString()
+                .contains("upgrade to Kubernetes 1.36", "only StatefulSets without an owner", "repeat the install");
+    }
+
+    @Test
     void otherNamesImagesAndAddedRulesAreNoDefect() {
         String own =
                 "kubectl kustomize config/policy | sed -E 's/(ame: )(.*)[.]rekindle[.]dev$/\\1acme-\\2/; s|rekindle/localize|acme/localize|' | kubectl %s -f -";

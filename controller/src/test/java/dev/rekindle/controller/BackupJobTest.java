@@ -93,6 +93,7 @@ class BackupJobTest {
                 .containsEntry("cluster-autoscaler.kubernetes.io/safe-to-evict", "false");
         assertThat(pod.getContainers().getFirst().getArgs()).containsExactly("take-backup");
         assertThat(pod.getSecurityContext().getRunAsNonRoot()).isTrue();
+        assertThat(pod.getNodeSelector()).containsOnlyKeys("kubernetes.io/os", "kubernetes.io/arch");
         assertThat(site.await("large", "waiting", now -> now.phase() == BackupPhase.QUEUED)
                         .message())
                 .contains(job.getMetadata().getName());

@@ -3,6 +3,7 @@ package dev.rekindle.controller.admission;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.rekindle.api.Reason;
 import dev.rekindle.controller.status.ProblemException;
+import dev.rekindle.controller.status.StatusText;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
@@ -31,6 +32,7 @@ public final class AdmissionPolicies {
     private static final String VALIDATING = "ValidatingAdmissionPolicy";
     private static final String MUTATING = "MutatingAdmissionPolicy";
     private static final String REQUIRED = "policy";
+    private static final String MISSING = "is missing";
     private static final KubernetesSerialization JSON = new KubernetesSerialization();
 
     /** The build copies these from {@code config/}. */
@@ -108,16 +110,12 @@ public final class AdmissionPolicies {
     }
 
     /** Returns the defects and the commands that fix them; empty if there are none. */
-    static Optional<String> describe(List<State> states) {
+    public static Optional<String> describe(List<State> states) {
         List<State> defective =
                 states.stream().filter(state -> state.defect().isPresent()).toList();
         return defective.isEmpty()
                 ? Optional.empty()
-                : Optional.of("admission policy "
-                        + defective.stream()
-                                .map(state ->
-                                        state.name() + " " + state.defect().orElseThrow())
-                                .collect(Collectors.joining(", "))
+                : Optional.of(describeDefects(defective)
                         + "; repeat the install, or if you installed from a clone, run: "
                         + defective.stream()
                                 .map(State::directory)
@@ -125,6 +123,18 @@ public final class AdmissionPolicies {
                                 .map(directory ->
                                         "kubectl apply --server-side --force-conflicts -k config/" + directory)
                                 .collect(Collectors.joining(" && ")));
+    }
+
+    private static String describeDefects(List<State> defective) {
+        List<State> upgraded = SHIPPED.stream()
+                .filter(one -> one.directory().equals(REQUIRED) && one.kind().equals(MUTATING))
+                .map(one -> new State(one.name(), REQUIRED, Optional.of(MISSING)))
+                .toList();
+        return defective.equals(upgraded)
+                ? "the mutating admission policies are missing, as after an upgrade to Kubernetes 1.36, so only StatefulSets without an owner can be restored"
+                : "admission policy "
+                        + StatusText.grouped(
+                                defective, State::name, state -> state.defect().orElseThrow());
     }
 
     private static List<State> compare(Map<String, List<JsonNode>> installed) {
@@ -145,7 +155,7 @@ public final class AdmissionPolicies {
         return candidates(shipped, installed).stream()
                 .map(policy -> weakness(shipped, policy, installed.getOrDefault(shipped.kind() + "Binding", List.of())))
                 .min(Comparator.comparing(Optional::isPresent))
-                .orElse(Optional.of("is missing"));
+                .orElse(Optional.of(MISSING));
     }
 
     private static List<JsonNode> candidates(Shipped shipped, Map<String, List<JsonNode>> installed) {

@@ -21,6 +21,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.JobCondition;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -91,7 +92,8 @@ record BackupJob(EtcdBackup backup, int attempt, Install install, Map<String, St
                 .withImagePullSecrets(install.pods().pullSecrets())
                 .withEnableServiceLinks(false)
                 .withPriorityClassName(settings.priorityClassName())
-                .withNodeSelector(settings.nodeSelector())
+                .withNodeSelector(
+                        RestrictedPod.nodeSelector(Objects.requireNonNullElse(settings.nodeSelector(), Map.of())))
                 .withTolerations(RestrictedPod.tolerations(settings.tolerations()))
                 .withSecurityContext(RestrictedPod.pod())
                 .withTerminationGracePeriodSeconds(30L)

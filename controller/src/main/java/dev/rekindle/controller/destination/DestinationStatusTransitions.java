@@ -114,9 +114,7 @@ record DestinationStatusTransitions(EtcdBackupDestination destination, Instant t
     }
 
     private static String describe(List<StoreProbe.Finding> findings) {
-        return findings.stream()
-                .map(finding -> checkName(finding.check()) + ": " + finding.detail())
-                .collect(Collectors.joining("; "));
+        return StatusText.grouped(findings, finding -> checkName(finding.check()), finding -> ": " + finding.detail());
     }
 
     private List<Finding> findings(StoreProbe probe) {

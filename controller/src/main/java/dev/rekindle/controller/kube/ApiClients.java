@@ -7,8 +7,11 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.okhttp.OkHttpClientFactory;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import javax.net.ssl.HostnameVerifier;
 import okhttp3.Call;
 import okhttp3.EventListener;
+import okhttp3.HttpUrl;
 import okhttp3.OkHttpClient;
 
 /**
@@ -36,12 +39,29 @@ public final class ApiClients {
 
     /** Creates a client with custom timeouts. */
     public static KubernetesClient of(Config config, ClientTimeouts timeouts) {
+        return of(config, timeouts, _ -> {});
+    }
+
+    /**
+     * Creates a client for one of the API servers behind the configured address. A certificate for that address is
+     * accepted too: on OpenShift and kOps, it does not name the IP of the server itself.
+     */
+    public static KubernetesClient ofServer(Config config, String url) {
+        String common = HttpUrl.get(config.getMasterUrl()).host();
+        return of(new ConfigBuilder(config).withMasterUrl(url).build(), ClientTimeouts.DEFAULT, builder -> {
+            HostnameVerifier names = builder.build().hostnameVerifier();
+            builder.hostnameVerifier((host, session) -> names.verify(host, session) || names.verify(common, session));
+        });
+    }
+
+    private static KubernetesClient of(Config config, ClientTimeouts timeouts, Consumer<OkHttpClient.Builder> extra) {
         return new KubernetesClientBuilder()
                 .withKubernetesSerialization(UnknownEnumValues.serialization())
                 .withHttpClientFactory(new OkHttpClientFactory() {
                     @Override
                     protected void additionalConfig(OkHttpClient.Builder builder) {
                         builder.callTimeout(timeouts.response()).eventListener(new LongWatches());
+                        extra.accept(builder);
                     }
                 })
                 .withConfig(new ConfigBuilder(config)

@@ -17,12 +17,12 @@ import dev.rekindle.controller.restore.steps.RestoreStatusDraft.AftermathReports
 import dev.rekindle.controller.restore.steps.RestoreStatusStore;
 import dev.rekindle.controller.restore.target.Targets;
 import dev.rekindle.controller.status.ProblemException;
+import dev.rekindle.controller.status.StatusText;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /**
  * Runs the preflight until it passes, then pins snapshot, token and roles in one status write. The target is not
@@ -133,9 +133,9 @@ final class PreflightStep {
     }
 
     private static String describeObstacles(PreflightReport report) {
-        return report.obstacles().stream()
+        return StatusText.grouped(report.obstacles().stream()
                 .map(PreflightReport.Obstacle::message)
-                .collect(Collectors.joining("; "));
+                .toList());
     }
 
     private static String source(EtcdRestore restore) {

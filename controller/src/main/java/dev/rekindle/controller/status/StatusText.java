@@ -1,7 +1,11 @@
 package dev.rekindle.controller.status;
 
-import java.util.List;
-import java.util.Locale;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Formats text for a status. */
 public final class StatusText {
@@ -27,26 +31,40 @@ public final class StatusText {
         return line.substring(0, Character.isHighSurrogate(line.charAt(end - 1)) ? end - 1 : end) + CUT;
     }
 
-    /** Formats sizes in powers of 1000, as disks and stores do. */
-    public static final class Sizes {
-        private static final List<String> UNITS = List.of("B", "kB", "MB", "GB", "TB", "PB", "EB");
-        private static final int STEP = 1000;
+    /**
+     * Says each thing once, as in "etcd-0, etcd-1 are restoring; etcd-2 is starting".
+     *
+     * @param predicate what follows a single subject
+     */
+    public static <T> String grouped(Collection<T> items, Function<T, String> subject, Function<T, String> predicate) {
+        var subjects = new LinkedHashMap<String, Set<String>>();
+        items.forEach(item -> subjects.computeIfAbsent(predicate.apply(item), _ -> new LinkedHashSet<>())
+                .add(subject.apply(item)));
+        return subjects.entrySet().stream()
+                .map(group -> String.join(", ", group.getValue())
+                        + (group.getKey().startsWith(":") ? "" : " ")
+                        + (group.getValue().size() == 1 ? group.getKey() : plural(group.getKey())))
+                .collect(Collectors.joining("; "));
+    }
 
-        private Sizes() {}
+    /** Groups clauses whose first word is their subject, such as "etcd-0 has keys" or "etcd-0: connection refused". */
+    public static String grouped(Collection<String> clauses) {
+        return grouped(
+                clauses,
+                clause -> clause.split(":? ", 2)[0],
+                clause -> clause.substring(clause.split(":? ", 2)[0].length()).strip());
+    }
 
-        /** Formats a size such as {@code 3.9 GB}. Sizes below 1000 bytes are exact. */
-        public static String of(long bytes) {
-            if (bytes < STEP) {
-                return bytes + " " + UNITS.getFirst();
-            }
-            double value = bytes;
-            int unit = 0;
-            // 999,950 would be printed as 1000.0 of the smaller unit.
-            while (value >= STEP - 0.05 && unit + 1 < UNITS.size()) {
-                value /= STEP;
-                unit++;
-            }
-            return String.format(Locale.ROOT, "%.1f %s", value, UNITS.get(unit));
-        }
+    private static String plural(String predicate) {
+        return predicate
+                .replaceFirst("^is ", "are ")
+                .replaceFirst("^has ", "have ")
+                .replaceFirst("^lacks ", "lack ");
+    }
+
+    /** Formats a needed size as a Kubernetes quantity, rounded up to whole {@code Mi}, and to whole {@code Gi} from there on. */
+    public static String quantity(long bytes) {
+        long mebibytes = Math.ceilDiv(bytes, 1L << 20);
+        return mebibytes < 1024 ? mebibytes + "Mi" : Math.ceilDiv(mebibytes, 1024) + "Gi";
     }
 }

@@ -1,6 +1,5 @@
 package dev.rekindle.controller.volume;
 
-import dev.rekindle.controller.status.StatusText.Sizes;
 import dev.rekindle.objectstore.DelegatingStore;
 import dev.rekindle.objectstore.Metadata;
 import dev.rekindle.objectstore.ObjectKey;
@@ -8,6 +7,7 @@ import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.Upload;
+import dev.rekindle.snapshot.Sizes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.FileVisitResult;

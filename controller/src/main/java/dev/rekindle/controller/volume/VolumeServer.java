@@ -169,6 +169,7 @@ record VolumeServer(EtcdBackupDestination destination, PvcDestination volume, St
                     .withServiceAccountName(ACCOUNT)
                     .withAutomountServiceAccountToken(false)
                     .withEnableServiceLinks(false)
+                    .withNodeSelector(RestrictedPod.nodeSelector(Map.of()))
                     .withTolerations(RestrictedPod.tolerations(server.volume().tolerations()))
                     .withImagePullSecrets(pullSecrets)
                     .withSecurityContext(security)

@@ -106,6 +106,10 @@ class VolumeServersTest {
                     .isTrue();
         });
         assertThat(pod.getAutomountServiceAccountToken()).isFalse();
+        assertThat(pod.getNodeSelector())
+                .containsEntry("kubernetes.io/os", "linux")
+                .hasEntrySatisfying(
+                        "kubernetes.io/arch", arch -> assertThat(arch).isIn("amd64", "arm64"));
         assertThat(pod.getVolumes().getFirst().getPersistentVolumeClaim().getClaimName())
                 .isEqualTo("etcd-backups");
         assertThat(deployment.getSpec().getStrategy().getType()).isEqualTo("Recreate");

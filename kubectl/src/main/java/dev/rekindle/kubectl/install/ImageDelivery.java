@@ -72,7 +72,10 @@ record ImageDelivery(ImageOptions options, ReleaseFiles release, Invocation invo
                     message,
                     "use a release that was built on " + others.getFirst());
         }
-        invocation.console().progress("warning: " + message + "; Rekindle's pods and restores fail there");
+        invocation
+                .console()
+                .progress("warning: " + message
+                        + "; Rekindle's pods avoid them, and an etcd that runs there cannot be restored");
     }
 
     private void push(List<LocalImage> images, RegistryAddress registry) throws IOException, InterruptedException {

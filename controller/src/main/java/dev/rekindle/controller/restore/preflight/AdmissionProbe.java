@@ -23,8 +23,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Checks that the pods of a namespace can be injected: the namespace has opted in, the RestoreInjection CRD and the
- * mutating policies exist, and in dry runs one probe pod is mutated and another is rejected by the gate.
+ * Checks that the pods of a namespace can be injected: the namespace has opted in, the RestoreInjection CRD exists,
+ * and the gate rejects a probe pod in a dry run. Another probe pod shows whether the mutating policies work.
  *
  * <p>The injection itself is tested later, once the RestoreInjection exists.
  */
@@ -60,15 +60,9 @@ final class AdmissionProbe {
         var found = new ArrayList<Blocker>();
         label(namespace).ifPresent(found::add);
         checkCrd(namespace).ifPresent(found::add);
-        Optional<String> whyNoMutation = Optional.empty();
-        if (servesMutatingPolicies()) {
-            Optional<Blocker> missing = checkPolicies();
-            missing.ifPresent(found::add);
-            whyNoMutation = missing.isPresent() ? Optional.empty() : checkEnforcement(namespace);
-        } else {
-            whyNoMutation =
-                    Optional.of("the API server does not serve MutatingAdmissionPolicy (Kubernetes 1.36 or newer)");
-        }
+        Optional<String> whyNoMutation = servesMutatingPolicies()
+                ? checkPolicies().or(() -> checkEnforcement(namespace))
+                : Optional.of("the API server does not serve MutatingAdmissionPolicy (Kubernetes 1.36 or newer)");
         checkGate(namespace).ifPresent(found::add);
         return new AdmissionResult(found, whyNoMutation);
     }
@@ -118,18 +112,13 @@ final class AdmissionProbe {
                 .anyMatch(resource -> RESOURCE.equals(resource.getName()));
     }
 
-    private Optional<Blocker> checkPolicies() {
+    /** An install from before Kubernetes 1.36 has no mutating policies, and a provider may upgrade the cluster at any time. */
+    private Optional<String> checkPolicies() {
         return Stream.of(INJECTION_POLICY, PROBE_POLICY)
-                .flatMap(name -> Stream.of(
-                                client.raw(POLICIES + name) == null ? "MutatingAdmissionPolicy/" + name : "",
-                                client.raw(BINDINGS + name) == null ? "MutatingAdmissionPolicyBinding/" + name : "")
-                        .filter(missing -> !missing.isEmpty()))
-                .findFirst()
-                .map(
-                        missing -> at(
-                                missing,
-                                Reason.POLICY_MISSING,
-                                "an admission policy or binding that adds restore-localize to pods is missing; install config/policy"));
+                        .allMatch(name -> client.raw(POLICIES + name) != null && client.raw(BINDINGS + name) != null)
+                ? Optional.empty()
+                : Optional.of(
+                        "a mutating admission policy of Rekindle is missing (repeat the install, as after an upgrade to Kubernetes 1.36)");
     }
 
     /** Detects a disabled admission plugin: the API server then accepts policies but does not apply them. */

@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** Collects the obstacles and warnings of one preflight, in order and without duplicates. Not thread-safe. */
 final class PreflightFindings {
@@ -107,7 +106,8 @@ final class PreflightFindings {
     }
 
     String joinedMessages() {
-        return found.stream().map(one -> one.obstacle().message()).collect(Collectors.joining("; "));
+        return StatusText.grouped(
+                found.stream().map(one -> one.obstacle().message()).toList());
     }
 
     PreflightReport report(Instant now, List<PodRole> roles, InjectionWay way, Optional<KeyDifference> keys) {

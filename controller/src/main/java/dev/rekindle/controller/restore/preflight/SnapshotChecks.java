@@ -13,7 +13,9 @@ import dev.rekindle.controller.restore.source.ChosenSnapshot.EtcdState;
 import dev.rekindle.controller.restore.source.ChosenSnapshot.SnapshotOrigin;
 import dev.rekindle.controller.restore.target.DataVolume;
 import dev.rekindle.controller.restore.target.ObservedTarget;
+import dev.rekindle.controller.status.StatusText;
 import dev.rekindle.snapshot.EtcdMinor;
+import dev.rekindle.snapshot.Sizes;
 import dev.rekindle.snapshot.VersionRules;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -126,11 +128,10 @@ record SnapshotChecks(
                         where,
                         Reason.NO_SPACE,
                         where + " is too small for a snapshot of "
-                                + chosen.snapshot().size() + " bytes plus room to grow; enlarge it to at least "
-                                + needed
-                                + " bytes",
-                        needed + " bytes",
-                        volume.capacity().getAsLong() + " bytes");
+                                + Sizes.of(chosen.snapshot().size()) + " plus room to grow; request at least "
+                                + StatusText.quantity(needed),
+                        StatusText.quantity(needed),
+                        Sizes.available(volume.capacity().getAsLong()));
             }
         }
     }
@@ -142,11 +143,12 @@ record SnapshotChecks(
     static Optional<String> quotaWarning(long size, OptionalLong quota) {
         return quota.isEmpty() || size + RESTORE_OVERHEAD < quota.getAsLong()
                 ? Optional.empty()
-                : Optional.of("the snapshot has " + size + " bytes, and the quota of this etcd is "
-                        + quota.getAsLong()
-                        + " bytes: the restored etcd will raise the alarm NOSPACE and reject its first write, so the restore"
+                : Optional.of("the snapshot has " + Sizes.of(size) + ", and the quota of this etcd is "
+                        + Sizes.of(quota.getAsLong())
+                        + ": the restored etcd will raise the alarm NOSPACE and reject its first write, so the restore"
                         + " will fail verification; set --quota-backend-bytes to at least " + suggestedQuota(size)
-                        + " first, or restore a backup that was taken after a defragmentation");
+                        + " (" + suggestedQuota(size) / GIBIBYTE
+                        + " GiB) first, or restore a backup that was taken after a defragmentation");
     }
 
     /** Adds 25% for growth and rounds up to whole GiB. */

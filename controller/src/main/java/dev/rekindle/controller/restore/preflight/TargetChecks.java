@@ -11,6 +11,7 @@ import dev.rekindle.controller.restore.target.DataVolume.DataMount;
 import dev.rekindle.controller.restore.target.ExpectedPod;
 import dev.rekindle.controller.restore.target.ObservedTarget;
 import dev.rekindle.controller.restore.target.ObservedTarget.OwnerLayout;
+import dev.rekindle.controller.status.StatusText;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
@@ -240,7 +241,7 @@ final class TargetChecks {
                 switch (state) {
                     case KeyspaceState.None() -> {}
                     case KeyspaceState.Written(long revision) ->
-                        reasons.add(pod + " is at revision " + revision + ", so keys were written to it");
+                        reasons.add(pod + " is at revision " + revision + ", so keys were written");
                     case KeyspaceState.Unchecked(String why) ->
                         reasons.add(pod + " could not be checked for data: " + why);
                 }
@@ -264,7 +265,7 @@ final class TargetChecks {
                     Reason.TARGET_NOT_EMPTY,
                     target.reference().text()
                             + " may hold data; set existingData: Archive to move it aside: "
-                            + String.join("; ", reasons),
+                            + StatusText.grouped(reasons),
                     "neither pods nor volumes, or a running etcd to which no key was ever written",
                     keys.size() + " pods and " + kept.size() + " volumes");
         }

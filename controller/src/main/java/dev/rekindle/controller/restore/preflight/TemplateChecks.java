@@ -41,7 +41,7 @@ final class TemplateChecks {
                     Reason.POLICY_MISSING,
                     whyNoMutation
                             + ", so only a StatefulSet without an owner can be restored; restore into one"
-                            + " that runs the same etcd version, or use Kubernetes 1.36 or newer with mutating policies enabled");
+                            + " that runs the same etcd version, or install Rekindle on Kubernetes 1.36 or newer with mutating policies enabled");
             return;
         }
         StatefulSet set = target.set().get();

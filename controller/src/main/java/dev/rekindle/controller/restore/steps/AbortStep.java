@@ -6,6 +6,7 @@ import dev.rekindle.controller.restore.steps.PodDeleter.GracePeriod;
 import dev.rekindle.controller.restore.steps.RestoreStep.StepResult;
 import dev.rekindle.controller.restore.steps.RollbackProgress.RollbackInstructions;
 import dev.rekindle.controller.status.ProblemException;
+import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -28,49 +29,69 @@ final class AbortStep implements RestoreStep {
     }
 
     @Override
-    public StepResult run(RestoreContext context) {
-        RestoreStatusDraft draft = context.draft();
-        return cleanUp(context)
-                .map(state -> finish(draft, state))
-                .orElseGet(() -> new StepResult.Wait(draft.reason(), draft.message()));
-    }
-
-    /** Ends the restore although its target cannot be read, so that it does not block other restores. */
-    StepResult onProblem(EtcdRestore restore, RestoreStatusDraft draft, ProblemException problem) {
-        cleanup.removeAll(restore);
-        return finish(draft, "The state of its target could not be read: " + problem.userMessage());
-    }
-
-    private static StepResult finish(RestoreStatusDraft draft, String targetState) {
-        draft.finish(draft.phase(), draft.reason(), draft.message() + ". " + targetState);
-        return new StepResult.Done();
-    }
-
-    /** Returns a description of the target's final state, or empty while the cleanup has to wait. */
-    private Optional<String> cleanUp(RestoreContext context) {
+    public StepResult run(RestoreContext context) throws InterruptedException {
         MemberData.addLateResults(context);
         List<MemberPodState> podStates = context.podStates();
-        boolean restored = podStates.stream().anyMatch(one -> one.getsSnapshot() && one.isDone());
-        if (restored) {
+        if (podStates.stream().anyMatch(one -> one.getsSnapshot() && one.isDone())) {
             guard.createIfWanted(context);
         }
         cleanup.removeInjection(context.restore());
         List<MemberPodState> injected =
                 podStates.stream().filter(one -> one.pod().isPresent()).toList();
-        if (injected.stream()
-                .anyMatch(one -> one.pod().filter(InjectedPod::isRunning).isPresent())) {
-            return Optional.empty();
+        List<Pod> pods = injected.stream().flatMap(one -> one.pod().stream()).toList();
+        List<Pod> running = pods.stream().filter(InjectedPod::isRunning).toList();
+        var ending = new EndingRestore(context.restore(), context.draft());
+        if (!running.isEmpty()) {
+            String observed = InjectedPod.LOCALIZE + " still runs in " + PodRollout.names(running);
+            return ending.isOverdue() ? finish(context, abandoned(context, observed)) : waitFor(ending, observed);
         }
         boolean changed = injected.stream().anyMatch(MemberPodState::isDone);
+        Optional<String> problem = Optional.empty();
         if (!injected.isEmpty() && !changed && context.isInPlace()) {
-            if (!dryRun.isInjectionGone(context)) {
-                return Optional.empty();
+            problem = dryRun.checkGone(context);
+            if (problem.isPresent() && !ending.isOverdue()) {
+                return waitFor(ending, problem.get());
             }
-            injected.forEach(one -> deleter.delete(one.pod().orElseThrow(), GracePeriod.DEFAULT));
+            // Safe even if the injection still applies: without the ticket, a new pod cannot restore anything.
+            pods.forEach(pod -> deleter.delete(pod, GracePeriod.DEFAULT));
         }
-        String state = state(context, injected, changed);
+        return finish(
+                context,
+                state(context, injected, changed)
+                        + problem.map(observed -> "; but at the cleanup's deadline " + observed
+                                        + ", so delete any new pod that has " + InjectedPod.LOCALIZE)
+                                .orElse(""));
+    }
+
+    /** Ends the restore although its target cannot be read, so that it does not block other restores. */
+    StepResult onProblem(EtcdRestore restore, RestoreStatusDraft draft, ProblemException problem) {
+        cleanup.removeAll(restore);
+        new EndingRestore(restore, draft)
+                .finish(draft.phase(), "The state of its target could not be read: " + problem.userMessage());
+        return new StepResult.Done();
+    }
+
+    private static StepResult waitFor(EndingRestore ending, String observed) {
+        return new StepResult.Wait(ending.draft().reason(), ending.waiting(observed));
+    }
+
+    private StepResult finish(RestoreContext context, String targetState) {
         cleanup.unlock(context.restore(), context.target().reference());
-        return Optional.of(state);
+        new EndingRestore(context.restore(), context.draft())
+                .finish(context.draft().phase(), targetState);
+        return new StepResult.Done();
+    }
+
+    /** No pod is deleted here: members with old and with restored data might then start side by side. */
+    private static String abandoned(RestoreContext context, String observed) {
+        return context.target().reference().text() + ": at the cleanup's deadline " + observed
+                + " and may yet replace the data there, so the pods were left alone; check the node, then see status.members"
+                + " and status.undo" + archives(context);
+    }
+
+    private static String archives(RestoreContext context) {
+        return RollbackInstructions.archives(
+                context, context.roles().stream().map(PodRole::pod).toList());
     }
 
     private static String state(RestoreContext context, List<MemberPodState> injected, boolean changed) {
@@ -78,8 +99,7 @@ final class AbortStep implements RestoreStep {
         if (context.attempts() == 0) {
             return target + " was not touched";
         }
-        String archives = RollbackInstructions.archives(
-                context, context.roles().stream().map(PodRole::pod).toList());
+        String archives = archives(context);
         if (changed || !archives.isEmpty()) {
             String done = injected.stream()
                     .filter(MemberPodState::isDone)

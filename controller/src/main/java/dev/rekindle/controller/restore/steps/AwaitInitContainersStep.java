@@ -10,6 +10,7 @@ import dev.rekindle.controller.restore.steps.MemberPodState.MemberState;
 import dev.rekindle.controller.restore.steps.RestoreStatusDraft.AftermathReports;
 import dev.rekindle.controller.restore.steps.RestoreStep.StepResult;
 import dev.rekindle.controller.status.RecordedTime;
+import dev.rekindle.controller.status.StatusText;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -22,7 +23,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * Copies the pods' progress into the status until the init container has finished on every member that gets the
@@ -147,9 +147,7 @@ final class AwaitInitContainersStep implements RestoreStep {
 
     /** Describes the state of each member for a status message. */
     static String describe(List<MemberPodState> open) {
-        return open.stream()
-                .map(podState -> podState.role().pod() + " " + describe(podState))
-                .collect(Collectors.joining("; "));
+        return StatusText.grouped(open, podState -> podState.role().pod(), AwaitInitContainersStep::describe);
     }
 
     private static String describe(MemberPodState podState) {

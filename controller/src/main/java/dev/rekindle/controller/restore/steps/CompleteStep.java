@@ -62,7 +62,7 @@ final class CompleteStep implements RestoreStep {
      * Returns {@code Done} when the cluster is complete, its pods match their owner's spec, and only the guard is left.
      */
     @Override
-    public StepResult run(RestoreContext context) throws ProblemException {
+    public StepResult run(RestoreContext context) throws ProblemException, InterruptedException {
         boolean guarded = guard.createIfWanted(context);
         return switch (checkHealth(context)) {
             case ClusterHealthCheck.ClusterHealth.Diverged(String message) ->
@@ -116,7 +116,7 @@ final class CompleteStep implements RestoreStep {
                                 + message));
     }
 
-    private StepResult finish(RestoreContext context, boolean guarded) {
+    private StepResult finish(RestoreContext context, boolean guarded) throws InterruptedException {
         cleanup.removeInjection(context.restore());
         List<Pod> outdated = PodRollout.outdated(context);
         if (!outdated.isEmpty()) {

@@ -7,22 +7,29 @@ import dev.rekindle.controller.status.ProblemException;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /** Follows restores that have ended: keeps their reports true, and answers {@code undo} and {@code deleteArchives}. */
 final class EndedRestores {
+    /** Each pod has a shorter timeout. This one ends a request whose pods vanish or cannot be created. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+
     private final KubernetesClient client;
+    private final ArchivePods pods;
     private final RestoreStateMachine.TargetObserver observer;
     private final UndoStep undo;
     private final DeleteArchivesStep deletion;
 
     EndedRestores(
             KubernetesClient client,
+            ArchivePods pods,
             RestoreStateMachine.TargetObserver observer,
             UndoStep undo,
             DeleteArchivesStep deletion) {
         this.client = client;
+        this.pods = pods;
         this.observer = observer;
         this.undo = undo;
         this.deletion = deletion;
@@ -30,6 +37,40 @@ final class EndedRestores {
 
     /** Updates the draft, and returns whether pods are at work. */
     boolean run(EtcdRestore restore, RestoreStatusDraft draft) throws InterruptedException {
+        boolean isBusy = answer(restore, draft);
+        // An accepted undo runs under the rollback's deadline.
+        if (Boolean.TRUE.equals(draft.status().terminal())
+                && enforceDeadline(restore, draft, "the pods for the archives vanish or do not finish")) {
+            pods.remove(restore);
+            return false;
+        }
+        return isBusy;
+    }
+
+    /**
+     * Refuses requests that have been open for too long, and returns whether it did. An undo that stayed open could stop
+     * etcd days later.
+     */
+    boolean enforceDeadline(EtcdRestore restore, RestoreStatusDraft draft, String observed) {
+        boolean isOpen = UndoStep.isPending(restore, draft) || isDeletionOpen(restore, draft);
+        boolean isOverdue = isOpen && draft.isStepOlderThan(TIMEOUT);
+        if (isOverdue) {
+            refuseAll(restore, draft, "there was no result within " + TIMEOUT.toMinutes() + " minutes: " + observed);
+        }
+        if (isOpen && !isOverdue) {
+            draft.startStep();
+        } else {
+            draft.endStep();
+        }
+        return isOverdue;
+    }
+
+    private static boolean isDeletionOpen(EtcdRestore restore, RestoreStatusDraft draft) {
+        return DeleteArchivesStep.isPending(restore, draft)
+                || ArchiveReports.has(draft.status().archives(), ArchiveReports.DELETING);
+    }
+
+    private boolean answer(EtcdRestore restore, RestoreStatusDraft draft) throws InterruptedException {
         DeleteArchivesStep.resetIfWithdrawn(restore, draft);
         if (draft.status().token() == null || draft.status().members().isEmpty()) {
             refuseAll(restore, draft, "the restore touched nothing");
@@ -84,8 +125,7 @@ final class EndedRestores {
     }
 
     private void refuseAll(EtcdRestore restore, RestoreStatusDraft draft, String cause) {
-        if (DeleteArchivesStep.isPending(restore, draft)
-                || ArchiveReports.has(draft.status().archives(), ArchiveReports.DELETING)) {
+        if (isDeletionOpen(restore, draft)) {
             deletion.refuse(draft, cause);
         }
         if (UndoStep.isPending(restore, draft)) {

@@ -13,6 +13,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the spec and status of the restore init container from a pod. */
@@ -153,10 +155,22 @@ final class InjectedPod {
             }
         }
 
+        /** Puts the compared values between the cause and the next step, unless the message has them. */
         private static String shortened(JsonNode line) {
-            String text = line.path("message").asText()
-                    + text(line, "expected").map(value -> "; expected " + value).orElse("")
-                    + text(line, "found").map(value -> "; found " + value).orElse("");
+            String message = line.path("message").asText();
+            List<String> names = List.of("expected", "found");
+            boolean hasValues = names.stream()
+                    .flatMap(name -> text(line, name).stream())
+                    .allMatch(value -> Pattern.compile("(?<![^ ])" + Pattern.quote(value) + "(?![^ ,;])")
+                            .matcher(message)
+                            .find());
+            String values = hasValues
+                    ? ""
+                    : names.stream()
+                            .flatMap(name -> text(line, name).map(value -> "; " + name + " " + value).stream())
+                            .collect(Collectors.joining());
+            int cause = message.contains("; ") ? message.indexOf("; ") : message.length();
+            String text = message.substring(0, cause) + values + message.substring(cause);
             return text.length() <= MAX_MESSAGE_LENGTH ? text : text.substring(0, MAX_MESSAGE_LENGTH) + "…";
         }
 

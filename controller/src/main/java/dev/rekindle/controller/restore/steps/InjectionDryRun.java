@@ -79,12 +79,12 @@ final class InjectionDryRun {
      */
     private Optional<String> check(Pod shape, String probe, Predicate<Pod> injected) throws InterruptedException {
         Pod pod = probe(shape, probe);
-        return check(server -> problem(server, pod, injected));
+        return check(servers.addresses(), server -> problem(server, pod, injected));
     }
 
     /**
-     * Checks, for template injection, that every API server rejects a pod without the init container and admits one
-     * with it.
+     * Checks, for template injection, that every API server admits no pod without the init container, and admits
+     * one with it.
      *
      * @param templated a pod from the template, with the init container
      * @return the problem, or empty if there is none
@@ -93,24 +93,23 @@ final class InjectionDryRun {
             throws InterruptedException {
         Pod plain = probe(shape, probe);
         Pod pod = named(templated, probe);
-        return check(server -> {
-            Optional<String> without = problem(server, plain, _ -> true);
-            return without.filter(message -> message.contains(GATE)).isPresent()
-                    ? problem(server, pod, injected)
-                    : Optional.of(without.orElse("a pod of the target would be created without " + InjectedPod.LOCALIZE
-                            + " instead of being rejected"));
+        return check(servers.addresses(), server -> {
+            // The mutating policies may have been installed since the preflight. Then the plain pod is injected.
+            Optional<String> without = problem(server, plain, injected).filter(message -> !message.contains(GATE));
+            return without.isPresent() ? without : problem(server, pod, injected);
         });
     }
 
-    /** Returns why one API server does not apply the injection, or empty if it does. */
+    /** Returns what is wrong with one API server, or empty if nothing is. */
     private interface ServerCheck {
         Optional<String> check(KubernetesClient server) throws Unreachable;
     }
 
-    private Optional<String> check(ServerCheck serverCheck) throws InterruptedException {
+    /** Checks each address. If there is none, or one is unreachable, the default address stands in. */
+    private Optional<String> check(List<String> addresses, ServerCheck serverCheck) throws InterruptedException {
         List<String> unreachable = new ArrayList<>();
         int checked = 0;
-        for (String address : servers.addresses()) {
+        for (String address : addresses) {
             try (KubernetesClient server = servers.connectTo(address)) {
                 Optional<String> problem = serverCheck.check(server);
                 checked++;
@@ -138,24 +137,20 @@ final class InjectionDryRun {
     }
 
     /**
-     * Returns whether every API server has stopped applying the injection, so that a recreated pod matches its owner's
-     * spec.
+     * Checks that every API server has stopped applying the injection, so that a recreated pod matches its owner's spec.
+     *
+     * @return the problem, or empty if there is none
      */
-    boolean isInjectionGone(RestoreContext context) {
+    Optional<String> checkGone(RestoreContext context) throws InterruptedException {
         Pod pod = probe(context.target().expectedPod(), RestoreInjections.probePodName(context.target()));
         List<String> addresses = servers.addresses();
-        for (String address : addresses.isEmpty() ? List.of("") : addresses) {
-            try (KubernetesClient server = address.isEmpty() ? servers.connectToAny() : servers.connectTo(address)) {
-                Optional<String> problem =
-                        problem(server, pod, admitted -> InjectedPod.hasToken(admitted, context.token()));
-                if (problem.isEmpty() || problem.get().contains(GATE)) {
-                    return false;
-                }
-            } catch (Unreachable e) {
-                return false;
-            }
-        }
-        return true;
+        return check(addresses.isEmpty() ? List.of(servers.defaultAddress()) : addresses, server -> {
+            Optional<String> problem =
+                    problem(server, pod, admitted -> InjectedPod.hasToken(admitted, context.token()));
+            return problem.isEmpty() || problem.get().contains(GATE)
+                    ? Optional.of("an API server still applies the deleted RestoreInjection")
+                    : Optional.empty();
+        });
     }
 
     /** Returns why the pod would not get the init container, or empty if it would. */
@@ -244,7 +239,11 @@ final class InjectionDryRun {
 
         /** Opens a client with its own connections to the default address. The caller closes it. */
         KubernetesClient connectToAny() {
-            return connectTo(client.getConfiguration().getMasterUrl());
+            return connectTo(defaultAddress());
+        }
+
+        String defaultAddress() {
+            return client.getConfiguration().getMasterUrl();
         }
 
         /** Returns the addresses that the API servers publish, such as {@code https://10.0.0.1:6443/}. May be empty. */
@@ -270,12 +269,11 @@ final class InjectionDryRun {
         /** Opens a client to one address. The caller closes it. */
         KubernetesClient connectTo(String url) {
             Config config = new ConfigBuilder(client.getConfiguration())
-                    .withMasterUrl(url)
                     .withConnectionTimeout(TIMEOUT_MILLIS)
                     .withRequestTimeout(TIMEOUT_MILLIS)
                     .withRequestRetryBackoffLimit(0)
                     .build();
-            return ApiClients.of(config);
+            return ApiClients.ofServer(config, url);
         }
 
         private static Stream<String> urls(EndpointSlice slice) {

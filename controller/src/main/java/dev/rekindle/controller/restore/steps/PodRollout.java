@@ -4,6 +4,7 @@ import dev.rekindle.api.restore.InjectionWay;
 import dev.rekindle.controller.restore.steps.PodDeleter.GracePeriod;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -46,7 +47,7 @@ final class PodRollout {
      * @param outdated the outdated pods; not empty
      * @return what to wait for
      */
-    String recreateNext(RestoreContext context, List<Pod> outdated) {
+    String recreateNext(RestoreContext context, List<Pod> outdated) throws InterruptedException {
         List<Pod> terminating = context.pods().filter(Pod::isMarkedForDeletion).toList();
         if (!terminating.isEmpty()) {
             return "recreating pods from their owner's spec, one at a time; now " + names(terminating);
@@ -54,8 +55,9 @@ final class PodRollout {
         if (ownerRollsPods(context)) {
             return "the owner is recreating pods, one at a time: " + names(outdated);
         }
-        if (!dryRun.isInjectionGone(context)) {
-            return "waiting to recreate pods: an API server still applies the deleted RestoreInjection";
+        Optional<String> problem = dryRun.checkGone(context);
+        if (problem.isPresent()) {
+            return "waiting to recreate pods: " + problem.get();
         }
         deleter.delete(outdated.getLast(), GracePeriod.DEFAULT);
         return "recreating pods from their owner's spec, one at a time: " + names(outdated);

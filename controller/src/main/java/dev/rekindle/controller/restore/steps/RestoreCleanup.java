@@ -4,6 +4,7 @@ import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.controller.restore.steps.TrialStep.TrialPods;
 import dev.rekindle.controller.restore.target.Targets;
 import dev.rekindle.controller.restore.target.Targets.TargetReference;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 
 /**
  * Removes what a restore added, in this order: template patch, injections, trial pods, ticket, lock. Objects of other
@@ -35,6 +36,18 @@ final class RestoreCleanup {
     void removeAll(EtcdRestore restore) {
         removeInjection(restore);
         unlock(restore, Targets.reference(restore));
+    }
+
+    /** Returns false if a request fails. The ticket goes first, so that an injection that stays cannot restore a pod. */
+    boolean tryRemoveAll(EtcdRestore restore) {
+        try {
+            watches.stop(restore);
+            tickets.remove(restore);
+            removeAll(restore);
+            return true;
+        } catch (KubernetesClientException e) {
+            return false;
+        }
     }
 
     /** Removes everything except the lock. */

@@ -93,7 +93,7 @@ public final class RestoreStateMachine {
         this.abort = new AbortStep(guard, dryRun, pods, cleanup);
         var archives = new ArchivePods(trials, images, limits, clock);
         this.undo = new UndoStep(locks, archives, etcd, clock);
-        this.ended = new EndedRestores(client, observer, undo, new DeleteArchivesStep(archives, etcd, clock));
+        this.ended = new EndedRestores(client, archives, observer, undo, new DeleteArchivesStep(archives, etcd, clock));
         this.observer = observer;
         this.statuses = new RestoreStatusStore(client);
         this.clock = clock;
@@ -111,7 +111,15 @@ public final class RestoreStateMachine {
                 return Optional.empty();
             }
             RestoreStatusDraft draft = RestoreStatusDraft.of(restore, clock);
-            StepResult result = runRound(restore, draft);
+            StepResult result;
+            try {
+                result = runRound(restore, draft);
+            } catch (RuntimeException e) {
+                if (reportFailure(restore, new FailedRound(e))) {
+                    return Optional.empty();
+                }
+                throw e;
+            }
             switch (result) {
                 case StepResult.Again(), StepResult.Done() -> {}
                 case StepResult.Wait(Reason reason, String message) ->
@@ -135,7 +143,15 @@ public final class RestoreStateMachine {
      */
     public Optional<Duration> reconcileEnded(EtcdRestore restore) throws InterruptedException {
         RestoreStatusDraft draft = RestoreStatusDraft.of(restore, clock);
-        boolean isBusy = ended.run(restore, draft);
+        boolean isBusy;
+        try {
+            isBusy = ended.run(restore, draft);
+        } catch (RuntimeException e) {
+            RestoreStatusDraft stored = RestoreStatusDraft.of(restore, clock);
+            ended.enforceDeadline(restore, stored, new FailedRound(e).describe());
+            statuses.write(restore, stored);
+            throw e;
+        }
         draft.confirmConditions();
         if (!RestoreStatusStore.isTerminal(statuses.write(restore, draft))) {
             return Optional.of(Duration.ZERO);
@@ -146,6 +162,43 @@ public final class RestoreStateMachine {
     /** Removes whatever a restore with a token may have left behind, however it ended. */
     public void cleanup(EtcdRestore restore) {
         cleanup.removeAll(restore);
+    }
+
+    /**
+     * Keeps status and deadlines working while the steps throw. Returns whether the restore has ended. That takes two failed
+     * rounds in a row, so that one lost request after a long outage does not end a rollback.
+     */
+    private boolean reportFailure(EtcdRestore restore, FailedRound round) {
+        RestoreStatusDraft draft = RestoreStatusDraft.of(restore, clock);
+        if (!draft.isEnding()) {
+            Optional<StepResult> stop = stopIfCancelledOrLate(restore, draft);
+            if (stop.orElse(null) instanceof StepResult.Failed(Reason reason, String message)) {
+                draft.transition(RestorePhase.FAILED, reason, message);
+            } else if (stop.isEmpty() && round.isLikelyToLast()) {
+                draft.transition(draft.phase(), draft.reason(), round.describe());
+            }
+        } else {
+            var ending = new EndingRestore(restore, draft);
+            if (ending.isOverdue() && FailedRound.isReportedIn(ending)) {
+                abandon(ending, round);
+            } else {
+                boolean isReported = ending.isOverdue() || round.isLikelyToLast();
+                draft.transition(
+                        draft.phase(), draft.reason(), isReported ? ending.waiting(round.describe()) : draft.message());
+            }
+        }
+        return RestoreStatusStore.isTerminal(statuses.write(restore, draft));
+    }
+
+    /** The lock of an ended restore counts as free, and the finalizer repeats the cleanup. */
+    private void abandon(EndingRestore ending, FailedRound round) {
+        boolean isClean = cleanup.tryRemoveAll(ending.restore());
+        ending.finish(
+                ending.isRollback() ? RestorePhase.FAILED : ending.draft().phase(),
+                "Its " + (ending.isRollback() ? "rollback" : "cleanup") + " was stopped at its deadline, because "
+                        + round.describe()
+                        + ". Fix that, then see status.members and check etcd's pods"
+                        + (isClean ? "" : "; deleting this EtcdRestore removes what it has left behind"));
     }
 
     private StepResult runRound(EtcdRestore restore, RestoreStatusDraft draft) throws InterruptedException {

@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The next status of a restore. It starts as a copy of the stored one and is written as a whole. Not thread-safe. */
@@ -40,6 +41,10 @@ import org.jspecify.annotations.Nullable;
     RestoreTimings.class
 })
 public final class RestoreStatusDraft {
+    /** The phases that have a deadline of their own. */
+    private static final Set<RestorePhase> ENDING =
+            Set.of(RestorePhase.ROLLING_BACK, RestorePhase.FAILED, RestorePhase.CANCELLED);
+
     private final EtcdRestoreStatusBuilder status;
     private final long generation;
     private final Clock clock;
@@ -70,6 +75,12 @@ public final class RestoreStatusDraft {
 
     /** Sets the phase, reason and message of a restore that continues. */
     public void transition(RestorePhase phase, Reason reason, String message) {
+        if (ENDING.contains(phase)) {
+            if (phase != status.phase()) {
+                endStep();
+            }
+            startStep();
+        }
         status.startTime(startTime())
                 .phase(phase)
                 .message(StatusText.truncate(message))
@@ -97,6 +108,7 @@ public final class RestoreStatusDraft {
                                 : conditions().stalled(reason, message))
                 .terminal(true)
                 .queuePosition(null)
+                .stepStartTime(null)
                 .completionTime(now)
                 .timings(timings);
     }
@@ -117,6 +129,25 @@ public final class RestoreStatusDraft {
     /** Returns whether the restore started more than {@code timeout} ago. */
     public boolean isOlderThan(Duration timeout) {
         Instant start = status.startTime();
+        return start != null && clock.instant().isAfter(start.plus(timeout));
+    }
+
+    /** Returns whether the restore rolls back or cleans up. */
+    boolean isEnding() {
+        return ENDING.contains(phase());
+    }
+
+    /** Starts the time of a rollback, a cleanup or work on the archives, unless it runs already. */
+    void startStep() {
+        status.stepStartTime(requireNonNullElseGet(status.stepStartTime(), this::now));
+    }
+
+    void endStep() {
+        status.stepStartTime(null);
+    }
+
+    boolean isStepOlderThan(Duration timeout) {
+        Instant start = status.stepStartTime();
         return start != null && clock.instant().isAfter(start.plus(timeout));
     }
 

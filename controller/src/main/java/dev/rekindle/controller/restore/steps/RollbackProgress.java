@@ -8,6 +8,7 @@ import dev.rekindle.controller.restore.steps.MemberPodState.MemberState;
 import dev.rekindle.controller.restore.target.ObservedTarget.OwnerLayout;
 import dev.rekindle.controller.restore.target.ObservedTarget.PodManagement;
 import dev.rekindle.controller.status.ProblemException;
+import dev.rekindle.controller.status.StatusText;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.ArrayList;
 import java.util.List;
@@ -104,10 +105,11 @@ record RollbackProgress(RestoreContext context, List<MemberPodState> all) {
 
     /** Describes the members whose rollback failed permanently. */
     String describeFailures() {
-        return all.stream()
+        List<String> refusals = all.stream()
                 .flatMap(podState -> podState.permanentFailure().stream()
-                        .map(end -> "; " + podState.role().pod() + " refused: " + end.message()))
-                .collect(Collectors.joining());
+                        .map(end -> podState.role().pod() + " refused: " + end.message()))
+                .toList();
+        return refusals.isEmpty() ? "" : "; " + StatusText.grouped(refusals);
     }
 
     /**
@@ -292,7 +294,7 @@ record RollbackProgress(RestoreContext context, List<MemberPodState> all) {
             QuorumState found = evaluate(
                     pods.stream().map(pod -> pod.getMetadata().getName()).toList(), answers, size, restored);
             return found instanceof QuorumState.NotYet(String message) && !failures.isEmpty()
-                    ? new QuorumState.NotYet(message + "; " + String.join("; ", failures))
+                    ? new QuorumState.NotYet(message + "; " + StatusText.grouped(failures))
                     : found;
         }
 

@@ -14,7 +14,6 @@ import dev.rekindle.controller.restore.steps.RestoreStep.StepResult;
 import dev.rekindle.controller.restore.steps.RollbackProgress.OldClusterCheck;
 import dev.rekindle.controller.restore.steps.TargetLock.LockOutcome;
 import dev.rekindle.controller.status.ProblemException;
-import dev.rekindle.controller.status.StatusText;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Clock;
 import java.time.Duration;
@@ -28,16 +27,11 @@ import java.util.Optional;
  * does not interrupt it.
  */
 final class RollbackStep implements RestoreStep {
-    /** Separates the cause from the progress in {@code status.message}, and is parsed from there. */
-    private static final String SEPARATOR = ". Rolling back: ";
-
     /** Restore, rollback and pod rollout each get one {@code spec.timeout}. */
     private static final int TOTAL_TIMEOUTS = 3;
 
     /** An undo counts from its request, because the restore may have ended long before. */
     private static final int UNDO_TIMEOUTS = 2;
-
-    private static final int MIN_CAUSE_LENGTH = 200;
 
     private final TargetLock locks;
     private final RollbackInjection injection;
@@ -168,7 +162,7 @@ final class RollbackStep implements RestoreStep {
     }
 
     /** Recreates one pod at a time, each once all members follow one leader. */
-    private StepResult continueRollout(RestoreContext context) throws ProblemException {
+    private StepResult continueRollout(RestoreContext context) throws ProblemException, InterruptedException {
         List<Pod> pods = context.pods().toList();
         List<Pod> outdated = PodRollout.outdated(context);
         return switch (cluster.check(context, pods, context.size(), context.restoredClusterId())) {
@@ -212,21 +206,22 @@ final class RollbackStep implements RestoreStep {
                         RestorePhase.FAILED,
                         "Its rollback took longer than " + restore.getSpec().timeout()
                                 + " and was stopped; last status: " + message)
-                : new StepResult.Wait(draft.reason(), sentence(draft, SEPARATOR + message));
+                : new StepResult.Wait(draft.reason(), new EndingRestore(restore, draft).waiting(message));
     }
 
     /**
      * The rollback has {@code spec.timeout} from the creation of its injection. The pod rollout afterwards gets the
-     * same again.
+     * same again. An injection that is created anew does not extend the total.
      */
     private boolean isTimedOut(EtcdRestore restore, RestoreStatusDraft draft) {
         Duration timeout = DurationText.parse(restore.getSpec().timeout());
-        return injection
-                .startTime(restore)
-                .map(began -> clock.instant().isAfter(began.plus(timeout)))
-                .or(() -> UndoStep.requestTime(draft)
-                        .map(began -> clock.instant().isAfter(began.plus(timeout.multipliedBy(UNDO_TIMEOUTS)))))
-                .orElseGet(() -> draft.isOlderThan(timeout.multipliedBy(TOTAL_TIMEOUTS)));
+        return new EndingRestore(restore, draft).isOverdue()
+                || injection
+                        .startTime(restore)
+                        .map(began -> clock.instant().isAfter(began.plus(timeout)))
+                        .or(() -> UndoStep.requestTime(draft)
+                                .map(began -> clock.instant().isAfter(began.plus(timeout.multipliedBy(UNDO_TIMEOUTS)))))
+                        .orElseGet(() -> draft.isOlderThan(timeout.multipliedBy(TOTAL_TIMEOUTS)));
     }
 
     private StepResult failed(RestoreContext context, String message) {
@@ -235,20 +230,8 @@ final class RollbackStep implements RestoreStep {
 
     private StepResult end(EtcdRestore restore, RestoreStatusDraft draft, RestorePhase phase, String sentence) {
         cleanup.removeAll(restore);
-        draft.finish(phase, draft.reason(), sentence(draft, ". " + sentence));
+        new EndingRestore(restore, draft).finish(phase, sentence);
         return new StepResult.Done();
-    }
-
-    /** Joins cause and progress. Truncates the cause if needed, because the rest may end with a command. */
-    private static String sentence(RestoreStatusDraft draft, String rest) {
-        return StatusText.truncate(cause(draft), Math.max(MIN_CAUSE_LENGTH, StatusText.MAX_LENGTH - rest.length()))
-                + rest;
-    }
-
-    private static String cause(RestoreStatusDraft draft) {
-        String message = draft.message();
-        int since = message.indexOf(SEPARATOR);
-        return since < 0 ? message : message.substring(0, since);
     }
 
     /** Gets the rollback init container into the pods. */

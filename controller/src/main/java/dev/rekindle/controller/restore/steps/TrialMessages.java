@@ -2,8 +2,11 @@ package dev.rekindle.controller.restore.steps;
 
 import dev.rekindle.api.Reason;
 import dev.rekindle.controller.restore.steps.TrialPod.TrialVolumeSpace;
+import dev.rekindle.controller.status.StatusText;
+import dev.rekindle.snapshot.Sizes;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -62,9 +65,9 @@ final class TrialMessages {
     static String noSpace(TrialPod trial, TrialVolumeSpace space, long snapshot) {
         long needed = space.needed(snapshot);
         return claim(trial) + " has too little space: in addition to the data of "
-                + trial.member().getMetadata().getName() + " the restore needs " + needed + " bytes, and "
-                + space.free()
-                + " are free. Enlarge the claim by at least " + (needed - space.free()) + " bytes"
+                + trial.member().getMetadata().getName() + " the restore needs " + Sizes.needed(needed) + ", and "
+                + Sizes.available(space.free()) + " are free. Enlarge the claim by at least "
+                + StatusText.quantity(needed - space.free())
                 + deletion(trial, space.enoughToDelete(snapshot));
     }
 
@@ -75,8 +78,9 @@ final class TrialMessages {
             return "";
         }
         return ", or delete "
-                + kept.stream().mapToLong(TrialVolumeSpace.ArchiveSize::bytes).sum()
-                + " bytes of old data archived by earlier restores, if it is no longer needed ("
+                + Sizes.of(kept.stream()
+                        .mapToLong(TrialVolumeSpace.ArchiveSize::bytes)
+                        .sum()) + " of old data archived by earlier restores, if it is no longer needed ("
                 + shell(trial) + " rm -r"
                 + kept.stream()
                         .map(one -> " /proc/1/root" + directory + "/.rekindle/" + one.name())
@@ -103,8 +107,17 @@ final class TrialMessages {
         return "PersistentVolumeClaim/" + trial.volume().orElseThrow().claim();
     }
 
-    static String unmeasured(TrialPod trial, String why) {
-        return "could not check whether " + claim(trial) + " has space for the snapshot: " + why;
+    /** Takes the cause for each trial. */
+    static String unmeasured(Map<TrialPod, String> causes) {
+        return "could not check the space for the snapshot on "
+                + StatusText.grouped(causes.keySet(), TrialMessages::claim, trial -> ": " + causes.get(trial));
+    }
+
+    /** Takes the activity of each trial. */
+    static String inProgress(Map<TrialPod, String> activities) {
+        return "nothing was touched yet; " + InjectedPod.LOCALIZE + " is being tried on "
+                + StatusText.grouped(
+                        activities.keySet(), trial -> "node " + trial.node(), trial -> ": " + activities.get(trial));
     }
 
     /** Explains a rejection by a quota or a third-party policy or webhook. */

@@ -79,7 +79,10 @@ record TrialPod(
         return name.substring(0, Math.min(name.length(), MAX_PREFIX_LENGTH)) + "-trial-" + id.substring(0, ID_DIGITS);
     }
 
-    /** Builds the pod, with the scheduling and DNS settings of the etcd pod. */
+    /**
+     * Builds the pod, with the scheduling and DNS settings of the etcd pod. It selects no architecture: the init container
+     * has to run on this very node, and the trial shows at once whether it can.
+     */
     Pod build() {
         PodSpec etcd = member.getSpec();
         return new PodBuilder()

@@ -22,7 +22,6 @@ import java.net.HttpURLConnection;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -174,14 +173,14 @@ public final class TrialStep implements RestoreStep {
 
     private StepResult evaluate(RestoreContext context, Responders running, Map<TrialPod, TrialState> states)
             throws InterruptedException {
-        var open = new ArrayList<String>();
-        var unmeasured = new ArrayList<String>();
+        var open = new LinkedHashMap<TrialPod, String>();
+        var unmeasured = new LinkedHashMap<TrialPod, String>();
         for (Map.Entry<TrialPod, TrialState> entry : states.entrySet()) {
             TrialPod trial = entry.getKey();
             switch (entry.getValue()) {
                 case TrialState.Passed() -> {}
-                case TrialState.InProgress(String activity) -> open.add("on node " + trial.node() + " " + activity);
-                case TrialState.Unmeasured(String why) -> unmeasured.add(TrialMessages.unmeasured(trial, why));
+                case TrialState.InProgress(String activity) -> open.put(trial, activity);
+                case TrialState.Unmeasured(String why) -> unmeasured.put(trial, why);
                 case TrialState.Failed(Reason reason, String cause) -> {
                     return failed(context, running, reason, TrialMessages.failed(trial, reason, cause));
                 }
@@ -194,14 +193,11 @@ public final class TrialStep implements RestoreStep {
             }
         }
         if (!open.isEmpty()) {
-            return new StepResult.Wait(
-                    Reason.RUNNING,
-                    "nothing was touched yet; " + InjectedPod.LOCALIZE + " is being tried on the members' nodes: "
-                            + String.join("; ", open));
+            return new StepResult.Wait(Reason.RUNNING, TrialMessages.inProgress(open));
         }
         return unmeasured.isEmpty()
                 ? new StepResult.Done()
-                : continueWithWarning(context, String.join("; ", unmeasured));
+                : continueWithWarning(context, TrialMessages.unmeasured(unmeasured));
     }
 
     private StepResult failed(RestoreContext context, Responders running, Reason reason, String message)

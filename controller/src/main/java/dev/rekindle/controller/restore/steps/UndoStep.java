@@ -147,7 +147,7 @@ final class UndoStep {
         return isEnough || !members.find(context).hasQuorum()
                 ? Optional.empty()
                 : Optional.of("etcd is serving, and too few of its archives could be checked: "
-                        + String.join("; ", unchecked));
+                        + StatusText.grouped(unchecked));
     }
 
     /** Other restores respect the lock once the status is no longer terminal. */

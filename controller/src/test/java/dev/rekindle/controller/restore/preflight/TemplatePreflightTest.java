@@ -7,6 +7,7 @@ import dev.rekindle.api.backup.StoredObjectReport;
 import dev.rekindle.api.restore.InjectionWay;
 import dev.rekindle.api.restore.PreflightReport;
 import dev.rekindle.controller.restore.preflight.Preflight.PreflightResult;
+import dev.rekindle.controller.restore.steps.InstalledApi;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.SnapshotShape;
 import dev.rekindle.testing.kubernetes.ApiServer;
@@ -106,6 +107,24 @@ class TemplatePreflightTest {
         return result instanceof PreflightResult.Clear clear
                 ? clear.report()
                 : ((PreflightResult.Refused) result).report();
+    }
+
+    /** The install is from before Kubernetes 1.36, and the API server is not. */
+    @Nested
+    @ApiServer
+    class AfterAnUpgradeOfKubernetes {
+        @Test
+        void stillChoosesTemplate(KubernetesApi api, TestNamespace namespace) {
+            fixture.create(TargetManifests.statefulSet());
+            var installed = new InstalledApi(api, namespace.name());
+            try {
+                installed.removeMutatingPolicies();
+
+                assertByTemplate("repeat the install");
+            } finally {
+                installed.applyPolicies();
+            }
+        }
     }
 
     /** The API server accepts the policies but ignores them. */

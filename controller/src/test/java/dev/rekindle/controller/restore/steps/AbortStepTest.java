@@ -117,6 +117,20 @@ class AbortStepTest {
     }
 
     @Test
+    void namesEachDigestOnce() {
+        advanceUntil("its pod to be injected", () -> {
+            fixture.ownerCreatesPod();
+            return isInjected();
+        });
+
+        fixture.kubeletRuns(20, """
+                {"reason":"DigestMismatch","message":"SHA-256 expected aa11, found bb22; it is damaged","expected":"aa11","found":"bb22"}""");
+        advanceUntilOver();
+
+        assertThat(fixture.status().message()).containsOnlyOnce("aa11").containsOnlyOnce("bb22");
+    }
+
+    @Test
     void continuesAfterRetryableFailure() {
         advanceUntil("its pod to be injected", () -> {
             fixture.ownerCreatesPod();

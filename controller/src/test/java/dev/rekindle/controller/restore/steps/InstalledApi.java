@@ -150,6 +150,12 @@ public record InstalledApi(KubernetesApi api, String namespace) {
         Await.until("the policies to be forgotten", SOON, this::areInactive);
     }
 
+    /** Leaves the policies of {@code config/before-1.36}. */
+    public void removeMutatingPolicies() {
+        kubectl("delete", "mutatingadmissionpolicies,mutatingadmissionpolicybindings", "--all");
+        Await.until("the mutating policies to be forgotten", SOON, () -> !isMutated());
+    }
+
     /** Deletes the gate and waits until the API server stops applying it. */
     void removeGate() {
         RestoreInjection order = Serialization.unmarshal("""

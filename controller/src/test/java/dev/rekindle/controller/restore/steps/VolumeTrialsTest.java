@@ -57,9 +57,9 @@ class VolumeTrialsTest {
         assertThat(fixture.status().message())
                 .contains(
                         "PersistentVolumeClaim/data-etcd-0 has too little space",
-                        "needs 2024 bytes, and 1500 are free",
-                        "at least 524 bytes",
-                        "600 bytes of old data",
+                        "needs 2.1 kB, and 1.5 kB are free",
+                        "at least 1Mi",
+                        "600 B of old data",
                         "debug -i etcd-0",
                         " rm -r /proc/1/root/var/lib/etcd/data/.rekindle/archive-old)",
                         "was not touched");
@@ -96,7 +96,7 @@ class VolumeTrialsTest {
         assertThat(TrialTest.warnings(fixture.status()))
                 .singleElement()
                 .asString()
-                .contains("could not check whether PersistentVolumeClaim/data-etcd-0 has space", why);
+                .contains("could not check the space for the snapshot on PersistentVolumeClaim/data-etcd-0", why);
     }
 
     /** Runs until the snapshot trial has passed, and returns the etcd pod's UID. */

@@ -71,7 +71,10 @@ final class Outcomes {
         List<PreflightReport.Obstacle> obstacles =
                 preflight(restore).map(PreflightReport::obstacles).orElse(List.of());
         obstacles.forEach(obstacle -> context.console()
-                .line("obstacle: " + obstacle.reason() + (obstacle.where() == null ? "" : " (" + obstacle.where() + ")")
+                .line("obstacle: " + obstacle.reason()
+                        + (obstacle.where() == null || obstacle.message().startsWith(obstacle.where() + " ")
+                                ? ""
+                                : " (" + obstacle.where() + ")")
                         + ": " + obstacle.message()));
         printWarnings(context.console(), restore);
         String outcome = switch (restore.getStatus().phase()) {
