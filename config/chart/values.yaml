@@ -10,6 +10,11 @@ openshift: false
 # Requests and limits of the controller. Each replaces its default, for example: {limits: {memory: 2Gi}}
 resources: {}
 
+# Where the controller runs. The selector adds to kubernetes.io/os and kubernetes.io/arch, which match the images. The tolerations add to the default ones.
+nodeSelector: {}
+tolerations: []
+affinity: {}
+
 serviceAccount:
   # For workload identity, such as eks.amazonaws.com/role-arn.
   annotations: {}

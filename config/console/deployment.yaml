@@ -18,6 +18,10 @@ spec:
     spec:
       # The console has no identity of its own. Each request uses the token of its user.
       automountServiceAccountToken: false
+      # config/images sets the architecture from config/policy/values.yaml.
+      nodeSelector:
+        kubernetes.io/os: linux
+        kubernetes.io/arch: amd64
       securityContext:
         runAsNonRoot: true
         seccompProfile: {type: RuntimeDefault}

@@ -1,4 +1,4 @@
-# Copies the images and the pull secret from config/policy/values.yaml into pods and policies. An overlay that changes those values lists this component
+# Copies the images, their architecture and the pull secret from config/policy/values.yaml into pods and policies. An overlay that changes those values lists this component
 # again (docs/how-to/kustomize.md).
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
@@ -64,6 +64,11 @@ replacements:
     - spec.template.spec.imagePullSecrets.0.name
     - metadata.annotations.[rekindle.dev/pull-secret]
     options: {create: true}
+- source: {kind: ConfigMap, name: rekindle-policy-values, fieldPath: data.architecture}
+  targets:
+  - select: {name: rekindle-(controller|keep|console), kind: (DaemonSet|Deployment)}
+    fieldPaths:
+    - spec.template.spec.nodeSelector.[kubernetes.io/arch]
 # Removes the entry if no pull secret is set. A transformer runs after the replacements, a patch before them.
 transformers:
 - |

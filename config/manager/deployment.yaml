@@ -23,6 +23,10 @@ spec:
       # The controller needs up to 20 s to stop running backups.
       terminationGracePeriodSeconds: 30
       priorityClassName: rekindle-controller
+      # config/images sets the architecture from config/policy/values.yaml.
+      nodeSelector:
+        kubernetes.io/os: linux
+        kubernetes.io/arch: amd64
       # By default the pod of a lost node is replaced after five minutes, and a restore would wait as long.
       tolerations:
       - {key: node.kubernetes.io/not-ready, operator: Exists, effect: NoExecute, tolerationSeconds: 30}

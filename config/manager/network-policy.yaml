@@ -67,6 +67,9 @@ kind: NetworkPolicy
 metadata:
   name: rekindle-volume
   namespace: rekindle-system
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
 spec:
   podSelector:
     matchLabels:

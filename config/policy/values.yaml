@@ -12,6 +12,8 @@ data:
   cli-image: rekindle/cli:0.1.0-SNAPSHOT
   # The web console, for config/console.
   console-image: rekindle/console:0.1.0-SNAPSHOT
+  # The processor that the images are built for: amd64 or arm64. The pods select nodes that have it.
+  architecture: amd64
   # A Secret in rekindle-system (and in rekindle-nodes and rekindle-console) to pull these with. The init container is pulled with the secrets of etcd's pods.
   pull-secret: ""
   # The init container: runs as 65532, or as the user that the pod names.

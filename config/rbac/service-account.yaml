@@ -10,4 +10,7 @@ kind: ServiceAccount
 metadata:
   name: rekindle-volume
   namespace: rekindle-system
+  annotations:
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    kustomize.toolkit.fluxcd.io/prune: disabled
 automountServiceAccountToken: false

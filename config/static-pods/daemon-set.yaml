@@ -19,6 +19,10 @@ spec:
       enableServiceLinks: false
       hostNetwork: true
       priorityClassName: system-node-critical
+      # config/images sets the architecture from config/policy/values.yaml.
+      nodeSelector:
+        kubernetes.io/os: linux
+        kubernetes.io/arch: amd64
       # The label's value is empty with kubeadm, and "true" elsewhere.
       affinity:
         nodeAffinity:

@@ -8,10 +8,10 @@
 {{- $_ := mergeOverwrite (first .).metadata (dict "annotations" (last .)) -}}
 {{- end -}}
 
-{{/* Prints an object. Helm keeps what holds or locates backups, and what the volume server of a kept destination needs. */}}
+{{/* Prints an object. Helm, Argo CD and Flux keep what holds or locates backups, and what the volume server of a kept destination needs. */}}
 {{- define "rekindle.object" -}}
 {{- if or (has .kind (list "CustomResourceDefinition" "Namespace" "PersistentVolumeClaim" "EtcdBackupDestination")) (eq .metadata.name "rekindle-volume") -}}
-  {{- include "rekindle.annotate" (list . (dict "helm.sh/resource-policy" "keep")) -}}
+  {{- include "rekindle.annotate" (list . (dict "helm.sh/resource-policy" "keep" "argocd.argoproj.io/sync-options" "Prune=false,Delete=false" "kustomize.toolkit.fluxcd.io/prune" "disabled")) -}}
 {{- end }}
 ---
 {{ toYaml . }}
@@ -48,6 +48,11 @@ An upgrade repeats the install's decision. Another release can erase the namespa
 {{- $pod := $deployment.spec.template -}}
 {{- $container := first $pod.spec.containers -}}
 {{- $_ := mergeOverwrite $container.resources (default dict $values.resources) -}}
+{{- $_ := mergeOverwrite $pod.spec.nodeSelector (default dict $values.nodeSelector) -}}
+{{- $_ := set $pod.spec "tolerations" (concat $pod.spec.tolerations (default list $values.tolerations)) -}}
+{{- with $values.affinity -}}
+  {{- $_ := set $pod.spec "affinity" . -}}
+{{- end -}}
 {{- if $values.openshift -}}
   {{- include "rekindle.annotate" (list $pod (dict "openshift.io/required-scc" "restricted-v2")) -}}
 {{- end -}}

@@ -46,6 +46,11 @@ final class CrdPostProcessor {
 
     /** Changes the tree, and returns it. */
     ObjectNode apply(ObjectNode definition) {
+        // Pruning a CRD deletes all its objects, and an EtcdBackup may take its snapshot with it.
+        definition
+                .withObject("/metadata/annotations")
+                .put("argocd.argoproj.io/sync-options", "Prune=false,Delete=false")
+                .put("kustomize.toolkit.fluxcd.io/prune", "disabled");
         ObjectNode version = (ObjectNode) definition.at("/spec/versions/0");
         ObjectNode root = (ObjectNode) version.at("/schema/openAPIV3Schema");
         ObjectNode properties = (ObjectNode) root.get("properties");

@@ -100,6 +100,63 @@ class ManifestsTest {
         assertThat(images(overlay("console"))).containsExactly(mirrored("console:7.1.0"));
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "cat install.yaml; echo ---; cat protection.yaml",
+                "cat install-before-1.36.yaml",
+                "tar -xzOf $CHART rekindle/crds/destinations.yaml",
+                TEMPLATE + "--set protection.enabled=true",
+                TEMPLATE + "--set destination.spec.s3.bucket=ours"
+            })
+    void noGitOpsToolPrunesWhatHoldsBackups(String script) {
+        assertThat(objects(script).entrySet())
+                .filteredOn(
+                        entry -> entry.getKey()
+                                .matches(
+                                        "(CustomResourceDefinition|Namespace|PersistentVolumeClaim|EtcdBackupDestination)/.*|.*/rekindle-volume"))
+                .isNotEmpty()
+                .allSatisfy(entry -> assertThat(entry.getValue()
+                                .at("/metadata/annotations")
+                                .toString()
+                                .replace("\"", ""))
+                        .as(entry.getKey())
+                        .contains(
+                                "argocd.argoproj.io/sync-options:Prune=false,Delete=false",
+                                "kustomize.toolkit.fluxcd.io/prune:disabled"));
+    }
+
+    @Test
+    void everyPodSelectsLinuxAndTheArchitectureOfTheImages() {
+        Map<String, JsonNode> objects = objects("""
+                cp -R config arm; sed -i 's/architecture: amd64/architecture: arm64/' arm/policy/values.yaml
+                for option in default console static-pods-k3s; do echo ---; kubectl kustomize arm/$option; done
+                """);
+
+        assertThat(objects.keySet())
+                .filteredOn(name -> !field(objects, name, "/spec/template").isEmpty())
+                .hasSize(3)
+                .allSatisfy(name -> assertThat(field(objects, name, "/spec/template/spec/nodeSelector"))
+                        .isEqualTo("{kubernetes.io/arch:arm64,kubernetes.io/os:linux}"));
+    }
+
+    @Test
+    void valuesPlaceTheController() {
+        Map<String, JsonNode> objects = objects(TEMPLATE + """
+                --values - <<'END'
+                nodeSelector: {pool: system}
+                tolerations: [{key: dedicated, operator: Exists}]
+                affinity: {nodeAffinity: {preferredDuringSchedulingIgnoredDuringExecution: []}}
+                END
+                """);
+
+        assertThat(field(objects, "Deployment/rekindle-controller", "/spec/template/spec"))
+                .contains(
+                        "nodeSelector:{kubernetes.io/arch:amd64,kubernetes.io/os:linux,pool:system}",
+                        "tolerationSeconds:30},{key:dedicated,operator:Exists}]",
+                        "affinity:{nodeAffinity:");
+    }
+
     @Test
     void valuesReachTheirObjectsAsText() {
         Map<String, JsonNode> objects = objects(TEMPLATE + """
@@ -118,7 +175,7 @@ class ManifestsTest {
                         "{limits:{memory:2Gi},requests:{cpu:100m,memory:256Mi}}");
         assertThat(field(objects, "ServiceAccount/rekindle-controller", "/metadata/annotations/role"))
                 .isEqualTo("a: {{ b }} #c");
-        assertThat(field(objects, "ServiceAccount/rekindle-volume", "/metadata/annotations"))
+        assertThat(field(objects, "ServiceAccount/rekindle-volume", "/metadata/annotations/role"))
                 .isEmpty();
         assertThat(field(objects, "EtcdBackupPolicy/default", "/spec/retention"))
                 .isEqualTo("{keepDaily:30}");
