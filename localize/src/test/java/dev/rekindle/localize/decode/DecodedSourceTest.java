@@ -212,7 +212,7 @@ class DecodedSourceTest {
 
         assertThatExceptionOfType(SnapshotRefusedException.class)
                 .isThrownBy(source::open)
-                .withMessageContaining("stored size expected")
+                .withMessageContaining("stored size differs")
                 .satisfies(e -> assertThat(e.reason()).isEqualTo(Reason.SIZE_MISMATCH));
     }
 
@@ -252,7 +252,7 @@ class DecodedSourceTest {
                 ReferenceEncoder.encrypt(PLAIN),
                 encrypted(PLAIN.length + 1),
                 Reason.SIZE_MISMATCH,
-                "decoded size expected");
+                "decoded size differs");
         assertRefused(
                 ReferenceEncoder.gzip(PLAIN, SEGMENT),
                 compressed(PLAIN.length + 1),
