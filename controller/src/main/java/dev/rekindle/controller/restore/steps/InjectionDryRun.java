@@ -165,7 +165,7 @@ final class InjectionDryRun {
             return injected.test(admitted)
                     ? Optional.empty()
                     : Optional.of("a pod of the target would be created without " + InjectedPod.LOCALIZE
-                            + "; is the policy of config/policy installed, and is the namespace labelled?");
+                            + " instead of being rejected; is config/policy installed, and is the namespace labelled?");
         } catch (KubernetesClientException e) {
             if (ApiUnreachable.is(e)) {
                 throw new Unreachable(e);
