@@ -11,6 +11,7 @@ import dev.rekindle.backup.member.CrossMemberResult.MemberVerdict;
 import dev.rekindle.backup.member.CrossMemberResult.Verdict;
 import dev.rekindle.backup.member.MemberChoice.Candidate;
 import dev.rekindle.backup.member.MemberDiscovery;
+import dev.rekindle.backup.member.MemberScan;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.ClusterPlan;
 import dev.rekindle.testing.EtcdAlarm;
@@ -20,7 +21,6 @@ import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.MemberPlan;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -123,11 +123,7 @@ class ClusterBackupTest {
     @Test
     void neverAsksMembersOfALargeClusterForHashKv() throws IOException {
         try (EtcdCluster cluster = EtcdCluster.start(EtcdVersion.V3_6, 3, directory.resolve("etcd"))) {
-            for (int i = 0; i < 18; i++) {
-                cluster.member(0).api().put("large" + i, "v".repeat(1 << 20));
-            }
-            // Commits the rows, so that the member reports their size.
-            cluster.leader().api().maintenance().defragment();
+            cluster.leader().growBeyond(MemberScan.MAX_HASH_KV_BYTES);
 
             BackupResult backup = save(urls(cluster.members()), BackupOptions.DEFAULTS);
 
@@ -136,7 +132,7 @@ class ClusterBackupTest {
             assertThat(backup.manifest().source().comparedBy()).hasValue("rows");
             assertThat(backup.manifest().source().members())
                     .extracting(member -> member.comparedRows().orElse(0))
-                    .containsExactlyInAnyOrder(18L, 0L, 0L);
+                    .containsExactlyInAnyOrder(17L, 0L, 0L);
             assertThat(verdicts(backup)).containsExactlyInAnyOrder(Verdict.EQUAL, Verdict.EQUAL, Verdict.UNKNOWN);
             assertThat(backup.manifest().snapshot().hashKv().orElseThrow().hash())
                     .isEqualTo("%08x".formatted(cluster.leader().hashKv(0).hash()));
@@ -383,21 +379,10 @@ class ClusterBackupTest {
                 .allSatisfy(member -> assertThat(member.api().revision()).isEqualTo(revision));
     }
 
-    /** Stops the member and flips a bit in every copy of the value, including stale pages. */
     private static void flipABit(EtcdProcess member) throws IOException {
         // A follower may not have applied what its leader has acknowledged; a linearizable read waits until it has.
         assertThat(member.api().get("target")).isPresent();
-        member.stop();
-        byte[] bytes = Files.readAllBytes(member.database());
-        String text = new String(bytes, StandardCharsets.ISO_8859_1);
-        int flipped = 0;
-        for (int at = text.indexOf(TARGET); at >= 0; at = text.indexOf(TARGET, at + 1)) {
-            bytes[at] ^= 1;
-            flipped++;
-        }
-        assertThat(flipped).isPositive();
-        Files.write(member.database(), bytes);
-        member.restart();
+        member.damage(TARGET);
     }
 
     private static void signal(String signal, EtcdProcess process) throws Exception {

@@ -104,6 +104,29 @@ public final class EtcdProcess implements AutoCloseable {
                 : etcdctl().hashKv(revision);
     }
 
+    /** Stops the member, flips a bit in every copy of a text in its database, including stale pages, and starts it. */
+    public void damage(String text) throws IOException {
+        stop();
+        byte[] bytes = Files.readAllBytes(database());
+        String all = new String(bytes, StandardCharsets.ISO_8859_1);
+        if (!all.contains(text)) {
+            throw new IllegalStateException(database() + " does not contain " + text);
+        }
+        for (int at = all.indexOf(text); at >= 0; at = all.indexOf(text, at + 1)) {
+            bytes[at] ^= 1;
+        }
+        Files.write(database(), bytes);
+        restart();
+    }
+
+    /** Writes more than this many bytes, and commits them so that the member reports its new size. */
+    public void growBeyond(long bytes) {
+        for (long written = 0; written <= bytes; written += 1 << 20) {
+            api.put("large/" + written, "v".repeat(1 << 20));
+        }
+        api.maintenance().defragment();
+    }
+
     /** Returns how often this process has scanned its database for a HashKV call. Needs a client URL without TLS. */
     public long hashKvScans() {
         String metric = "etcd_mvcc_hash_rev_duration_seconds_count ";

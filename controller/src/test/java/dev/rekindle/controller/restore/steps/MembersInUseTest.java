@@ -17,6 +17,7 @@ import dev.rekindle.backup.etcd.ConnectionOptions;
 import dev.rekindle.backup.etcd.Endpoint;
 import dev.rekindle.backup.etcd.EtcdConnection;
 import dev.rekindle.backup.etcd.EtcdException;
+import dev.rekindle.backup.member.MemberScan;
 import dev.rekindle.controller.LocalizeRun;
 import dev.rekindle.controller.restore.steps.CompleteStep.ClusterHealthCheck;
 import dev.rekindle.controller.restore.steps.RestoreStep.StepResult;
@@ -59,7 +60,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Verification passes on idle members, and also while clients write and compact. */
+/** Verification passes on idle members, also while clients write and compact, and never blocks large members. */
 class MembersInUseTest {
     private static final String TOKEN = "fresh";
     private static final long BUMP = 1_000_000;
@@ -115,6 +116,29 @@ class MembersInUseTest {
             }
             assertThat(written.get()).isGreaterThan(restored + 10);
         }
+
+        member("m1").growBeyond(MemberScan.MAX_HASH_KV_BYTES);
+        api.put("target", "a-value-to-damage");
+        for (EtcdProcess member : members.values()) {
+            assertThat(member.api().get("target")).isPresent();
+            member.api().maintenance().defragment();
+        }
+        List<Long> scans = hashKvScans();
+        assertVerified(pods, snapshot);
+        assertThat(hashKvScans()).as("calls that block large members").isEqualTo(scans);
+
+        member("m3").damage("a-value-to-damage");
+        var health = new ClusterHealthCheck(new TheseMembers());
+        RestoreContext run = run(pods, snapshot.expected().revision());
+        Await.until(
+                "the damaged member to be found",
+                SOON,
+                () -> checkHealth(health, run) instanceof ClusterHealthCheck.ClusterHealth.Diverged(String message)
+                        && message.endsWith("m1, m3"));
+    }
+
+    private List<Long> hashKvScans() {
+        return members.values().stream().map(EtcdProcess::hashKvScans).toList();
     }
 
     /** Runs both checks that query members, with retries as in the controller. */

@@ -112,7 +112,7 @@ class RestoredHashTest {
                 assertBroken(
                         new ExpectedData(reported.revision() + 1, Optional.empty(), OptionalLong.empty()), connection);
 
-                growBeyondHashKv(etcd);
+                etcd.growBeyond(MemberScan.MAX_HASH_KV_BYTES);
                 long scans = etcd.hashKvScans();
                 assertThat(verifier(reported).verify(connection))
                         .isInstanceOfSatisfying(
@@ -126,14 +126,6 @@ class RestoredHashTest {
             }
             return RestoredHash.of(pod).orElseThrow().complete(unrecorded());
         }
-    }
-
-    private static void growBeyondHashKv(EtcdProcess etcd) {
-        for (long bytes = 0; bytes <= MemberScan.MAX_HASH_KV_BYTES; bytes += 1 << 20) {
-            etcd.api().put("written/after/the/restore/" + bytes, "v".repeat(1 << 20));
-        }
-        // Commits the rows, so that the member reports their size.
-        etcd.api().maintenance().defragment();
     }
 
     private static void assertBroken(ExpectedData expected, EtcdConnection connection) throws EtcdException {
