@@ -2,7 +2,9 @@ package dev.rekindle.backup.etcd;
 
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -11,12 +13,19 @@ import java.util.regex.Pattern;
  * A client URL of an etcd member, without credentials: {@code https://10.0.0.1:2379}.
  *
  * @param host any name that a resolver accepts, even if {@link URI} does not: {@code etcd_1}, {@code etcd.example.},
- *     {@code [fe80::1%eth0]}
+ *     {@code [fe80::1%eth0]}; for a socket, the name that its certificate must have
+ * @param socket the Unix socket to connect to instead of host and port
  */
-public record Endpoint(Scheme scheme, String host, int port) {
+public record Endpoint(Scheme scheme, String host, int port, Optional<Path> socket) {
     private static final int DEFAULT_PORT = 2379;
     private static final Pattern URL = Pattern.compile(
             "(?:([A-Za-z]+)://)?(\\[[0-9A-Fa-f:.]+(?:%[A-Za-z0-9._~-]+)?]|[A-Za-z0-9._-]+)(?::([0-9]{1,5}))?/?");
+
+    private static final Pattern SOCKET = Pattern.compile("unix(s?):(?://)?(.*)");
+
+    /** Splits a URL into what etcdctl uses: scheme, host and port. It ignores user, path and query. */
+    private static final Pattern ETCDCTL_URL =
+            Pattern.compile("(?:([A-Za-z]+://)(?:[^/?#@]*@)?)?(\\[[^]/]*]|[^:/?#@]*)(:[0-9]+)?(?:[/?#][^@]*)?");
 
     /** The IPv6 zone separator in a URL (RFC 6874). */
     private static final String ZONE_IN_URL = "%25";
@@ -38,6 +47,49 @@ public record Endpoint(Scheme scheme, String host, int port) {
         if (port < 1 || port > 65535) {
             throw new IllegalArgumentException("port " + port + " of " + host + " is not between 1 and 65535");
         }
+    }
+
+    /** Creates a TCP endpoint. */
+    public Endpoint(Scheme scheme, String host, int port) {
+        this(scheme, host, port, Optional.empty());
+    }
+
+    /**
+     * Parses every form that etcdctl takes, including {@code unix://} and {@code unixs://}. This reaches local sockets,
+     * so it is only for what the user of this machine has typed.
+     */
+    public static Endpoint parseAsEtcdctl(String text, Scheme assumed) {
+        Matcher socket = SOCKET.matcher(text.strip());
+        if (socket.matches()) {
+            return ofSocket(socket.group(1).isEmpty() ? assumed : Scheme.HTTPS, socket.group(2));
+        }
+        Matcher parts = ETCDCTL_URL.matcher(text.strip());
+        if (!parts.matches() || (parts.group(1) == null && text.contains(":/"))) {
+            throw invalid(text);
+        }
+        // Go takes brackets around any host, as in kubeadm's https://[127.0.0.1]:2379, and a port alone for this
+        // machine.
+        String host = parts.group(2).replaceFirst("^\\[([^:]+)]$", "$1");
+        String port = Objects.requireNonNullElse(parts.group(3), "");
+        return parse(
+                Objects.requireNonNullElse(parts.group(1), "")
+                        + (host.isEmpty() && !port.isEmpty() ? "localhost" : host)
+                        + port,
+                assumed);
+    }
+
+    private static Endpoint ofSocket(Scheme scheme, String path) {
+        if (path.isEmpty() || path.endsWith("/") || path.startsWith("@")) {
+            throw new IllegalArgumentException("endpoint: a Unix socket needs a file, as in unix:///run/etcd.sock"
+                    + (path.startsWith("@") ? "; abstract sockets are not supported" : ""));
+        }
+        // etcdctl expects the file's name, without a port, in the certificate.
+        String name = path.substring(path.lastIndexOf('/') + 1).replaceFirst(":[^:]*$", "");
+        return new Endpoint(
+                scheme,
+                name.matches("[A-Za-z0-9._-]+") ? name : "socket.invalid",
+                DEFAULT_PORT,
+                Optional.of(Path.of(path)));
     }
 
     /**
@@ -80,6 +132,9 @@ public record Endpoint(Scheme scheme, String host, int port) {
 
     @Override
     public String toString() {
+        if (socket.isPresent()) {
+            return (scheme == Scheme.HTTPS ? "unixs://" : "unix://") + socket.get();
+        }
         return scheme.name().toLowerCase(Locale.ROOT) + "://" + host.replace("%", ZONE_IN_URL) + ":" + port;
     }
 

@@ -8,11 +8,13 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioDomainSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.net.UnixDomainSocketAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Optional;
@@ -41,6 +43,9 @@ public final class EtcdConnection implements AutoCloseable {
 
     /** Prepares a connection; fails only when the TLS files cannot be used. Nothing is sent yet. */
     public static EtcdConnection open(Endpoint endpoint, ConnectionOptions options) throws EtcdException {
+        if (endpoint.socket().isPresent() && options.guard().addresses().isPresent()) {
+            throw new EtcdException(EtcdException.Kind.UNREACHABLE, endpoint, "a Unix socket is not allowed here");
+        }
         NettyChannelBuilder builder = to(endpoint)
                 .directExecutor()
                 .flowControlWindow(options.flowControlWindow())
@@ -50,14 +55,15 @@ public final class EtcdConnection implements AutoCloseable {
                 .withOption(
                         ChannelOption.CONNECT_TIMEOUT_MILLIS,
                         Math.toIntExact(options.connectTimeout().toMillis()));
+        Optional<String> serverName = options.tls()
+                .serverName()
+                .or(() -> Optional.ofNullable(options.guard().serverNames().get(endpoint)));
         switch (endpoint.scheme()) {
             case HTTP -> builder.usePlaintext();
-            case HTTPS -> builder.sslContext(Tls.context(endpoint, options.tls()));
+            case HTTPS ->
+                builder.sslContext(Tls.context(endpoint, serverName.orElse(endpoint.tlsName()), options.tls()));
         }
-        options.tls()
-                .serverName()
-                .or(() -> Optional.ofNullable(options.guard().serverNames().get(endpoint)))
-                .ifPresent(builder::overrideAuthority);
+        serverName.ifPresent(builder::overrideAuthority);
         options.guard().addresses().ifPresent(policy -> GuardedChannel.use(builder, policy));
         ManagedChannel channel = builder.build();
         return new EtcdConnection(endpoint, channel, new GrpcCalls(endpoint, channel, options));
@@ -66,6 +72,13 @@ public final class EtcdConnection implements AutoCloseable {
     /** Resolves a name that gRPC would refuse, and leaves all others to gRPC. */
     private static NettyChannelBuilder to(Endpoint endpoint) throws EtcdException {
         String certified = endpoint.tlsName();
+        if (endpoint.socket().isPresent()) {
+            return NettyChannelBuilder.forAddress(
+                            UnixDomainSocketAddress.of(endpoint.socket().get()))
+                    .eventLoopGroup(NioThreads.GROUP)
+                    .channelType(NioDomainSocketChannel.class, UnixDomainSocketAddress.class)
+                    .overrideAuthority(certified);
+        }
         if (!endpoint.isInvalidUriHost()) {
             boolean asWritten = certified.equals(endpoint.host()) || resolves(endpoint.host());
             NettyChannelBuilder builder =
@@ -130,11 +143,16 @@ public final class EtcdConnection implements AutoCloseable {
         }
     }
 
+    /** gRPC's shared event loop works only with its own channel type. This one starts when it is first needed. */
+    private static final class NioThreads {
+        static final EventLoopGroup GROUP = new MultiThreadIoEventLoopGroup(
+                new DefaultThreadFactory("etcd-client", true), NioIoHandler.newFactory());
+
+        private NioThreads() {}
+    }
+
     /** A socket that checks its address when it connects. An earlier check would be open to DNS rebinding. */
     static final class GuardedChannel extends NioSocketChannel {
-        /** gRPC's shared event loop works only with its own channel type. */
-        private static final EventLoopGroup THREADS = new MultiThreadIoEventLoopGroup(
-                new DefaultThreadFactory("etcd-client", true), NioIoHandler.newFactory());
 
         private final AddressPolicy policy;
 
@@ -143,7 +161,7 @@ public final class EtcdConnection implements AutoCloseable {
         }
 
         static void use(NettyChannelBuilder builder, AddressPolicy policy) {
-            builder.eventLoopGroup(THREADS).channelFactory(() -> new GuardedChannel(policy));
+            builder.eventLoopGroup(NioThreads.GROUP).channelFactory(() -> new GuardedChannel(policy));
         }
 
         @Override

@@ -6,14 +6,18 @@ import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
 import java.net.ConnectException;
+import java.net.SocketException;
 import java.net.UnknownHostException;
+import java.nio.file.Path;
 import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertPathValidatorException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
+import java.security.cert.PKIXReason;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 
@@ -31,10 +35,16 @@ final class EtcdErrors {
     private record Explanation(Kind kind, String message) {}
 
     static EtcdException explain(Endpoint endpoint, String action, Throwable failure) {
+        return explain(endpoint, action, failure, TlsFiles.SYSTEM);
+    }
+
+    /** Explains a failure of a connection that uses these TLS files. */
+    static EtcdException explain(Endpoint endpoint, String action, Throwable failure, TlsFiles files) {
         Status status = status(failure);
         Explanation explanation = byEtcdText(status)
-                .or(() -> byTls(failure))
-                .or(() -> byTransport(endpoint, failure, status))
+                .or(() -> byTls(failure, files))
+                .or(() -> bySocket(endpoint, failure))
+                .or(() -> byTransport(endpoint, failure, status, files))
                 .orElseGet(() -> byCode(status));
         return new EtcdException(explanation.kind(), endpoint, action + " failed: " + explanation.message(), failure);
     }
@@ -122,21 +132,26 @@ final class EtcdErrors {
         return text.contains(part) ? Optional.of(new Explanation(kind, message)) : Optional.empty();
     }
 
-    private static Optional<Explanation> byTls(Throwable failure) {
+    private static Optional<Explanation> byTls(Throwable failure, TlsFiles files) {
         if (find(failure, CertificateExpiredException.class).isPresent()) {
             return tls("the server's certificate has expired; renew it (or correct this machine's clock)");
         }
         if (find(failure, CertificateNotYetValidException.class).isPresent()) {
             return tls("the server's certificate is not valid yet; check this machine's clock");
         }
+        Optional<CertPathValidatorException> chain = find(failure, CertPathValidatorException.class);
         if (find(failure, CertPathBuilderException.class).isPresent()
-                || find(failure, CertPathValidatorException.class).isPresent()) {
+                || chain.filter(EtcdErrors::isUntrusted).isPresent()) {
             return tls("the server's certificate is not signed by a trusted CA; specify the cluster's CA (--cacert)");
         }
-        Optional<CertificateException> name = find(failure, CertificateException.class);
-        if (name.isPresent()) {
-            return tls("the server's certificate is not valid for this name: "
-                    + name.get().getMessage() + "; use a name or address from the certificate");
+        Optional<ServerTrust.RefusedException> refused = find(failure, ServerTrust.RefusedException.class);
+        if (refused.isPresent()) {
+            return tls(String.valueOf(refused.get().getMessage()));
+        }
+        Optional<String> invalid = chain.map(Throwable::getMessage)
+                .or(() -> find(failure, CertificateException.class).map(Throwable::getMessage));
+        if (invalid.isPresent()) {
+            return tls("the server's certificate cannot be accepted: " + invalid.get() + "; issue a new one for etcd");
         }
         if (text(status(failure)).contains("closed while performing tls negotiation")) {
             return tls(NO_TLS);
@@ -148,16 +163,21 @@ final class EtcdErrors {
         String text = String.valueOf(ssl.get().getMessage()).toLowerCase(Locale.ROOT);
         // A client without a certificate gets handshake_failure in TLS 1.2 (RFC 5246, 7.4.6) and certificate_required
         // in 1.3.
-        if (text.contains("handshake_failure")
-                || text.contains("certificate_required")
-                || text.contains("bad_certificate")
-                || text.contains("unknown_ca")
-                || text.contains("certificate_unknown")
-                || text.contains("unknown_certificate")) {
-            return tls("the server requires a client certificate signed by its CA; specify one (--cert and --key)");
-        }
-        if (text.contains("certificate_expired")) {
-            return tls("the server refuses the client certificate because it has expired; renew it");
+        if (Stream.of(
+                        "handshake_failure",
+                        "certificate_required",
+                        "bad_certificate",
+                        "unknown_ca",
+                        "certificate_unknown",
+                        "unknown_certificate",
+                        "unsupported_certificate",
+                        "certificate_expired",
+                        "certificate_revoked",
+                        "decrypt_error")
+                .anyMatch(text::contains)) {
+            return files.clientCertificate().isEmpty()
+                    ? tls("the server requires a client certificate signed by its CA; specify one (--cert and --key)")
+                    : refusedClient(files, Tls.clientDefect(files).orElseGet(() -> byAlert(text)));
         }
         if (text.contains("not an ssl/tls record")) {
             return tls(NO_TLS);
@@ -165,11 +185,67 @@ final class EtcdErrors {
         return tls("TLS failed: " + ssl.get().getMessage());
     }
 
+    private static boolean isUntrusted(CertPathValidatorException e) {
+        return Set.<CertPathValidatorException.Reason>of(
+                        PKIXReason.NO_TRUST_ANCHOR,
+                        PKIXReason.NAME_CHAINING,
+                        CertPathValidatorException.BasicReason.INVALID_SIGNATURE)
+                .contains(e.getReason());
+    }
+
+    /** Explains the refusal of a client certificate in which nothing wrong was found. */
+    private static String byAlert(String alert) {
+        if (alert.contains("certificate_expired")) {
+            return "it has expired or is not valid yet by the server's clock; check the clocks";
+        }
+        if (alert.contains("unknown_ca")) {
+            return "it is signed by a CA that the server does not trust; specify one from the CA in etcd's --trusted-ca-file";
+        }
+        if (alert.contains("handshake_failure")) {
+            return "its key type, or every cipher suite, is refused; check etcd's --cipher-suites and its log";
+        }
+        return "its CA or its name is not allowed, or it is revoked; etcd's log says which";
+    }
+
+    private static Optional<Explanation> refusedClient(TlsFiles files, String why) {
+        return tls("the server refuses the client certificate "
+                + files.clientCertificate().orElseThrow() + ": " + why);
+    }
+
+    private static Optional<Explanation> bySocket(Endpoint endpoint, Throwable failure) {
+        Optional<SocketException> error = find(failure, SocketException.class);
+        if (endpoint.socket().isEmpty() || error.isEmpty()) {
+            return Optional.empty();
+        }
+        String text = String.valueOf(error.get().getMessage()).toLowerCase(Locale.ROOT);
+        Path socket = endpoint.socket().get().toAbsolutePath();
+        return Stream.of(
+                        when(
+                                text,
+                                "no such file",
+                                Kind.UNREACHABLE,
+                                "there is no socket " + socket + "; check the path and that etcd is running"),
+                        when(
+                                text,
+                                "permission denied",
+                                Kind.UNREACHABLE,
+                                "permission denied for the socket " + socket + "; run as a user who can write to it"),
+                        when(text, "too long", Kind.UNREACHABLE, "the socket's path is too long; use a relative path"),
+                        when(
+                                text,
+                                "refused",
+                                Kind.UNREACHABLE,
+                                "nothing listens on " + socket + "; check that etcd is running"))
+                .flatMap(Optional::stream)
+                .findFirst();
+    }
+
     private static Optional<Explanation> tls(String message) {
         return Optional.of(new Explanation(Kind.TLS, message));
     }
 
-    private static Optional<Explanation> byTransport(Endpoint endpoint, Throwable failure, Status status) {
+    private static Optional<Explanation> byTransport(
+            Endpoint endpoint, Throwable failure, Status status, TlsFiles files) {
         Optional<ForbiddenAddressException> forbidden = find(failure, ForbiddenAddressException.class);
         if (forbidden.isPresent()) {
             return Optional.of(new Explanation(
@@ -188,9 +264,18 @@ final class EtcdErrors {
                     Kind.UNREACHABLE, what + "; check that etcd is running and that this is a reachable client port"));
         }
         if (status.getCode() == Status.Code.UNAVAILABLE) {
+            // In TLS 1.3, the server may close the connection before its alert is read.
             String hint = switch (endpoint.scheme()) {
-                case HTTP -> "; if this port uses TLS, use https://";
-                case HTTPS -> "; the server may reject the client certificate (--cert, --key), or be shutting down";
+                case HTTP ->
+                    endpoint.socket().isPresent()
+                            ? "; if this socket uses TLS, use unixs://"
+                            : "; if this port uses TLS, use https://";
+                case HTTPS ->
+                    Tls.clientDefect(files)
+                            .map(why -> ", probably because of the client certificate "
+                                    + files.clientCertificate().orElseThrow() + ": " + why)
+                            .orElse(
+                                    "; the server may reject the client certificate (--cert, --key), or be shutting down");
             };
             return Optional.of(
                     new Explanation(Kind.UNREACHABLE, "the connection was lost (" + described(status) + ")" + hint));

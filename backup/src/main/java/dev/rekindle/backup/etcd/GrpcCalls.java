@@ -70,7 +70,7 @@ final class GrpcCalls {
         if (Thread.currentThread().isInterrupted()) {
             return new EtcdException(Kind.CANCELLED, endpoint, action + " was interrupted", failure);
         }
-        EtcdException explained = EtcdErrors.explain(endpoint, action, failure);
+        EtcdException explained = EtcdErrors.explain(endpoint, action, failure, options.tls());
         return endpoint.scheme() == Endpoint.Scheme.HTTPS && EtcdErrors.mayBeWrongCa(explained)
                 ? Tls.caHint(options.tls()).map(explained::with).orElse(explained)
                 : explained;

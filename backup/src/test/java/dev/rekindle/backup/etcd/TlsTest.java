@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
+import java.security.cert.CertificateExpiredException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
@@ -46,7 +47,8 @@ class TlsTest {
                 .replace("%a", Files.readString(trusted));
         Path all = Files.writeString(directory.resolve("all.pem"), text.replace("\n", "\r\n"));
 
-        assertThatCode(() -> Tls.context(ETCD, files(trusted, all, all))).doesNotThrowAnyException();
+        assertThatCode(() -> Tls.context(ETCD, ETCD.tlsName(), files(trusted, all, all)))
+                .doesNotThrowAnyException();
     }
 
     @Test
@@ -84,14 +86,37 @@ class TlsTest {
         };
         Optional<List<X509Certificate>> trust = Optional.of(List.of(authority.certificate()));
 
-        UnderscoreHostTrust.of("etcd_1", trust).checkServerTrusted(member, "UNKNOWN");
-        UnderscoreHostTrust.of("a.my_net", trust).checkServerTrusted(member, "UNKNOWN");
-        assertThatThrownBy(() -> UnderscoreHostTrust.of("etcd_2", trust).checkServerTrusted(member, "UNKNOWN"))
+        ServerTrust.of("etcd_1", trust).checkServerTrusted(member, "UNKNOWN");
+        ServerTrust.of("a.my_net", trust).checkServerTrusted(member, "UNKNOWN");
+        assertThatThrownBy(() -> ServerTrust.of("etcd_2", trust).checkServerTrusted(member, "UNKNOWN"))
                 .isInstanceOf(CertificateException.class)
                 .hasMessageContaining("not etcd_2");
-        assertThatThrownBy(
-                        () -> UnderscoreHostTrust.of("etcd_1", Optional.empty()).checkServerTrusted(member, "UNKNOWN"))
+        assertThatThrownBy(() -> ServerTrust.of("etcd_1", Optional.empty()).checkServerTrusted(member, "UNKNOWN"))
                 .isInstanceOf(CertificateException.class);
+    }
+
+    @Test
+    void checksChainAndNameOfCertificateWithoutSignatureUsage() throws Exception {
+        X509Certificate[] odd = issued(Validity.now(), TestCa.Usage.WITHOUT_SIGNATURE);
+
+        check("127.0.0.1", authority, odd);
+        check("[::1]", authority, odd);
+        assertThatThrownBy(() -> check("127.0.0.2", authority, odd)).hasMessageContaining("not 127.0.0.2");
+        assertThatThrownBy(() -> check("localhost", TestCa.create("etcd-ca"), odd))
+                .hasMessageContaining("PKIX path");
+        assertThatThrownBy(
+                        () -> check("localhost", authority, issued(Validity.expired(), TestCa.Usage.WITHOUT_SIGNATURE)))
+                .hasRootCauseInstanceOf(CertificateExpiredException.class);
+        assertThatThrownBy(() -> check("localhost", authority, issued(Validity.now(), TestCa.Usage.CLIENT)))
+                .hasMessageContaining("lacks serverAuth");
+    }
+
+    private X509Certificate[] issued(Validity validity, TestCa.Usage usage) throws Exception {
+        return new X509Certificate[] {certificate(authority.issue(directory, Subject.of("m"), validity, usage))};
+    }
+
+    private static void check(String host, TestCa trusted, X509Certificate[] chain) throws Exception {
+        ServerTrust.of(host, Optional.of(List.of(trusted.certificate()))).checkServerTrusted(chain, "UNKNOWN");
     }
 
     private static X509Certificate certificate(PemPair pair) throws IOException, CertificateException {
@@ -103,7 +128,7 @@ class TlsTest {
     }
 
     private static void assertRefused(TlsFiles files, String... said) {
-        assertThatThrownBy(() -> Tls.context(ETCD, files))
+        assertThatThrownBy(() -> Tls.context(ETCD, ETCD.tlsName(), files))
                 .isInstanceOf(EtcdException.class)
                 .message()
                 .contains(said);

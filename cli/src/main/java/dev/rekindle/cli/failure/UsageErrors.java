@@ -4,8 +4,10 @@ import dev.rekindle.objectstore.url.StoreUrl;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.MissingParameterException;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.OverwrittenOptionException;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -43,7 +45,7 @@ public final class UsageErrors {
             what = "unknown command " + quoted(first, false);
         }
         Optional<String> advice = e.isUnknownOption()
-                ? UnsupportedOptionHints.advice(first)
+                ? UnsupportedOptionHints.advice(e.getCommandLine().getCommandSpec(), first)
                 : CommandHints.forArgument(e.getCommandLine().getCommandSpec().qualifiedName(), first);
         if (advice.isPresent()) {
             return ErrorReport.usage(what, advice.get());
@@ -81,22 +83,79 @@ public final class UsageErrors {
         private static final String NAME_MEMBERS = "list the members with --endpoints";
         private static final String LEAVE_OUT = "omit it; rekindle does not need it";
 
-        private static final Map<String, String> ADVICE = Map.of(
-                "--discovery-srv", NAME_MEMBERS,
-                "-d", NAME_MEMBERS,
-                "--discovery-srv-name", NAME_MEMBERS,
-                "--insecure-discovery", LEAVE_OUT,
-                "--debug", "use --verbose",
-                "--keepalive-time", LEAVE_OUT,
-                "--keepalive-timeout", LEAVE_OUT,
-                "--max-request-bytes", LEAVE_OUT,
-                "--max-recv-bytes", LEAVE_OUT);
+        /** etcdctl accepts these on every command, even where they have no effect. */
+        private static final Set<String> CONNECTION = Set.of(
+                "--endpoints",
+                "--cacert",
+                "--cert",
+                "--key",
+                "--user",
+                "--password",
+                "--insecure-skip-tls-verify",
+                "--insecure-transport",
+                "--dial-timeout",
+                "--command-timeout",
+                "--discovery-srv",
+                "-d",
+                "--discovery-srv-name",
+                "--auth-jwt-token",
+                "--endpoint",
+                "--ca-file",
+                "--cert-file",
+                "--key-file");
+
+        /** Flags of etcdctl's v2 API and of etcd itself. */
+        private static final Map<String, String> RENAMED = Map.of(
+                "--endpoint",
+                "--endpoints",
+                "--ca-file",
+                "--cacert",
+                "--trusted-ca-file",
+                "--cacert",
+                "--cert-file",
+                "--cert",
+                "--key-file",
+                "--key");
+
+        private static final Map<String, String> ADVICE = Map.ofEntries(
+                Map.entry("--discovery-srv", NAME_MEMBERS),
+                Map.entry("-d", NAME_MEMBERS),
+                Map.entry("--discovery-srv-name", NAME_MEMBERS),
+                Map.entry("--auth-jwt-token", "log in with --user, or with --cert and --key"),
+                Map.entry("--insecure-discovery", LEAVE_OUT),
+                Map.entry("--debug", "use --verbose"),
+                Map.entry("--hex", LEAVE_OUT),
+                Map.entry("--initial-memory-map-size", LEAVE_OUT),
+                Map.entry("--keepalive-time", LEAVE_OUT),
+                Map.entry("--keepalive-timeout", LEAVE_OUT),
+                Map.entry("--max-request-bytes", LEAVE_OUT),
+                Map.entry("--max-recv-bytes", LEAVE_OUT));
 
         private UnsupportedOptionHints() {}
 
-        static Optional<String> advice(String argument) {
+        static Optional<String> advice(CommandSpec command, String argument) {
             int end = argument.indexOf('=');
-            return Optional.ofNullable(ADVICE.get(end < 0 ? argument : argument.substring(0, end)));
+            String flag = end < 0 ? argument : argument.substring(0, end);
+            if (command.findOption("--endpoints") == null && CONNECTION.contains(flag)) {
+                return Optional.of(withoutConnection(command));
+            }
+            return Optional.ofNullable(RENAMED.get(flag))
+                    .filter(name -> command.findOption(name) != null)
+                    .map(name -> "use " + name)
+                    .or(() -> Optional.ofNullable(ADVICE.get(flag)));
+        }
+
+        private static String withoutConnection(CommandSpec command) {
+            if (!command.subcommands().isEmpty()) {
+                return "put connection flags after the command that contacts etcd: snapshot save, backup or keep";
+            }
+            return "omit the connection flags: "
+                    + switch (command.name()) {
+                        case "restore" ->
+                            "a restore contacts no etcd and changes no running one. It writes a data directory, on which you then start etcd";
+                        case "drill" -> "a drill starts its own etcd and does not contact yours";
+                        default -> command.qualifiedName() + " contacts no etcd";
+                    };
         }
     }
 }

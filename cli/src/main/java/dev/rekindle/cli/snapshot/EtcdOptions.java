@@ -26,7 +26,7 @@ public final class EtcdOptions {
             split = ",",
             hideParamSyntax = true,
             description = {
-                "Client URLs of the etcd members.",
+                "Client URLs of the etcd members: http, https, unix or unixs.",
                 "Default: http://127.0.0.1:2379",
                 "Connection flags default to etcdctl's environment variables: ETCDCTL_ENDPOINTS, ETCDCTL_CACERT and so on."
             })
@@ -104,7 +104,9 @@ public final class EtcdOptions {
         try {
             return parse(endpoints, assumed);
         } catch (IllegalArgumentException e) {
-            throw ErrorReport.usage("--endpoints: " + e.getMessage(), "separate multiple endpoints with commas")
+            throw ErrorReport.usage(
+                            "--endpoints: " + e.getMessage(),
+                            "pass URLs such as https://10.0.0.1:2379 or unix:///run/etcd.sock, separated by commas")
                     .asException();
         }
     }
@@ -196,7 +198,7 @@ public final class EtcdOptions {
         for (String text : texts) {
             // A list may end with a comma, or have two in a row.
             if (!text.isBlank()) {
-                parsed.add(Endpoint.parse(text, assumed));
+                parsed.add(Endpoint.parseAsEtcdctl(text, assumed));
             }
         }
         if (parsed.isEmpty()) {

@@ -37,6 +37,7 @@ public final class TestCa {
     private static final String SERVER_AUTH = "1.3.6.1.5.5.7.3.1";
     private static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
     private static final int DIGITAL_SIGNATURE = 0x80;
+    private static final int KEY_ENCIPHERMENT = 0x20;
     private static final int CERTIFICATE_SIGN = 0x04;
 
     private final String name;
@@ -53,6 +54,15 @@ public final class TestCa {
     /** Creates a CA with a new key. */
     public static TestCa create(String name) {
         return new TestCa(name);
+    }
+
+    /** What a certificate may be used for. */
+    public enum Usage {
+        SERVER_AND_CLIENT,
+        SERVER,
+        CLIENT,
+        /** For servers and clients, but its key usage lacks digitalSignature. */
+        WITHOUT_SIGNATURE
     }
 
     /** The validity period of a certificate. */
@@ -124,12 +134,16 @@ public final class TestCa {
     }
 
     public PemPair issue(Path directory, Subject subject, Validity validity) {
+        return issue(directory, subject, validity, Usage.SERVER_AND_CLIENT);
+    }
+
+    public PemPair issue(Path directory, Subject subject, Validity validity, Usage usage) {
         KeyPair own = newKeys();
         X509Certificate issued = sign(
                 distinguishedName(subject.commonName(), subject.organizations()),
                 own.getPublic(),
                 validity,
-                leafExtensions(subject.dnsNames()));
+                leafExtensions(subject.dnsNames(), usage));
         return new PemPair(
                 pem(directory.resolve(subject.commonName() + ".crt"), "CERTIFICATE", encoded(issued)),
                 pem(
@@ -178,7 +192,12 @@ public final class TestCa {
                 critical(KEY_USAGE, Der.namedBits(DIGITAL_SIGNATURE | CERTIFICATE_SIGN)));
     }
 
-    private static byte[] leafExtensions(List<String> dnsNames) {
+    private static byte[] leafExtensions(List<String> dnsNames, Usage usage) {
+        Stream<String> purposes = switch (usage) {
+            case SERVER -> Stream.of(SERVER_AUTH);
+            case CLIENT -> Stream.of(CLIENT_AUTH);
+            case SERVER_AND_CLIENT, WITHOUT_SIGNATURE -> Stream.of(SERVER_AUTH, CLIENT_AUTH);
+        };
         byte[] loopback4 = {127, 0, 0, 1};
         byte[] loopback6 = new byte[16];
         loopback6[15] = 1;
@@ -186,10 +205,12 @@ public final class TestCa {
                 .map(name -> Der.implicit(2, name.getBytes(StandardCharsets.US_ASCII)));
         Stream<byte[]> addresses = Stream.of(loopback4, loopback6).map(address -> Der.implicit(7, address));
         return Der.sequence(
-                critical(KEY_USAGE, Der.namedBits(DIGITAL_SIGNATURE)),
+                critical(
+                        KEY_USAGE,
+                        Der.namedBits(usage == Usage.WITHOUT_SIGNATURE ? KEY_ENCIPHERMENT : DIGITAL_SIGNATURE)),
                 extension(
                         EXTENDED_KEY_USAGE,
-                        Der.sequence(Der.objectIdentifier(SERVER_AUTH), Der.objectIdentifier(CLIENT_AUTH))),
+                        Der.sequence(purposes.map(Der::objectIdentifier).toArray(byte[][]::new))),
                 extension(
                         SUBJECT_ALTERNATIVE_NAME,
                         Der.sequence(Stream.concat(names, addresses).toArray(byte[][]::new))));
