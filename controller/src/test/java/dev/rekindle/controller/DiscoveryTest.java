@@ -20,6 +20,10 @@ import dev.rekindle.backup.manifest.ManifestJson;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
+import dev.rekindle.testing.fault.Fault;
+import dev.rekindle.testing.fault.FaultServer;
+import dev.rekindle.testing.fault.HttpReply;
+import dev.rekindle.testing.fault.RequestMatch;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -148,6 +152,28 @@ class DiscoveryTest {
         site.delete("nightly");
         site.awaitGone("nightly", PATIENCE);
         assertThat(keys(bucket)).isEmpty();
+    }
+
+    @Test
+    void reportsDeniedManifestAsUnreadAndNotAsChanged(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
+        try (FaultServer faults = FaultServer.inFrontOf(bucket.server().access().endpoint())) {
+            String destination =
+                    site.destination(bucket, bucket.server().access().at(faults.url()), "{from: All}");
+            lost("first", destination);
+            discovered(destination, 100);
+            lost("second", destination);
+            faults.script(
+                    RequestMatch.method("GET").path(".*[.]manifest[.]json"),
+                    Fault.reply(HttpReply.s3Error(403, "AccessDenied")));
+
+            DiscoveryReport report = discovered(destination, 99);
+            EtcdBackupStatus status = verified("first", "once");
+
+            assertThat(report.message()).contains("1 could not be read").doesNotContain("foreign");
+            assertThat(report.notes().getFirst().message()).startsWith("cannot read it from the store");
+            assertThat(status.phase()).isEqualTo(BackupPhase.COMPLETED);
+            assertThat(status.message()).contains("could not be verified (StoreDenied)");
+        }
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.rekindle.backup.catalogue;
 
 import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.backup.manifest.Manifest.Difference;
+import dev.rekindle.objectstore.ObjectStoreException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -24,8 +25,17 @@ public sealed interface BackupState {
     /** A manifest whose object is missing, after an interrupted deletion or data loss. */
     record ManifestWithoutObject(Manifest manifest) implements BackupState {}
 
-    /** The manifest cannot be read or parsed. */
-    record ManifestUnreadable(String reason) implements BackupState {}
+    /**
+     * The manifest cannot be read or parsed, or a part of the backup is a symbolic link.
+     *
+     * @param failure why the backup could not be checked; empty if the manifest was read and is invalid
+     */
+    record ManifestUnreadable(String reason, Optional<ObjectStoreException> failure) implements BackupState {
+        /** Creates the state of a manifest that was read and is invalid. */
+        public ManifestUnreadable(String reason) {
+            this(reason, Optional.empty());
+        }
+    }
 
     /** The manifest describes a different object. */
     record ManifestOfAnother(Manifest manifest, List<Difference> differences) implements BackupState {
@@ -76,7 +86,8 @@ public sealed interface BackupState {
             case Suspect suspect -> "suspect: " + suspect.reason();
             case ObjectWithoutManifest _ -> "a snapshot without a manifest";
             case ManifestWithoutObject _ -> "a manifest whose object is missing";
-            case ManifestUnreadable(String reason) -> "its manifest cannot be read: " + reason;
+            case ManifestUnreadable(String reason, var failure) ->
+                (failure.isPresent() ? "could not be checked: " : "its manifest cannot be read: ") + reason;
             case ManifestOfAnother other ->
                 "its manifest describes another object: "
                         + other.differences().stream().map(Object::toString).collect(Collectors.joining("; "));

@@ -5,6 +5,7 @@ import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.backup.manifest.SignatureCheck;
 import dev.rekindle.backup.manifest.SignatureCheck.BadSignature;
 import dev.rekindle.objectstore.ObjectKey;
+import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.StoredObject;
 import java.time.Duration;
 import java.time.Instant;
@@ -80,6 +81,11 @@ public record CatalogueEntry(
     public boolean isWithoutQuorum() {
         return state instanceof BackupState.Complete(var content)
                 && content.source().isOfSurvivor();
+    }
+
+    /** Returns why it could not be checked, if so. Such a backup may well be valid. */
+    public Optional<ObjectStoreException> checkFailure() {
+        return state instanceof BackupState.ManifestUnreadable unreadable ? unreadable.failure() : Optional.empty();
     }
 
     /** Summarizes the verified entries, in order, for lineage checks. */

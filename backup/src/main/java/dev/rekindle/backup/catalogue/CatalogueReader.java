@@ -18,7 +18,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -44,14 +46,19 @@ public final class CatalogueReader {
      */
     public Catalogue read(ObjectPrefix prefix) throws IOException {
         List<String> unnameable = new ArrayList<>();
-        NavigableMap<ObjectKey, StoredObject> objects = list(prefix, unnameable);
+        Set<String> links = new TreeSet<>();
+        NavigableMap<ObjectKey, StoredObject> objects = list(prefix, unnameable, links);
         Map<ObjectKey, StoredObject> signatures = signatures(objects);
-        Map<ObjectKey, Reading> readings = readings(objects, signatures);
+        List<CatalogueEntry> entries =
+                new ManifestMatcher(objects, signatures, readings(objects, signatures)).entries();
         return new Catalogue(
-                store.location(), prefix, new ManifestMatcher(objects, signatures, readings).entries(), unnameable);
+                store.location(), prefix, new LinkedParts(links).mark(entries), unnameable, List.copyOf(links));
     }
 
-    /** Reads the entry of one object without listing. Returns empty if the object does not exist. */
+    /**
+     * Reads the entry of one object without listing. Returns empty if the object does not exist, and fails with {@link
+     * ObjectStoreException} if it cannot be checked.
+     */
     public Optional<CatalogueEntry> readOne(ObjectKey object) throws IOException {
         NavigableMap<ObjectKey, StoredObject> objects = new TreeMap<>();
         store.head(object).ifPresent(found -> objects.put(object, found));
@@ -67,13 +74,18 @@ public final class CatalogueReader {
             }
         }
         Map<ObjectKey, StoredObject> signatures = signatures(objects);
-        return new ManifestMatcher(objects, signatures, readings(objects, signatures))
+        Optional<CatalogueEntry> result = new ManifestMatcher(objects, signatures, readings(objects, signatures))
                 .entries().stream()
                         .filter(entry -> entry.object().map(StoredObject::key).equals(Optional.of(object)))
                         .findFirst();
+        Optional<ObjectStoreException> failure = result.flatMap(CatalogueEntry::checkFailure);
+        if (failure.isPresent()) {
+            throw failure.get();
+        }
+        return result;
     }
 
-    private NavigableMap<ObjectKey, StoredObject> list(ObjectPrefix prefix, List<String> unnameable)
+    private NavigableMap<ObjectKey, StoredObject> list(ObjectPrefix prefix, List<String> unnameable, Set<String> links)
             throws ObjectStoreException {
         var objects = new TreeMap<ObjectKey, StoredObject>();
         ObjectPage page = store.list(prefix);
@@ -83,6 +95,7 @@ public final class CatalogueReader {
                     .filter(object -> prefix.contains(object.key()))
                     .forEach(object -> objects.put(object.key(), object));
             unnameable.addAll(page.unnameable());
+            links.addAll(page.links());
             Optional<PageToken> next = page.next();
             if (next.isEmpty()) {
                 return objects;
@@ -116,7 +129,7 @@ public final class CatalogueReader {
             for (StoredObject object : objects.values()) {
                 if (BackupKeys.isManifest(object.key())) {
                     Optional<StoredObject> signature = Optional.ofNullable(signatures.get(object.key()));
-                    futures.put(object.key(), threads.submit(() -> manifests.read(object, signature)));
+                    futures.put(object.key(), threads.submit(() -> manifests.readEvenIfDenied(object, signature)));
                 }
             }
             try {

@@ -6,6 +6,7 @@ import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.backup.manifest.Manifest.Difference;
 import dev.rekindle.backup.manifest.SignatureCheck;
 import dev.rekindle.objectstore.ObjectKey;
+import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.StoredObject;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -98,12 +99,12 @@ final class ManifestMatcher {
         signature.map(StoredObject::key).ifPresent(matched::add);
         StoredObject first = object.orElse(manifest);
         switch (reading(key)) {
-            case Reading.Unreadable(String reason) ->
+            case Reading.Unreadable(String reason, Optional<ObjectStoreException> failure) ->
                 entries.add(new CatalogueEntry(
                         object,
                         Optional.of(manifest),
                         signature,
-                        new BackupState.ManifestUnreadable(reason),
+                        new BackupState.ManifestUnreadable(reason, failure),
                         new SignatureCheck.NotChecked(),
                         nameOrStoreTime(first)));
             case Reading.Parsed parsed -> {

@@ -31,8 +31,12 @@ public final class ManifestReader {
          */
         record Parsed(Manifest manifest, SignatureCheck signature, boolean lossless) implements Reading {}
 
-        /** The object is not a manifest, or is not accessible. */
-        record Unreadable(String reason) implements Reading {}
+        /**
+         * The object is not a manifest, or the store did not return it.
+         *
+         * @param failure the store's error; if present, nothing is known about the content
+         */
+        record Unreadable(String reason, Optional<ObjectStoreException> failure) implements Reading {}
     }
 
     /** Creates a reader that checks signatures if a verifier is given. */
@@ -41,11 +45,26 @@ public final class ManifestReader {
         this.verifier = verifier;
     }
 
-    /** Reads exactly these versions. An invalid manifest is a result; only a store failure or an interrupt throws. */
+    /**
+     * Reads exactly these versions. An invalid, deleted or replaced manifest is a result; a store that fails or denies
+     * access throws.
+     */
     public Reading read(StoredObject manifest, Optional<StoredObject> signature) throws IOException {
+        Reading reading = readEvenIfDenied(manifest, signature);
+        if (reading instanceof Reading.Unreadable(String _, Optional<ObjectStoreException> failure)
+                && failure.filter(e -> e.kind() == ObjectStoreException.Kind.DENIED)
+                        .isPresent()) {
+            throw failure.orElseThrow();
+        }
+        return reading;
+    }
+
+    /** Reads one manifest of many, so a denial is a result too. */
+    Reading readEvenIfDenied(StoredObject manifest, Optional<StoredObject> signature) throws IOException {
         String name = manifest.key().value();
         if (manifest.size() == 0 || manifest.size() > ManifestJson.MAX_BYTES) {
-            return new Reading.Unreadable(name + " has " + manifest.size() + " bytes and so is not a manifest");
+            return new Reading.Unreadable(
+                    name + " has " + manifest.size() + " bytes and so is not a manifest", Optional.empty());
         }
         try {
             byte[] json = bytes(manifest, ManifestJson.MAX_BYTES);
@@ -57,11 +76,11 @@ public final class ManifestReader {
             Manifest content = ManifestJson.read(json, name);
             return new Reading.Parsed(content, check, Arrays.equals(ManifestJson.write(content), json));
         } catch (ManifestException e) {
-            return new Reading.Unreadable(String.valueOf(e.getMessage()));
+            return new Reading.Unreadable(String.valueOf(e.getMessage()), Optional.empty());
         } catch (ObjectStoreException e) {
             return switch (e.kind()) {
                 case NOT_FOUND, CHANGED, DENIED, INVALID_RANGE ->
-                    new Reading.Unreadable(String.valueOf(e.getMessage()));
+                    new Reading.Unreadable(String.valueOf(e.getMessage()), Optional.of(e));
                 case ALREADY_EXISTS, NO_SPACE, UNAVAILABLE, UNSUPPORTED, INTERRUPTED, OUTCOME_UNKNOWN -> throw e;
             };
         }

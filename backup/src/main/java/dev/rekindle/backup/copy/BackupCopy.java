@@ -135,7 +135,7 @@ public final class BackupCopy {
         }
         Reading reading = new ManifestReader(from, request.signature().checkedBy()).read(manifest, signature);
         return switch (reading) {
-            case Reading.Unreadable(String reason) -> throw new CopyException(Reason.SOURCE_INCOMPLETE, reason);
+            case Reading.Unreadable(String reason, var _) -> throw new CopyException(Reason.SOURCE_INCOMPLETE, reason);
             case Reading.Parsed parsed
             when parsed.signature() instanceof BadSignature bad ->
                 throw new CopyException(Reason.SIGNATURE, bad.reason());

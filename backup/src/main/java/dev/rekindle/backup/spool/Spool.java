@@ -19,6 +19,9 @@ public record Spool(Path directory, long floor) {
             throw new IllegalArgumentException(
                     "the minimum rate is " + floor + " bytes per second; it must be positive");
         }
+        if (!Files.exists(directory) && !Files.notExists(directory)) {
+            throw new IllegalArgumentException(directory + " cannot be reached; check the permissions of its parents");
+        }
         if (!Files.isDirectory(directory)) {
             throw new IllegalArgumentException(directory + " is not an existing directory");
         }

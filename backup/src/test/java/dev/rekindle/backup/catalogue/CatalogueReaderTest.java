@@ -310,8 +310,25 @@ class CatalogueReaderTest {
 
         Catalogue catalogue = new CatalogueReader(store, Optional.empty()).read(ObjectPrefix.ROOT);
 
-        assertThat(state(catalogue, denied.object())).isEqualTo(new ManifestUnreadable("no access"));
+        assertThat(state(catalogue, denied.object()).explanation()).isEqualTo("could not be checked: no access");
+        assertThat(catalogue.summary().unchecked()).isEqualTo(1);
+        assertThat(catalogue.summary().incomplete()).isZero();
+        catalogue.requireNewerChecked(catalogue.newestVerified(), Instant.MAX);
         assertThat(catalogue.summary().verified()).isEqualTo(1);
+    }
+
+    @Test
+    void refusesToSkipNewerBackupThatWasDenied() throws IOException {
+        backups.put("", MONDAY);
+        BackupKeys denied = backups.put("", TUESDAY);
+        var reader = new CatalogueReader(failingToRead(denied.manifest(), Kind.DENIED), Optional.empty());
+        Catalogue catalogue = reader.read(ObjectPrefix.ROOT);
+
+        assertThatThrownBy(() -> catalogue.requireNewerChecked(catalogue.newestVerified(), Instant.MAX))
+                .isInstanceOfSatisfying(
+                        ObjectStoreException.class, e -> assertThat(e.kind()).isEqualTo(Kind.DENIED));
+        catalogue.requireNewerChecked(catalogue.newestVerified(), TUESDAY);
+        assertThatThrownBy(() -> reader.readOne(denied.object())).hasMessage("no access");
     }
 
     @Test

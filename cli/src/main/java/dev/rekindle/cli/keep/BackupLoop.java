@@ -3,6 +3,7 @@ package dev.rekindle.cli.keep;
 import dev.rekindle.backup.BackupEvent;
 import dev.rekindle.backup.BackupPipeline;
 import dev.rekindle.backup.BackupResult;
+import dev.rekindle.backup.catalogue.Catalogue;
 import dev.rekindle.backup.catalogue.CatalogueEntry;
 import dev.rekindle.backup.catalogue.CatalogueReader;
 import dev.rekindle.backup.timetable.Timetable;
@@ -116,10 +117,18 @@ final class BackupLoop {
     private Optional<CatalogueEntry> newest() throws CommandFailedException, IOException {
         try (ObjectStore store = StoreArgument.openDirectory(task.url(), console)) {
             Instant now = clock.instant();
-            return new CatalogueReader(store, Optional.empty())
-                    .read(ObjectPrefix.ROOT).entries().stream()
-                            .filter(entry -> entry.verified() && !entry.time().isAfter(now))
-                            .findFirst();
+            Catalogue catalogue = new CatalogueReader(store, Optional.empty()).read(ObjectPrefix.ROOT);
+            Optional<CatalogueEntry> newest = catalogue.entries().stream()
+                    .filter(entry -> entry.verified() && !entry.time().isAfter(now))
+                    .findFirst();
+            // Backups go on regardless: one too many does no harm.
+            catalogue.entries().stream()
+                    .takeWhile(entry -> !newest.equals(Optional.of(entry)))
+                    .filter(entry -> entry.checkFailure().isPresent())
+                    .findFirst()
+                    .ifPresent(entry -> console.note(
+                            "note: " + entry.key() + " does not count as the last backup: " + entry.explanation()));
+            return newest;
         }
     }
 

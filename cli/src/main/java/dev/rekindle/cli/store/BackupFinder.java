@@ -19,6 +19,7 @@ import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.url.StoreUrl;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -57,6 +58,11 @@ public final class BackupFinder {
         ObjectStore store = StoreArgument.openDirectory(url, console);
         try {
             var catalogue = new CatalogueReader(store, verifier).read(ObjectPrefix.ROOT);
+            catalogue.links().stream()
+                    .filter(link -> link.endsWith("/"))
+                    .forEach(link ->
+                            console.note("note: skipped " + link + ", which is a symbolic link to a directory"));
+            catalogue.requireNewerChecked(catalogue.newestVerified(), Instant.MAX);
             CatalogueEntry entry = catalogue
                     .newestVerified()
                     .orElseThrow(() -> missing(

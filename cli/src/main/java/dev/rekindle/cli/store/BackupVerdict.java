@@ -15,6 +15,11 @@ record BackupVerdict(String key, Validity validity, String detail) {
                                 .orElse(""));
     }
 
+    /** Creates the verdict for a backup that the store did not return. */
+    static BackupVerdict unreadable(String key, Exception failure) {
+        return new BackupVerdict(key, Validity.UNREADABLE, "could not be checked: " + failure.getMessage());
+    }
+
     boolean valid() {
         return validity == Validity.VALID;
     }
@@ -27,6 +32,8 @@ record BackupVerdict(String key, Validity validity, String detail) {
         NOT_TRUSTED("NOT TRUSTED"),
         /** Encrypted, and none of the given keys decrypts it. */
         NO_DECRYPTION_KEY("NOT PROVED"),
+        /** The store did not return it, so it may well be valid. */
+        UNREADABLE("NOT PROVED"),
         /** Another tool's snapshot, which only {@code --deep} can verify. */
         NOT_READ("no manifest");
 

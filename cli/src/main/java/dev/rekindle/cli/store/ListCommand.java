@@ -83,10 +83,13 @@ final class ListCommand implements Subcommand {
             for (String name : catalogue.unnameable()) {
                 table.row("-", "-", "-", "NOT VERIFIED", name + "  (not a valid backup name)");
             }
+            for (String link : catalogue.links()) {
+                table.row("-", "-", "-", "link", link + "  (a symbolic link; not followed or counted)");
+            }
             table.end();
             out.line("");
             out.line(summary(catalogue.summary()));
-            if (catalogue.entries().isEmpty()) {
+            if (catalogue.entries().isEmpty() && catalogue.links().isEmpty()) {
                 out.line("the directory is empty; check the path");
             }
         }
@@ -94,6 +97,9 @@ final class ListCommand implements Subcommand {
         private static String state(CatalogueEntry entry) {
             if (entry.verified()) {
                 return signed(entry);
+            }
+            if (entry.checkFailure().isPresent()) {
+                return "NOT CHECKED";
             }
             if (entry.isWithoutQuorum()) {
                 return "NO QUORUM";
@@ -122,6 +128,7 @@ final class ListCommand implements Subcommand {
                     .count());
             add(clauses, survivors, "saved without a quorum");
             add(clauses, summary.suspect() - survivors, "not trusted");
+            add(clauses, summary.unchecked(), "could not be checked");
             add(clauses, summary.incomplete(), "without a matching manifest");
             add(clauses, summary.manifestsWithoutObject(), "manifests without their object");
             add(clauses, summary.foreign(), "foreign");
@@ -144,6 +151,7 @@ final class ListCommand implements Subcommand {
             json.writeNumberField("verified", summary.verified());
             json.writeNumberField("suspect", summary.suspect());
             json.writeNumberField("incomplete", summary.incomplete());
+            json.writeNumberField("unchecked", summary.unchecked());
             json.writeNumberField("manifestsWithoutObject", summary.manifestsWithoutObject());
             json.writeNumberField("foreign", summary.foreign());
             json.writeNumberField("bytes", summary.bytes());
@@ -153,12 +161,17 @@ final class ListCommand implements Subcommand {
                 write(entry, json);
             }
             json.writeEndArray();
-            json.writeArrayFieldStart("unnameable");
-            for (String name : catalogue.unnameable()) {
+            write("unnameable", catalogue.unnameable(), json);
+            write("links", catalogue.links(), json);
+            json.writeEndObject();
+        }
+
+        private static void write(String field, List<String> names, JsonGenerator json) throws IOException {
+            json.writeArrayFieldStart(field);
+            for (String name : names) {
                 json.writeString(name);
             }
             json.writeEndArray();
-            json.writeEndObject();
         }
 
         private static void write(CatalogueEntry entry, JsonGenerator json) throws IOException {
@@ -166,6 +179,7 @@ final class ListCommand implements Subcommand {
             json.writeStringField("key", entry.key().value());
             json.writeStringField("time", entry.time().toString());
             json.writeBooleanField("verified", entry.verified());
+            json.writeBooleanField("unreadable", entry.checkFailure().isPresent());
             json.writeStringField("state", entry.state().getClass().getSimpleName());
             json.writeStringField("explanation", entry.explanation());
             json.writeStringField("signature", entry.signatureCheck().getClass().getSimpleName());

@@ -61,7 +61,7 @@ final class OtherToolsSnapshot {
         } catch (SnapshotCorruptException | SnapshotRefusedException e) {
             return new BackupVerdict(key, Validity.INVALID, String.valueOf(e.getMessage()));
         } catch (RestoreException e) {
-            throw new IOException(e.getMessage(), e);
+            return BackupVerdict.unreadable(key, e);
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.rekindle.cli.store;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.rekindle.backup.catalogue.BackupState;
+import dev.rekindle.backup.catalogue.Catalogue;
 import dev.rekindle.backup.catalogue.CatalogueEntry;
 import dev.rekindle.backup.catalogue.CatalogueReader;
 import dev.rekindle.backup.encoding.DataKey;
@@ -20,6 +21,7 @@ import dev.rekindle.cli.store.BackupVerdict.Validity;
 import dev.rekindle.localize.failure.ExitCode;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;
+import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.url.StoreUrl;
 import dev.rekindle.snapshot.SnapshotReport;
@@ -29,6 +31,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -46,7 +49,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Snapshots from other tools have no manifest. --deep verifies their integrity: etcd's SHA-256, every page and the key order.",
             "",
-            "For a directory, every backup is checked. Exits with 20 if any of them is invalid."
+            "For a directory, every backup is checked. Exits with 20 if any of them is invalid, and with 10 if one could not be checked."
         },
         footer = {
             "  rekindle verify s3://backups/prod/",
@@ -54,6 +57,10 @@ import picocli.CommandLine.Parameters;
             "  rekindle verify --deep --verify-key backup.pub -o json gs://backups/prod/"
         })
 final class VerifyCommand implements Subcommand {
+    /** Failures after which the other backups can still be checked. */
+    private static final Set<ObjectStoreException.Kind> OF_ONE_OBJECT = Set.of(
+            ObjectStoreException.Kind.DENIED, ObjectStoreException.Kind.NOT_FOUND, ObjectStoreException.Kind.CHANGED);
+
     @Parameters(paramLabel = "URL", description = "A backup, or a directory of them: s3://…, gs://… or file:///….")
     private String url = "";
 
@@ -105,6 +112,17 @@ final class VerifyCommand implements Subcommand {
                             "their content was not checked; omit --verify-key to check it, but anyone with write access to the store could have created them")
                     .asException();
         }
+        long unreadable = count(verdicts, Validity.UNREADABLE);
+        if (unreadable > 0) {
+            throw new ErrorReport(
+                            ExitCode.ENVIRONMENT,
+                            "BackupNotChecked",
+                            unreadable + " of " + verdicts.size() + " could not be checked, and may well be valid",
+                            "",
+                            "",
+                            "see the table for the causes, fix them and verify again")
+                    .asException();
+        }
         long locked = count(verdicts, Validity.NO_DECRYPTION_KEY);
         long unread = count(verdicts, Validity.NOT_READ);
         if (unread > 0) {
@@ -150,13 +168,23 @@ final class VerifyCommand implements Subcommand {
     private List<BackupVerdict> verifyDirectory(StoreUrl storeUrl, Console console) throws Exception {
         try (ObjectStore store = StoreArgument.openDirectory(storeUrl, console)) {
             var verdicts = new ArrayList<BackupVerdict>();
-            for (CatalogueEntry entry : new CatalogueReader(store, trust.verifier())
-                    .read(ObjectPrefix.ROOT)
-                    .entries()) {
-                if (OtherToolsSnapshot.matches(entry)) {
-                    verdicts.add(verifyWithoutManifest(store, entry, storeUrl, console));
-                } else if (!entry.state().isUnrelated()) {
-                    verdicts.add(verify(store, entry, console));
+            Catalogue catalogue = new CatalogueReader(store, trust.verifier()).read(ObjectPrefix.ROOT);
+            catalogue.links().forEach(link -> console.note("note: skipped " + link + ", which is a symbolic link"));
+            for (CatalogueEntry entry : catalogue.entries()) {
+                try {
+                    if (entry.checkFailure().isPresent()) {
+                        verdicts.add(BackupVerdict.unreadable(
+                                entry.key().value(), entry.checkFailure().get()));
+                    } else if (OtherToolsSnapshot.matches(entry)) {
+                        verdicts.add(verifyWithoutManifest(store, entry, storeUrl, console));
+                    } else if (!entry.state().isUnrelated()) {
+                        verdicts.add(verify(store, entry, console));
+                    }
+                } catch (ObjectStoreException e) {
+                    if (!OF_ONE_OBJECT.contains(e.kind())) {
+                        throw e;
+                    }
+                    verdicts.add(BackupVerdict.unreadable(entry.key().value(), e));
                 }
             }
             return verdicts;
@@ -236,10 +264,13 @@ final class VerifyCommand implements Subcommand {
             table.end();
             long sound = verdicts.stream().filter(BackupVerdict::valid).count();
             out.line("");
+            long unchecked = count(verdicts, Validity.UNREADABLE) + count(verdicts, Validity.NO_DECRYPTION_KEY);
+            String rest = ", " + unchecked + " could not be checked";
             out.line(sound + " of " + verdicts.size()
                     + (depth == Depth.EVERY_BYTE
-                            ? " sound, every byte read"
-                            : " complete by name and size; --deep reads and verifies every byte"));
+                            ? " sound" + (unchecked > 0 ? rest : ", every byte read")
+                            : " complete by name and size" + (unchecked > 0 ? rest : "")
+                                    + "; --deep reads and verifies every byte"));
         }
 
         @Override
@@ -254,6 +285,7 @@ final class VerifyCommand implements Subcommand {
                 json.writeStringField("key", verdict.key());
                 json.writeBooleanField("sound", verdict.valid());
                 json.writeStringField("verdict", verdict.validity().toString().toLowerCase(Locale.ROOT));
+                json.writeBooleanField("unreadable", verdict.validity() == Validity.UNREADABLE);
                 json.writeStringField("detail", verdict.detail());
                 json.writeEndObject();
             }

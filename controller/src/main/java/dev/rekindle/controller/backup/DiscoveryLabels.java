@@ -36,6 +36,9 @@ public final class DiscoveryLabels {
     /** Annotation, set by users: each new value requests one verification of the object. */
     public static final String VERIFY = "rekindle.dev/verify";
 
+    /** Starts a discovery note about an object that the store did not return. */
+    public static final String UNREAD_NOTE = "cannot read it from the store: ";
+
     private DiscoveryLabels() {}
 
     /** Returns whether discovery created the backup. Uses the status, which users cannot remove. */

@@ -8,6 +8,7 @@ import dev.rekindle.api.destination.EtcdBackupDestination;
 import dev.rekindle.backup.catalogue.BackupState;
 import dev.rekindle.backup.catalogue.CatalogueEntry;
 import dev.rekindle.backup.catalogue.CatalogueReader;
+import dev.rekindle.controller.backup.DiscoveryLabels;
 import dev.rekindle.controller.destination.Destinations;
 import dev.rekindle.controller.destination.OpenDestination;
 import dev.rekindle.controller.discovery.RecreatedBackup.EtcdBackupCreator;
@@ -29,6 +30,7 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -52,6 +54,7 @@ final class DiscoveryScan {
     private long found;
     private long created;
     private long foreign;
+    private long unread;
     private boolean anyReadSucceeded;
     private Optional<ObjectStoreException> readError = Optional.empty();
 
@@ -101,7 +104,7 @@ final class DiscoveryScan {
                 .listed(newest.listed())
                 .found(found)
                 .created(created)
-                .foreign(foreignTotal)
+                .foreign(foreignTotal + unread)
                 .elsewhere(newest.elsewhere())
                 .notes(notes.all())
                 .message(summary(foreignTotal))
@@ -136,6 +139,10 @@ final class DiscoveryScan {
         switch (read(key, reader)) {
             case Read.Gone _ -> deleteIfAwaitingStatus(key, known);
             case Read.Unusable(String why) -> skip(key, why, known);
+            case Read.Unread(String why) -> {
+                unread++;
+                notes.addUnread(key.value(), why);
+            }
             case Read.Backup(var recreation, var entry) -> {
                 if (known.hasWriter(recreation.namespace(), recreation.writer())) {
                     found++;
@@ -155,6 +162,9 @@ final class DiscoveryScan {
         /** No EtcdBackup can be created for the object. */
         record Unusable(String why) implements Read {}
 
+        /** The store did not return it, so it may well be a backup. */
+        record Unread(String why) implements Read {}
+
         record Backup(RecreatedBackup recreation, CatalogueEntry entry) implements Read {}
     }
 
@@ -170,7 +180,7 @@ final class DiscoveryScan {
             return switch (e.kind()) {
                 case DENIED, UNSUPPORTED, NOT_FOUND, CHANGED, INVALID_RANGE -> {
                     readError = Optional.of(e);
-                    yield new Read.Unusable("cannot read it from the store: " + e.getMessage());
+                    yield new Read.Unread(String.valueOf(e.getMessage()));
                 }
                 case UNAVAILABLE, INTERRUPTED, OUTCOME_UNKNOWN, ALREADY_EXISTS, NO_SPACE -> throw e;
             };
@@ -225,6 +235,7 @@ final class DiscoveryScan {
                 + settings.limit()
                 + " per etcd: " + newest.describeLimits() + found + " found, " + created + " created"
                 + (foreignTotal == 0 ? "" : ", " + foreignTotal + " foreign")
+                + (unread == 0 ? "" : ", " + unread + " could not be read")
                 + (newest.elsewhere() == 0
                         ? ""
                         : ", " + newest.elsewhere() + " in namespaces that are missing or not permitted");
@@ -233,6 +244,7 @@ final class DiscoveryScan {
     /** Collects why objects were skipped, up to the limit of the status. */
     static final class SkipMessages {
         private final List<Note> notes = new ArrayList<>();
+        private final Map<String, Note> unread = new LinkedHashMap<>();
 
         void add(String where, String message) {
             if (notes.size() < DiscoveryReport.MOST_NOTES) {
@@ -240,8 +252,21 @@ final class DiscoveryScan {
             }
         }
 
+        /** Notes an object that could not be read. These notes come first, because a restore of the latest needs them. */
+        void addUnread(String key, String why) {
+            // Each etcd's objects are read newest first, so its first note is the one that matters.
+            String directory = key.substring(0, key.lastIndexOf('/') + 1);
+            if (unread.size() < DiscoveryReport.MOST_NOTES) {
+                unread.putIfAbsent(
+                        directory,
+                        new Note(StatusText.truncate(key), StatusText.truncate(DiscoveryLabels.UNREAD_NOTE + why)));
+            }
+        }
+
         List<Note> all() {
-            return List.copyOf(notes);
+            return Stream.concat(unread.values().stream(), notes.stream())
+                    .limit(DiscoveryReport.MOST_NOTES)
+                    .toList();
         }
     }
 

@@ -43,7 +43,7 @@ record RetentionDecisions(
     private static final int MAX_NOTES = 32;
 
     private static final String NOT_FOUND =
-            "its stored object is missing or does not match the EtcdBackup, which is kept as evidence; find out what changed the object";
+            "its stored object could not be read, is missing or does not match the EtcdBackup, which is kept as evidence; rekindle list shows which";
 
     /** The planning result for one destination. */
     sealed interface DestinationPlan {

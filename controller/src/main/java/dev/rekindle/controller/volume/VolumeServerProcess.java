@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.InstantSource;
 import java.util.Map;
@@ -79,7 +80,8 @@ public final class VolumeServerProcess implements AutoCloseable {
     }
 
     private static Path directory(Path volume, String prefix) throws IOException {
-        if (!Files.isDirectory(volume)) {
+        if (Files.notExists(volume)
+                || !Files.readAttributes(volume, BasicFileAttributes.class).isDirectory()) {
             throw new IOException("no volume is mounted at " + volume);
         }
         Path directory = prefix.isEmpty() ? volume : volume.resolve(new ObjectPrefix(prefix).value());

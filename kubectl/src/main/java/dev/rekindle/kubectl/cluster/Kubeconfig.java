@@ -53,8 +53,10 @@ record Kubeconfig(String context, String namespace, Entry cluster, Entry user) {
 
     static Kubeconfig read(ConnectionSettings settings, Map<String, String> environment) {
         List<Path> paths = paths(settings, environment);
-        List<Entry> files =
-                paths.stream().filter(Files::exists).map(Kubeconfig::parse).toList();
+        List<Entry> files = paths.stream()
+                .filter(path -> !Files.notExists(path))
+                .map(Kubeconfig::parse)
+                .toList();
         if (files.isEmpty()) {
             throw new PluginException(
                     ExitCode.USAGE,

@@ -40,7 +40,7 @@ public record LocalImage(ImageName name, Path archive, String architecture) {
     /** Finds an image with the same tag in the same folder. No manifest has its digest, so its archive supplies that. */
     public Optional<LocalImage> sibling(String other) throws ImageException {
         Path file = archive.resolveSibling(other + ".tar");
-        if (!Files.exists(file)) {
+        if (Files.notExists(file)) {
             return Optional.empty();
         }
         String digest;

@@ -7,17 +7,18 @@ import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.PageToken;
 import dev.rekindle.objectstore.StoredObject;
 import java.io.IOException;
+import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
-/** Lists one page of a directory tree in byte order of keys, like a bucket. Skips symbolic links and reserved names. */
+/** Lists one page of a directory tree in byte order of keys, like a bucket. Skips reserved names and follows no link. */
 final class FileListing {
     /** mkfs creates it in the root of ext file systems; only root can read it. */
     private static final String LOST_AND_FOUND = "lost+found/";
@@ -33,6 +34,7 @@ final class FileListing {
     private final Describe describe;
     private final List<StoredObject> found = new ArrayList<>();
     private final List<String> unnameable = new ArrayList<>();
+    private final List<String> links = new ArrayList<>();
 
     FileListing(Path root, String after, int pageSize, Describe describe) {
         this.root = root;
@@ -43,15 +45,20 @@ final class FileListing {
 
     ObjectPage page(ObjectPrefix prefix) throws IOException {
         Path directory = root.resolve(prefix.value());
-        if (Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
+        if (Files.isSymbolicLink(directory)) {
+            links.add(prefix.value());
+        } else {
             walk(directory, prefix.value());
         }
         if (found.size() <= pageSize) {
-            return new ObjectPage(found, unnameable, Optional.empty());
+            return new ObjectPage(found, unnameable, links, Optional.empty());
         }
         List<StoredObject> page = found.subList(0, pageSize);
         return new ObjectPage(
-                page, unnameable, Optional.of(new PageToken(page.getLast().key().value())));
+                page,
+                unnameable,
+                links,
+                Optional.of(new PageToken(page.getLast().key().value())));
     }
 
     /** Collects one extra object to detect whether another page follows. */
@@ -65,7 +72,9 @@ final class FileListing {
                 continue;
             }
             Path file = directory.resolve(name);
-            if (!name.endsWith("/")) {
+            if (Files.isSymbolicLink(file)) {
+                links.add(key);
+            } else if (!name.endsWith("/")) {
                 add(key, file);
             } else if (after.startsWith(key) || KeySyntax.compareUtf8(key, after) > 0) {
                 walk(file, key);
@@ -89,13 +98,17 @@ final class FileListing {
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
             for (Path file : files) {
                 String name = String.valueOf(file.getFileName());
-                if (name.startsWith(FileNames.RESERVED) || Files.isSymbolicLink(file)) {
+                if (name.startsWith(FileNames.RESERVED)) {
                     continue;
                 }
-                names.add(Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS) ? name + "/" : name);
+                names.add(Files.isDirectory(file) ? name + "/" : name);
             }
         } catch (NoSuchFileException | NotDirectoryException e) {
             return List.of();
+        } catch (DirectoryIteratorException e) {
+            throw FileErrors.explain("list", directory, Objects.requireNonNull(e.getCause()));
+        } catch (IOException e) {
+            throw FileErrors.explain("list", directory, e);
         }
         names.sort(KeySyntax::compareUtf8);
         return names;

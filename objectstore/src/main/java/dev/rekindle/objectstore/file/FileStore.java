@@ -40,7 +40,7 @@ import java.util.stream.Stream;
  * a snapshot contains every secret of its cluster.
  */
 public final class FileStore implements ObjectStore {
-    private static final String ATTRIBUTES = "unix:ino,size,lastModifiedTime,isRegularFile";
+    private static final String ATTRIBUTES = "unix:ino,size,lastModifiedTime,isRegularFile,isSymbolicLink";
 
     private final Path root;
     private final FileStoreOptions options;
@@ -229,6 +229,15 @@ public final class FileStore implements ObjectStore {
             attributes = Files.readAttributes(file, ATTRIBUTES, LinkOption.NOFOLLOW_LINKS);
         } catch (NoSuchFileException e) {
             return Optional.empty();
+        }
+        if (Boolean.TRUE.equals(attributes.get("isSymbolicLink"))) {
+            // Following it would let whoever writes to the volume read other files, and count a backup twice.
+            throw new ObjectStoreException(
+                    Kind.UNSUPPORTED,
+                    file + " is a symbolic link"
+                            + (Files.notExists(file)
+                                    ? " to something that does not exist; check its target"
+                                    : ", which is not followed in a store; use the file that it points to"));
         }
         return Boolean.TRUE.equals(attributes.get("isRegularFile"))
                 ? Optional.of(FileVersion.describe(key, attributes))

@@ -165,14 +165,15 @@ class FileStoreTest {
     }
 
     @Test
-    void ignoresSymlinks(@TempDir Path elsewhere) throws IOException {
+    void reportsSymlinksWithoutFollowingThem(@TempDir Path elsewhere) throws IOException {
         Files.writeString(elsewhere.resolve("secret"), "not yours");
         Files.createSymbolicLink(directory.resolve("link"), elsewhere.resolve("secret"));
         Files.createSymbolicLink(directory.resolve("tree"), elsewhere);
         FileStore store = FileStore.open(directory);
 
         assertThat(store.list(ObjectPrefix.ROOT).objects()).isEmpty();
-        assertThat(store.head(new ObjectKey("link"))).isEmpty();
+        assertThat(store.list(ObjectPrefix.ROOT).links()).containsExactly("link", "tree/");
+        assertThatThrownBy(() -> store.head(new ObjectKey("link"))).hasMessageContaining("is a symbolic link");
         assertKind(Kind.ALREADY_EXISTS, () -> put(store, new ObjectKey("link"), "over the link"));
     }
 

@@ -267,7 +267,7 @@ final class SnapshotInspector {
             Manifest manifest =
                     switch (new ManifestReader(destination.store(), destination.verifier()).read(found, signature)) {
                         case ManifestReader.Reading.Parsed parsed -> requireValidSignature(parsed);
-                        case ManifestReader.Reading.Unreadable(String reason) -> throw changed(reason);
+                        case ManifestReader.Reading.Unreadable(String reason, var _) -> throw changed(reason);
                     };
             if (!manifest.object().sha256().equals(object.sha256())
                     || !manifest.plain().sha256().equals(snapshot.sha256())) {

@@ -17,6 +17,7 @@ import dev.rekindle.api.restore.ManifestNeed;
 import dev.rekindle.api.restore.MissingIncrements;
 import dev.rekindle.api.restore.RestoreSource;
 import dev.rekindle.api.restore.RestoreTarget;
+import dev.rekindle.backup.BackupKeys;
 import dev.rekindle.backup.catalogue.BackupState;
 import dev.rekindle.backup.catalogue.Catalogue;
 import dev.rekindle.backup.catalogue.CatalogueEntry;
@@ -33,6 +34,7 @@ import dev.rekindle.controller.kube.PagedList;
 import dev.rekindle.controller.lineage.KnownRestores;
 import dev.rekindle.controller.restore.source.RequestedObject.Waivers;
 import dev.rekindle.controller.status.ProblemException;
+import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectPrefix;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -153,6 +155,15 @@ final class SourceLookup {
         List<EtcdBackup> eligible =
                 eligible(namespace, latest, restored).sorted(NEWEST_FIRST).toList();
         Optional<EtcdBackup> newest = eligible.stream().findFirst();
+        Optional<String> cluster = Optional.ofNullable(latest.cluster())
+                .or(() -> newest.map(backup -> backup.getStatus().cluster()));
+        if (cluster.isPresent()) {
+            pending.requireNewerRead(
+                    namespace,
+                    cluster.get(),
+                    newest.map(SourceLookup::completion).orElse(Instant.MIN),
+                    latest.before());
+        }
         if (latest.schedule() == null) {
             SourceKind.requireNewestToFit(eligible.stream().map(SourceKind::of).toList(), target);
         }
@@ -259,6 +270,8 @@ final class SourceLookup {
                             CatalogueEntry.summarize(List.of(entry)).stream().noneMatch(restored::isRolledBack))
                     .filter(entry -> isBefore(finished(entry), latest.before()))
                     .toList();
+            catalogue.requireNewerChecked(
+                    eligible.stream().findFirst(), requireNonNullElse(latest.before(), Instant.MAX));
             SourceKind.requireNewestToFit(
                     eligible.stream().flatMap(SourceKind::of).toList(), target);
             String scope = "below " + prefix + " of destination " + destination;
@@ -329,6 +342,27 @@ final class SourceLookup {
                                         .map(DiscoveryReport::message)
                                         .map(message -> "; discovery reports: " + message)
                                         .orElse(""));
+            }
+        }
+
+        /** Fails if discovery could not read a backup that may be newer than the newest known one. */
+        void requireNewerRead(String namespace, String cluster, Instant newest, @Nullable Instant before)
+                throws ProblemException {
+            Optional<DiscoveryReport.Note> unread = PagedList.of(client.resources(EtcdBackupDestination.class))
+                    .filter(one -> one.getSpec().discovery() != null && destinations.permits(one, namespace))
+                    .flatMap(one -> report(one).stream())
+                    .flatMap(report -> report.notes().stream())
+                    .filter(note -> note.message().startsWith(DiscoveryLabels.UNREAD_NOTE)
+                            && note.where().startsWith(namespace + "/" + cluster + "/"))
+                    .filter(note -> BackupKeys.stamp(new ObjectKey(note.where()))
+                            .filter(time -> time.isAfter(newest) && isBefore(time, before))
+                            .isPresent())
+                    .findFirst();
+            if (unread.isPresent()) {
+                throw new ProblemException(
+                        Reason.STORE_DENIED,
+                        "the latest backup may be " + unread.get().where() + ", but discovery "
+                                + unread.get().message() + "; or name the backup to use");
             }
         }
 

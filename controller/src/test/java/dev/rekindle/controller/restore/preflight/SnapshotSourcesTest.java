@@ -11,6 +11,7 @@ import dev.rekindle.api.backup.StoredObjectReport;
 import dev.rekindle.api.destination.DiscoveryReport;
 import dev.rekindle.api.destination.EtcdBackupDestination;
 import dev.rekindle.api.restore.EtcdRestore;
+import dev.rekindle.controller.backup.DiscoveryLabels;
 import dev.rekindle.controller.restore.source.ChosenSnapshot;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.testing.EtcdVersion;
@@ -225,6 +226,27 @@ class SnapshotSourcesTest {
                         .key())
                 .isEqualTo(stored.key());
         assertThat(refusalOf("gone", "{backup: {name: gone}}")).isEqualTo(Reason.BACKUP_NOT_FOUND);
+    }
+
+    @Test
+    void rejectsLatestIfDiscoveryCouldNotReadNewerBackup() throws ProblemException {
+        StoredObjectReport stored = fixture.storeSnapshot("etcd", "nightly", SNAPSHOT, UnaryOperator.identity());
+        discovered("older", stored, 0, PreflightFixture.CLUSTER_ID);
+        fixture.enableDiscovery();
+        fixture.recordDiscovery(
+                0,
+                new DiscoveryReport.Note(
+                        fixture.namespace() + "/etcd/newer-20270101T000000Z.db",
+                        DiscoveryLabels.UNREAD_NOTE + "access denied"));
+
+        assertThat(refusalOf("unread", "{latest: {cluster: etcd}}")).isEqualTo(Reason.STORE_DENIED);
+        assertThat(fixture.sources()
+                        .choose(
+                                of("before", "{latest: {cluster: etcd, before: '2026-12-31T00:00:00Z'}}"),
+                                Optional.empty())
+                        .object()
+                        .key())
+                .isEqualTo(stored.key());
     }
 
     @Test
