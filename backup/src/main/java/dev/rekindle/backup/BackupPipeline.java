@@ -79,7 +79,7 @@ public final class BackupPipeline {
                 if (Thread.currentThread().isInterrupted()) {
                     throw cancelled(e);
                 }
-                if (!isMemberSpecific(e)) {
+                if (!isMemberSpecific(e) || (store instanceof PipeStore pipe && pipe.isStarted())) {
                     throw e;
                 }
                 String reason = String.valueOf(e.getMessage());

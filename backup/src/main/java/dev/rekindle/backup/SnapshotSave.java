@@ -2,8 +2,10 @@ package dev.rekindle.backup;
 
 import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.objectstore.ObjectKey;
+import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.file.FileStore;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.InstantSource;
 
@@ -32,15 +34,27 @@ public final class SnapshotSave {
         }
         BackupKeys keys = BackupKeys.beside(new ObjectKey(String.valueOf(file.getFileName())));
         try (FileStore store = FileStore.open(directory)) {
-            var backup = new BackupRequest(
-                    request.endpoints(),
-                    request.connection(),
-                    keys,
-                    request.options(),
-                    Manifest.Subject.NONE,
-                    new Manifest.Tool(TOOL, request.toolVersion()));
-            BackupResult result = new BackupPipeline(store, listener, clock).run(backup);
+            BackupResult result = run(request, store, keys);
             return new SavedSnapshot(file, store.path(keys.manifest()), result);
         }
+    }
+
+    /**
+     * Writes the snapshot to a pipe, which the request's file only names. After a failure, the pipe lacks at least the
+     * trailing SHA-256. The caller closes it.
+     */
+    public BackupResult stream(SnapshotSaveRequest request, OutputStream pipe) throws IOException {
+        return run(request, new PipeStore(pipe, request.file().toString()), PipeStore.KEYS);
+    }
+
+    private BackupResult run(SnapshotSaveRequest request, ObjectStore store, BackupKeys keys) throws IOException {
+        var backup = new BackupRequest(
+                request.endpoints(),
+                request.connection(),
+                keys,
+                request.options(),
+                Manifest.Subject.NONE,
+                new Manifest.Tool(TOOL, request.toolVersion()));
+        return new BackupPipeline(store, listener, clock).run(backup);
     }
 }

@@ -30,9 +30,10 @@ import java.util.Optional;
 public final class Console {
     private final Streams streams;
     private final OutputOptions options;
-    private final StdoutStream out;
-    private final Writer text;
     private final PrintStream err;
+    private StdoutStream out;
+    private Writer text;
+    private boolean inputTaken;
 
     /** Creates a console. The options may be parsed later. */
     public Console(Streams streams, OutputOptions options) {
@@ -43,8 +44,18 @@ public final class Console {
         this.err = new PrintStream(streams.err(), true, StandardCharsets.UTF_8);
     }
 
-    public InputStream in() {
-        return streams.in();
+    /** Returns stdin, or empty if it was already taken for something else. */
+    public Optional<InputStream> takeIn() {
+        boolean taken = inputTaken;
+        inputTaken = true;
+        return taken ? Optional.empty() : Optional.of(streams.in());
+    }
+
+    /** Returns stdout for data. From now on, the result and errors in JSON go to stderr. */
+    public OutputStream takeOut() {
+        out = new StdoutStream(streams.err());
+        text = new BufferedWriter(new OutputStreamWriter(out, StandardCharsets.UTF_8));
+        return streams.out();
     }
 
     public Map<String, String> environment() {

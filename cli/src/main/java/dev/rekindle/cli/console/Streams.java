@@ -1,5 +1,6 @@
 package dev.rekindle.cli.console;
 
+import java.io.Closeable;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
@@ -54,15 +55,25 @@ public record Streams(
                 new FileInputStream(FileDescriptor.in),
                 new FileOutputStream(FileDescriptor.out),
                 new FileOutputStream(FileDescriptor.err),
-                processErrorScreen(),
+                screen(2),
                 System.getenv(),
                 Streams::askOnTerminal);
     }
 
-    /** Uses /proc, because the JDK only reports whether stdin and stdout are terminals. */
-    private static Screen processErrorScreen() {
+    /** Returns whether a stream is this process's stdin or stdout, and that is a terminal. */
+    public static boolean isTerminal(Closeable stream) throws IOException {
+        return switch (stream) {
+            case FileInputStream in -> in.getFD().equals(FileDescriptor.in) && screen(0) == Screen.TERMINAL;
+            case FileOutputStream out -> out.getFD().equals(FileDescriptor.out) && screen(1) == Screen.TERMINAL;
+            default -> false;
+        };
+    }
+
+    /** Uses /proc, because the JDK only reports whether both stdin and stdout are terminals. */
+    private static Screen screen(int descriptor) {
         try {
-            String target = Files.readSymbolicLink(Path.of("/proc/self/fd/2")).toString();
+            String target = Files.readSymbolicLink(Path.of("/proc/self/fd/" + descriptor))
+                    .toString();
             return target.startsWith("/dev/pts/") || target.startsWith("/dev/tty") ? Screen.TERMINAL : Screen.PLAIN;
         } catch (IOException | UnsupportedOperationException _) {
             return terminal().isPresent() ? Screen.TERMINAL : Screen.PLAIN;

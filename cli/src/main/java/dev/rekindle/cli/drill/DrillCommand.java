@@ -8,6 +8,7 @@ import dev.rekindle.cli.console.Subcommand;
 import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.cli.failure.CommandHints;
 import dev.rekindle.cli.failure.ErrorReport;
+import dev.rekindle.cli.snapshot.Pipes;
 import dev.rekindle.cli.snapshot.RestoreSource;
 import dev.rekindle.cli.store.DecryptKeyOptions;
 import dev.rekindle.cli.store.OtherToolOptions;
@@ -25,6 +26,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Arrays;
@@ -185,9 +187,16 @@ public final class DrillCommand implements Subcommand {
                     : new UserBackup(storeUrl.get(), new UserBackup.Access(trust, keyFiles), dir, console);
         }
         Path file = Path.of(name);
+        if (Pipes.isInput(file)) {
+            SnapshotSource pipe = Pipes.source(file, console);
+            return UserSnapshotFile.fetched(pipe.describe(), UnpackedSource.of(pipe), dir, Expectations.NONE);
+        }
         Path manifest = file.resolveSibling(file.getFileName() + ".manifest.json");
-        Expectations recorded =
-                Files.exists(manifest) ? RestoreSource.expectations(ManifestJson.read(manifest)) : Expectations.NONE;
+        Expectations recorded = Expectations.NONE;
+        if (Files.exists(manifest, LinkOption.NOFOLLOW_LINKS)) {
+            console.note("note: the snapshot must match " + manifest + ", which was found next to it");
+            recorded = RestoreSource.expectations(ManifestJson.read(manifest));
+        }
         String title = String.valueOf(file.getFileName());
         return isPacked(file)
                 ? UserSnapshotFile.fetched(title, UnpackedSource.of(new FileSource(file)), dir, recorded)

@@ -32,7 +32,7 @@ public final class CommandHints {
             };
         }
         Path path = new PathConverter().convert(argument);
-        if (!Files.exists(path)) {
+        if (Files.notExists(path)) {
             return Optional.empty();
         }
         return switch (command) {
@@ -48,6 +48,11 @@ public final class CommandHints {
 
     /** Reports a path passed instead of a store URL. */
     public static ErrorReport forPath(Path path) {
+        if (path.toString().equals("-") || path.toString().matches("/dev/(std|fd/).*")) {
+            return ErrorReport.usage(
+                    "expected a store URL, not a pipe: " + path,
+                    "for a pipe, use rekindle snapshot save, restore, verify or status");
+        }
         if (Files.isRegularFile(path)) {
             return ErrorReport.usage(
                     "expected a store URL, not a file: " + path,

@@ -16,6 +16,10 @@ public final class IncrementsOption {
                     "Use an etcd-druid full snapshot (Full-…) without its later delta snapshots (Incr-…). Their changes are not restored.")
     private boolean ignored;
 
+    boolean isIgnored() {
+        return ignored;
+    }
+
     /**
      * Fails if there are later delta snapshots, unless the user chose to ignore them.
      *

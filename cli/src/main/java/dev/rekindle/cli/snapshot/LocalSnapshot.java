@@ -2,21 +2,25 @@ package dev.rekindle.cli.snapshot;
 
 import dev.rekindle.bbolt.SnapshotCorruptException;
 import dev.rekindle.bbolt.SnapshotCorruptException.Kind;
+import dev.rekindle.cli.console.Console;
 import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.cli.failure.CommandHints;
 import dev.rekindle.cli.failure.ErrorReport;
 import dev.rekindle.cli.failure.ErrorReports;
 import dev.rekindle.localize.failure.ExitCode;
 import dev.rekindle.localize.failure.Reason;
+import dev.rekindle.localize.source.SnapshotSource;
 import dev.rekindle.snapshot.SnapshotFile;
+import dev.rekindle.snapshot.TrailerPolicy;
 import dev.rekindle.snapshot.packed.FileKind;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 
 /** Opens a snapshot file and prefixes errors with its name. */
 final class LocalSnapshot {
@@ -33,15 +37,29 @@ final class LocalSnapshot {
 
     /** Opens the file, runs the task and closes the file. */
     static <T> T read(Path path, Task<T> task) throws Exception {
-        requireFile(path);
-        requireUnpacked(path);
-        try (SnapshotFile file = SnapshotFile.open(path)) {
-            return task.run(file);
+        return explained(path.toString(), () -> {
+            requireFile(path);
+            requireUnpacked(path);
+            try (SnapshotFile file = SnapshotFile.open(path)) {
+                return task.run(file);
+            }
+        });
+    }
+
+    /** Verifies the snapshot in a pipe. */
+    static Scan scanPipe(Path path, TrailerPolicy trailer, Console console) throws Exception {
+        SnapshotSource source = Pipes.source(path, console);
+        return explained(source.describe(), () -> Scan.of(source, trailer, console));
+    }
+
+    private static <T> T explained(String path, Callable<T> action) throws Exception {
+        try {
+            return action.call();
         } catch (SnapshotCorruptException e) {
-            ErrorReport error = ErrorReports.ofSnapshot(path.toString(), e);
+            ErrorReport error = ErrorReports.ofSnapshot(path, e);
             throw (e.kind() == Kind.TRAILER_MISSING ? error.withNext(MISSING_HASH_HINT) : error).asException();
         } catch (FileSystemException e) {
-            throw ErrorReports.ofFile(path.toString(), e).asException();
+            throw ErrorReports.ofFile(path, e).asException();
         }
     }
 
@@ -65,13 +83,19 @@ final class LocalSnapshot {
         }
     }
 
-    private static void requireFile(Path path) throws CommandFailedException, NoSuchFileException {
+    private static void requireFile(Path path) throws CommandFailedException, IOException {
         if (path.toString().isEmpty()) {
             throw ErrorReport.usage("the name of the snapshot file is empty", "specify a file")
                     .asException();
         }
+        if (Pipes.isInput(path)) {
+            throw ErrorReport.usage(
+                            path + ": is a pipe, and this command needs a regular file",
+                            "save the snapshot to a file first; snapshot status, verify and restore read pipes")
+                    .asException();
+        }
         requireNoDirectory(path, "rekindle verify");
-        if (Files.isSymbolicLink(path) && !Files.exists(path)) {
+        if (Files.isSymbolicLink(path) && Files.notExists(path)) {
             throw new ErrorReport(
                             ExitCode.ENVIRONMENT,
                             Reason.SOURCE_NOT_FOUND.toString(),
@@ -81,16 +105,14 @@ final class LocalSnapshot {
                             "check the link's target")
                     .asException();
         }
-        if (!Files.exists(path)) {
-            throw new NoSuchFileException(path.toString());
-        }
-        if (!Files.isRegularFile(path)) {
+        // Unlike Files.exists, this tells a missing file from one that may not be seen.
+        if (!Files.readAttributes(path, BasicFileAttributes.class).isRegularFile()) {
             throw new ErrorReport(
                             ExitCode.SNAPSHOT,
                             Reason.SNAPSHOT_CORRUPT.toString(),
                             path + ": is not a regular file",
                             "a regular file",
-                            "a pipe, socket or device",
+                            "a socket or device",
                             "copy the snapshot to a file first")
                     .asException();
         }

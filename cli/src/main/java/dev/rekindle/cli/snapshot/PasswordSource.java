@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 record PasswordSource(@Nullable String file, String user) {
     private static final String VARIABLE = "ETCDCTL_PASSWORD";
-    private static final String STDIN = "-";
+
     private static final int MAX_BYTES = 4096;
 
     String require(Console console) throws Exception {
@@ -40,8 +40,8 @@ record PasswordSource(@Nullable String file, String user) {
     }
 
     private static String fromFile(String name, Console console) throws Exception {
-        if (name.equals(STDIN)) {
-            return firstLine(console.in());
+        if (Pipes.isStdin(name)) {
+            return firstLine(Pipes.stdin(console));
         }
         try (InputStream in = Files.newInputStream(Path.of(name))) {
             return firstLine(in);

@@ -1,6 +1,7 @@
 package dev.rekindle.cli.snapshot;
 
 import dev.rekindle.backup.manifest.Manifest;
+import dev.rekindle.cli.console.Console;
 import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.cli.failure.ErrorReport;
 import dev.rekindle.localize.Expectations;
@@ -10,6 +11,7 @@ import dev.rekindle.localize.failure.UsageException;
 import dev.rekindle.localize.source.FileSource;
 import dev.rekindle.localize.source.HttpSource;
 import dev.rekindle.localize.source.SnapshotSource;
+import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
@@ -28,13 +30,15 @@ public final class RestoreSource {
         return lower.startsWith("http://") || lower.startsWith("https://");
     }
 
-    /** Creates a source for a file or URL. Errors omit the URL, which may be signed. */
-    static SnapshotSource of(String source) throws UsageException {
+    /** Creates a source for a file, pipe or URL. Errors omit the URL, which may be signed. */
+    static SnapshotSource of(String source, Console console)
+            throws UsageException, CommandFailedException, IOException {
         if (!isUrl(source)) {
             if (source.isEmpty()) {
                 throw new UsageException("the name of the snapshot is empty; specify a file or a URL");
             }
-            return UnpackedSource.of(new FileSource(Path.of(source)));
+            Path path = Path.of(source);
+            return UnpackedSource.of(Pipes.isInput(path) ? Pipes.source(path, console) : new FileSource(path));
         }
         try {
             return UnpackedSource.of(HttpSource.of(new URI(source), Map.of()));

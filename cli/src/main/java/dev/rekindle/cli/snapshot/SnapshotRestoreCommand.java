@@ -2,14 +2,18 @@ package dev.rekindle.cli.snapshot;
 
 import dev.rekindle.cli.console.Console;
 import dev.rekindle.cli.console.Subcommand;
+import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.cli.failure.ErrorReport;
 import dev.rekindle.localize.Expectations;
 import dev.rekindle.localize.source.SnapshotSource;
 import dev.rekindle.objectstore.url.StoreUrl;
 import dev.rekindle.snapshot.TrailerPolicy;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -48,7 +52,7 @@ import picocli.CommandLine.Parameters;
 final class SnapshotRestoreCommand implements Subcommand {
     @Parameters(
             paramLabel = "FILE|URL",
-            description = "The snapshot: a file, or an http or https URL, such as a presigned one.")
+            description = "The snapshot: a file, - for stdin, or an http or https URL, such as a presigned one.")
     private String source = "";
 
     @Mixin
@@ -82,22 +86,31 @@ final class SnapshotRestoreCommand implements Subcommand {
                             "use rekindle restore --from for a backup in a store, with the same flags")
                     .asException();
         }
-        SnapshotSource from = RestoreSource.of(source);
-        if (!RestoreSource.isUrl(source)) {
+        SnapshotSource from = RestoreSource.of(source, console);
+        boolean isFile = !RestoreSource.isUrl(source) && !Pipes.isInput(Path.of(source));
+        if (isFile) {
             Path file = Path.of(source);
             LocalSnapshot.requireNoDirectory(file, "rekindle restore --latest");
             increments.requireNone(String.valueOf(file.getFileName()), beside(file));
         }
-        Optional<LocalManifest> choice = RestoreSource.isUrl(source)
-                ? LocalManifest.named(manifest)
-                : LocalManifest.of(Path.of(source), manifest);
+        Optional<LocalManifest> choice =
+                isFile ? LocalManifest.of(Path.of(source), manifest) : LocalManifest.named(manifest);
         Expectations expectations =
                 choice.isPresent() ? RestoreSource.expectations(choice.get().manifest()) : Expectations.NONE;
-        flags.restore(console, from, expectations, skipHashCheck ? TrailerPolicy.IGNORED : TrailerPolicy.REQUIRED);
+        try {
+            flags.restore(console, from, expectations, skipHashCheck ? TrailerPolicy.IGNORED : TrailerPolicy.REQUIRED);
+        } catch (CommandFailedException e) {
+            throw choice.map(used -> used.explain(e)).orElse(e);
+        }
     }
 
-    private static List<String> beside(Path file) {
-        String[] names = file.toAbsolutePath().resolveSibling(".").toFile().list();
-        return names == null ? List.of() : List.of(names);
+    /** Lists the directory only for an etcd-druid full snapshot, whose delta snapshots may be there. */
+    private List<String> beside(Path file) throws IOException {
+        if (increments.isIgnored() || !String.valueOf(file.getFileName()).startsWith("Full-") || !Files.exists(file)) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.list(file.toAbsolutePath().resolveSibling("."))) {
+            return files.map(one -> String.valueOf(one.getFileName())).toList();
+        }
     }
 }

@@ -20,12 +20,16 @@ import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.cli.failure.CommandHints;
 import dev.rekindle.cli.failure.ErrorReport;
 import dev.rekindle.cli.failure.ErrorReports;
+import dev.rekindle.localize.failure.ExitCode;
 import dev.rekindle.objectstore.ObjectKey;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -38,7 +42,10 @@ import picocli.CommandLine.Parameters;
         description = {
             "Prefers a healthy follower among the endpoints, and never uses a learner or a lagging member. The"
                     + " snapshot is verified while it streams and compared with other members. FILE is created"
-                    + " atomically, then FILE.manifest.json. Existing files are never overwritten."
+                    + " atomically, then FILE.manifest.json. Existing files are never overwritten.",
+            "",
+            "If FILE is - or a pipe, the snapshot is streamed and no manifest is written. With -, the summary goes to stderr. If a"
+                    + " check fails, the exit code is not 0 and the stream lacks its trailing SHA-256, so a restore refuses it."
         },
         footer = {
             "  rekindle snapshot save --endpoints http://127.0.0.1:2379 new.db",
@@ -51,7 +58,7 @@ final class SnapshotSaveCommand implements Subcommand {
     /** The name prefix that the file store reserves. */
     private static final String RESERVED = ".rekindle-";
 
-    @Parameters(paramLabel = "FILE", description = "The file to write; must not exist.")
+    @Parameters(paramLabel = "FILE", description = "The file to write, which must not exist; - means stdout.")
     private Path file = Path.of("");
 
     @Mixin
@@ -82,7 +89,48 @@ final class SnapshotSaveCommand implements Subcommand {
     public void run(Console console) throws Exception {
         requireName();
         Thread.ofPlatform().name("manifest-writer").daemon().start(ManifestJson::preloadWriter);
+        try {
+            if (Pipes.isOutput(file)) {
+                stream(console);
+            } else {
+                save(console);
+            }
+        } catch (SnapshotCorruptException e) {
+            throw ErrorReports.ofSnapshot("the snapshot from etcd", e).asException();
+        }
+    }
+
+    private void save(Console console) throws Exception {
         CommandHints.requireNoDirectory(file);
+        if (Files.isSymbolicLink(file)) {
+            throw ErrorReport.of(
+                            ExitCode.TARGET,
+                            "StoreAlreadyExists",
+                            file + " already exists as a symbolic link and is never replaced; choose another name")
+                    .asException();
+        }
+        SnapshotSaveRequest request = request(console);
+        SavedSnapshot saved;
+        try (var progress = new SaveProgress(console, String.valueOf(file.getFileName()))) {
+            saved = new SnapshotSave(progress, InstantSource.system()).run(request);
+        }
+        console.result(new SaveOutput(
+                saved.file(), Optional.of(saved.manifestFile()), saved.backup().manifest()));
+    }
+
+    private void stream(Console console) throws Exception {
+        Manifest manifest;
+        try (OutputStream pipe = Pipes.openOutput(file, console)) {
+            SnapshotSaveRequest request = request(console);
+            try (var progress = new SaveProgress(console, "the snapshot")) {
+                manifest = new SnapshotSave(progress, InstantSource.system())
+                        .stream(request, pipe).manifest();
+            }
+        }
+        console.result(new SaveOutput(file, Optional.empty(), manifest));
+    }
+
+    private SnapshotSaveRequest request(Console console) throws Exception {
         var limits =
                 new StreamLimits(timeout, StreamLimits.DEFAULTS.noProgress(), StreamLimits.DEFAULTS.messagesAhead());
         List<Endpoint> endpoints = etcd.endpoints(console);
@@ -91,14 +139,7 @@ final class SnapshotSaveCommand implements Subcommand {
                         .withStream(limits)
                         .withComparison(notCompared ? Comparison.SKIP : Comparison.COMPARE),
                 endpoints);
-        var request = new SnapshotSaveRequest(endpoints, etcd.connection(console), file, options, ToolVersion.text());
-        SavedSnapshot saved;
-        try (var progress = new SaveProgress(console, String.valueOf(file.getFileName()))) {
-            saved = new SnapshotSave(progress, InstantSource.system()).run(request);
-        } catch (SnapshotCorruptException e) {
-            throw ErrorReports.ofSnapshot("the snapshot from etcd", e).asException();
-        }
-        console.result(new SaveOutput(saved));
+        return new SnapshotSaveRequest(endpoints, etcd.connection(console), file, options, ToolVersion.text());
     }
 
     private void requireName() throws CommandFailedException {
@@ -121,21 +162,19 @@ final class SnapshotSaveCommand implements Subcommand {
     }
 
     /** The result of {@code snapshot save}. */
-    record SaveOutput(SavedSnapshot saved) implements CommandOutput {
+    record SaveOutput(Path file, Optional<Path> manifestFile, Manifest manifest) implements CommandOutput {
         @Override
         public void writeText(TextOutput out) throws IOException {
-            Manifest manifest = saved.backup().manifest();
-            out.line("saved: " + saved.file());
+            out.line("saved: " + file);
             ManifestPrinter.print(manifest, out);
-            out.line("  manifest  " + saved.manifestFile());
+            out.line("  manifest  " + manifestFile.map(Path::toString).orElse("none for a pipe"));
         }
 
         @Override
         public void writeJson(JsonGenerator json) throws IOException {
-            Manifest manifest = saved.backup().manifest();
             json.writeStartObject();
-            json.writeStringField("file", saved.file().toString());
-            json.writeStringField("manifest", saved.manifestFile().toString());
+            json.writeStringField("file", file.toString());
+            json.writeStringField("manifest", manifestFile.map(Path::toString).orElse(""));
             ManifestPrinter.write(manifest, json);
             json.writeEndObject();
         }

@@ -33,12 +33,14 @@ import picocli.CommandLine.Parameters;
             "  rekindle snapshot status -o json backup.db"
         })
 final class SnapshotStatusCommand implements Subcommand {
-    @Parameters(paramLabel = "FILE", description = "The snapshot.")
+    @Parameters(paramLabel = "FILE", description = "The snapshot; - means stdin.")
     private Path file = Path.of("");
 
     @Override
     public void run(Console console) throws Exception {
-        Scan scan = LocalSnapshot.read(file, open -> Scan.of(open, file, TrailerPolicy.OPTIONAL, console));
+        Scan scan = Pipes.isInput(file)
+                ? LocalSnapshot.scanPipe(file, TrailerPolicy.OPTIONAL, console)
+                : LocalSnapshot.read(file, open -> Scan.of(open, file, TrailerPolicy.OPTIONAL, console));
         console.result(new Status(scan.report(), scan.keys(), console.detail()));
     }
 

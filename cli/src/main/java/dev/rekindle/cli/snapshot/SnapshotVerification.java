@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Compares a scanned snapshot with a digest or manifest, and lists the checks that passed. */
 final class SnapshotVerification {
@@ -48,8 +49,8 @@ final class SnapshotVerification {
         step("digest", "the file's SHA-256 matches --sha256");
     }
 
-    /** Compares the snapshot with the manifest, including HashKV. */
-    void compareManifest(LocalManifest choice, SnapshotFile open) throws IOException, CommandFailedException {
+    /** Compares the snapshot with the manifest, including HashKV. {@code open} is empty for a pipe. */
+    void compareManifest(LocalManifest choice, Optional<SnapshotFile> open) throws IOException, CommandFailedException {
         List<Difference> differences = choice.manifest().verify(report);
         if (!differences.isEmpty()) {
             Difference first = differences.getFirst();
@@ -60,20 +61,23 @@ final class SnapshotVerification {
                     first.found());
         }
         step("manifest", choice.path() + ": size, SHA-256, revisions, counts, versions and cluster match");
-        if (choice.manifest().snapshot().hashKv().isPresent()) {
+        if (choice.manifest().snapshot().hashKv().isPresent()
+                && (open.isPresent() || report.hashKv().isPresent())) {
             compareHashKv(choice.manifest().snapshot().hashKv().get(), open);
         }
     }
 
-    /** Returns the reasons why a restore would refuse this valid snapshot. */
-    List<String> warnings(SnapshotFile open) throws IOException {
+    /** Returns the reasons why a restore would refuse this valid snapshot. A pipe allows no rehearsal. */
+    List<String> warnings(Optional<SnapshotFile> open) throws IOException {
         List<String> warnings = new ArrayList<>();
         KeyspaceRules.warning(report.bootRevision()).ifPresent(warnings::add);
         if (report.trailer() != Trailer.VERIFIED) {
             warnings.add("the file has no trailing SHA-256, so a restore needs --skip-hash-check");
         }
         try {
-            RestoredDatabase.rehearse(open.bbolt());
+            if (open.isPresent()) {
+                RestoredDatabase.rehearse(open.get().bbolt());
+            }
         } catch (SnapshotCorruptException e) {
             warnings.add("a restore refuses it: " + e.getMessage());
         }
@@ -85,7 +89,8 @@ final class SnapshotVerification {
         return List.copyOf(steps);
     }
 
-    private void compareHashKv(Manifest.Hash expected, SnapshotFile open) throws IOException, CommandFailedException {
+    private void compareHashKv(Manifest.Hash expected, Optional<SnapshotFile> open)
+            throws IOException, CommandFailedException {
         String wanted = ReportText.text(
                 new HashKv(Long.parseLong(expected.hash(), 16), expected.revision(), expected.compactRevision()));
         String found;
@@ -93,7 +98,7 @@ final class SnapshotVerification {
             found = ReportText.text(
                     report.hashKv().isPresent()
                             ? report.hashKv().get()
-                            : open.hashKv(expected.revision(), expected.compactRevision()));
+                            : open.orElseThrow().hashKv(expected.revision(), expected.compactRevision()));
         } catch (RevisionUnavailableException e) {
             found = String.valueOf(e.getMessage());
         }

@@ -8,8 +8,10 @@ import dev.rekindle.cli.console.Subcommand;
 import dev.rekindle.cli.console.Table;
 import dev.rekindle.cli.console.Table.Column;
 import dev.rekindle.cli.console.TextOutput;
+import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.cli.failure.ErrorReport;
 import dev.rekindle.cli.snapshot.SnapshotVerification.PassedCheck;
+import dev.rekindle.snapshot.SnapshotFile;
 import dev.rekindle.snapshot.TrailerPolicy;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -39,7 +41,7 @@ import picocli.CommandLine.Parameters;
 final class SnapshotVerifyCommand implements Subcommand {
     private static final Pattern SHA256 = Pattern.compile("[0-9a-fA-F]{64}");
 
-    @Parameters(paramLabel = "FILE", description = "The snapshot.")
+    @Parameters(paramLabel = "FILE", description = "The snapshot; - means stdin.")
     private Path file = Path.of("");
 
     @Option(names = "--sha256", paramLabel = "HEX", description = "Expected SHA-256 of the whole file.")
@@ -62,27 +64,35 @@ final class SnapshotVerifyCommand implements Subcommand {
             throw ErrorReport.usage("--sha256 is not 64 hexadecimal digits", "pass the digest that sha256sum prints")
                     .asException();
         }
-        VerifyOutput verdict = LocalSnapshot.read(file, open -> {
+        TrailerPolicy trailer = hashMayBeMissing ? TrailerPolicy.OPTIONAL : TrailerPolicy.REQUIRED;
+        if (Pipes.isInput(file)) {
+            Optional<LocalManifest> choice = LocalManifest.named(manifest);
+            console.result(compare(LocalSnapshot.scanPipe(file, trailer, console), choice, Optional.empty(), console));
+            return;
+        }
+        console.result(LocalSnapshot.read(file, open -> {
             Optional<LocalManifest> choice = LocalManifest.of(file, manifest);
-            TrailerPolicy trailer = hashMayBeMissing ? TrailerPolicy.OPTIONAL : TrailerPolicy.REQUIRED;
-            Scan scan = Scan.of(open, file, trailer, console);
-            var verification = new SnapshotVerification(file, scan.report());
-            if (sha256 != null) {
-                verification.compareDigest(sha256);
-            }
-            if (choice.isPresent()) {
+            return compare(Scan.of(open, file, trailer, console), choice, Optional.of(open), console);
+        }));
+    }
+
+    private VerifyOutput compare(
+            Scan scan, Optional<LocalManifest> choice, Optional<SnapshotFile> open, Console console)
+            throws IOException, CommandFailedException {
+        var verification = new SnapshotVerification(file, scan.report());
+        if (sha256 != null) {
+            verification.compareDigest(sha256);
+        }
+        if (choice.isPresent()) {
+            try {
                 verification.compareManifest(choice.get(), open);
+            } catch (CommandFailedException e) {
+                throw choice.get().explain(e);
             }
-            boolean bound = sha256 != null || choice.isPresent();
-            return new VerifyOutput(
-                    file,
-                    scan,
-                    verification.steps(),
-                    bound ? Binding.MATCHED : Binding.NONE,
-                    verification.warnings(open),
-                    console.detail());
-        });
-        console.result(verdict);
+        }
+        boolean bound = sha256 != null || choice.isPresent();
+        return new VerifyOutput(
+                file, scan, verification.steps(), bound ? Binding.MATCHED : Binding.NONE, verification.warnings(open), console.detail());
     }
 
     /** Whether the snapshot was compared with a digest or manifest. */
