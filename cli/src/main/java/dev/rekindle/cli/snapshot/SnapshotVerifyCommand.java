@@ -92,7 +92,12 @@ final class SnapshotVerifyCommand implements Subcommand {
         }
         boolean bound = sha256 != null || choice.isPresent();
         return new VerifyOutput(
-                file, scan, verification.steps(), bound ? Binding.MATCHED : Binding.NONE, verification.warnings(open), console.detail());
+                file,
+                scan,
+                verification.steps(),
+                bound ? Binding.MATCHED : Binding.NONE,
+                verification.warnings(open),
+                console.detail());
     }
 
     /** Whether the snapshot was compared with a digest or manifest. */
