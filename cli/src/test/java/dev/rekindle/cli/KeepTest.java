@@ -98,6 +98,7 @@ class KeepTest {
             Files.createDirectory(backups);
 
             awaitOutput(keep, "backed up: file://" + backups);
+            awaitOutput(keep, "warning: the snapshot has no keys");
         }
     }
 

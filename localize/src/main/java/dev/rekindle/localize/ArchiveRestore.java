@@ -5,6 +5,7 @@ import dev.rekindle.localize.failure.EnvironmentException;
 import dev.rekindle.localize.failure.Reason;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -25,7 +26,7 @@ final class ArchiveRestore {
 
     /** Runs all steps. Requires old data in the archive and nothing at the rolled-back paths. */
     void run() throws IOException, EnvironmentException {
-        new StagingArea(steps, layout).create();
+        List<Path> _ = new StagingArea(steps, layout).create();
         byte[] blocker = new BootBlocker(layout.token(), layout.walDir(), BootBlocker.Successor.OLD_MEMBER).toBytes();
         new StagingFiles(steps, Progress.SILENT).writeDurably(layout.stagedBlocker(), blocker);
         steps.at(CrashPoint.SYNC_STAGING).syncDirectory(layout.staging());
