@@ -183,6 +183,7 @@ class PreflightTest {
                         Reason.NAMESPACE_NOT_ENABLED);
         assertThat(report.obstacles())
                 .extracting(Obstacle::message)
+                .anyMatch(message -> message.matches(".* is too small .*; request at least \\d+Mi"))
                 .anyMatch(message -> message.contains(
                         "kubectl label namespace " + fixture.namespace() + " rekindle.dev/restore=enabled"));
     }

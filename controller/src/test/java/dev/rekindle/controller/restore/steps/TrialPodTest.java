@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Toleration;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -22,6 +23,17 @@ import org.junit.jupiter.api.Test;
 class TrialPodTest {
     private static final String RESTRICTED = """
             securityContext: {runAsNonRoot: true, runAsUser: 1000}""";
+
+    @Test
+    void progressNamesEachNodeAndActivityOnce() {
+        var activities = new LinkedHashMap<TrialPod, String>();
+        for (int user = 1; user <= 3; user++) {
+            activities.put(trial("ns", "securityContext: {runAsUser: " + user + "}"), "it measures");
+        }
+
+        assertThat(activities).hasSize(3);
+        assertThat(TrialMessages.inProgress(activities)).endsWith("is being tried on node node-1: it measures");
+    }
 
     @Test
     void isAdmittedToRestrictedNamespace(KubernetesApi api, TestNamespace namespace) {
