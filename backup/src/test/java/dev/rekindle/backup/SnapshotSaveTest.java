@@ -24,6 +24,7 @@ import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.TestCertificates;
 import dev.rekindle.testing.fault.TcpFault;
 import dev.rekindle.testing.fault.TcpFaultProxy;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -31,6 +32,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -227,6 +229,27 @@ class SnapshotSaveTest {
                 .isInstanceOf(EtcdException.class);
 
         assertThat(names()).isEmpty();
+    }
+
+    @Test
+    void triesNoOtherMemberOnceThePipeHasBytes(@EtcdBinary EtcdProcess etcd) {
+        fillLarge(etcd.api());
+        var events = new ArrayList<BackupEvent>();
+        var pipe = new ByteArrayOutputStream();
+        var save = new SnapshotSave(
+                event -> {
+                    events.add(event);
+                    if (pipe.size() > 0 && etcd.isAlive()) {
+                        etcd.kill();
+                    }
+                },
+                InstantSource.system());
+
+        assertThatThrownBy(() -> save.stream(request(List.of(etcd.clientUrl()), PATIENT, BackupOptions.DEFAULTS), pipe))
+                .isInstanceOf(EtcdException.class);
+
+        assertThat(pipe.size()).isPositive();
+        assertThat(events).noneMatch(BackupEvent.Retrying.class::isInstance);
     }
 
     @Test

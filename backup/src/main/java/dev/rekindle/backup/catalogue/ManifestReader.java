@@ -32,9 +32,9 @@ public final class ManifestReader {
         record Parsed(Manifest manifest, SignatureCheck signature, boolean lossless) implements Reading {}
 
         /**
-         * The object is not a manifest, or the store did not return it.
+         * The object is not a manifest, is of a later release, or the store did not return it.
          *
-         * @param failure the store's error; if present, nothing is known about the content
+         * @param failure why it could not be checked; empty if it was read and is invalid
          */
         record Unreadable(String reason, Optional<ObjectStoreException> failure) implements Reading {}
     }
@@ -76,7 +76,12 @@ public final class ManifestReader {
             Manifest content = ManifestJson.read(json, name);
             return new Reading.Parsed(content, check, Arrays.equals(ManifestJson.write(content), json));
         } catch (ManifestException e) {
-            return new Reading.Unreadable(String.valueOf(e.getMessage()), Optional.empty());
+            String reason = String.valueOf(e.getMessage());
+            return new Reading.Unreadable(
+                    reason,
+                    e.isOfLaterRelease()
+                            ? Optional.of(new ObjectStoreException(ObjectStoreException.Kind.UNSUPPORTED, reason, e))
+                            : Optional.empty());
         } catch (ObjectStoreException e) {
             return switch (e.kind()) {
                 case NOT_FOUND, CHANGED, DENIED, INVALID_RANGE ->

@@ -240,8 +240,9 @@ public record Manifest(
 
     public Manifest {
         if (format != FORMAT && format != ENCODED_FORMAT) {
-            throw new IllegalArgumentException("format is " + format + ", this version of rekindle reads " + FORMAT
-                    + " and " + ENCODED_FORMAT + "; use a newer one");
+            String message = "format is " + format + ", this version of rekindle reads " + FORMAT + " and "
+                    + ENCODED_FORMAT + "; use a newer one";
+            throw format > ENCODED_FORMAT ? new LaterFormatException(message) : new IllegalArgumentException(message);
         }
         if (encoding.isPresent() != (format == ENCODED_FORMAT)) {
             throw new IllegalArgumentException("format is " + format + ", which "

@@ -13,4 +13,10 @@ public final class ManifestException extends IOException {
     ManifestException(String message, Throwable cause) {
         super(message, cause);
     }
+
+    /** Returns whether a later release wrote the manifest, so it may well be valid. */
+    public boolean isOfLaterRelease() {
+        Throwable cause = getCause();
+        return cause != null && cause.getCause() instanceof LaterFormatException;
+    }
 }

@@ -68,7 +68,7 @@ public record StoredEncoding(Optional<String> compression, Optional<Encryption> 
 
     private static void requireKnown(String field, String known, Optional<String> value) {
         if (value.isPresent() && !value.get().equals(known)) {
-            throw new IllegalArgumentException(
+            throw new LaterFormatException(
                     field + " is not " + known + ", the only one that this version of rekindle reads; use a newer one");
         }
     }

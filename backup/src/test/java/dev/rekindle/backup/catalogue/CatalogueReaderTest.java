@@ -332,6 +332,18 @@ class CatalogueReaderTest {
     }
 
     @Test
+    void refusesToSkipNewerBackupOfLaterRelease() throws IOException {
+        backups.put("", MONDAY);
+        Path later = store.path(backups.put("", TUESDAY).manifest());
+        Files.writeString(later, Files.readString(later).replace("\"format\": 1", "\"format\": 3"));
+
+        Catalogue catalogue = read("");
+
+        assertThatThrownBy(() -> catalogue.requireNewerChecked(catalogue.newestVerified(), Instant.MAX))
+                .hasMessageContaining("use a newer one");
+    }
+
+    @Test
     void failsWhenTheStoreStopsAnswering() throws IOException {
         BackupKeys keys = backups.put("", MONDAY);
         var unreachable = failingToRead(keys.manifest(), Kind.UNAVAILABLE);
