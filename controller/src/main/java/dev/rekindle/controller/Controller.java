@@ -176,7 +176,7 @@ public final class Controller implements AutoCloseable {
 
     private static RestoreModule restores(
             KubernetesClient client, Settings settings, Destinations destinations, InstantSource clock) {
-        var sources = new SnapshotSources(client, destinations, settings.install());
+        var sources = new SnapshotSources(client, destinations);
         var targets = new Targets(client);
         var members = new PodIpConnector(
                 new PodMemberResolver(client), settings.install().directories().work());

@@ -8,6 +8,8 @@ import dev.rekindle.localize.materialize.PasswordReset;
 import dev.rekindle.localize.source.FileSource;
 import dev.rekindle.localize.source.HttpSource;
 import dev.rekindle.localize.source.SnapshotSource;
+import dev.rekindle.localize.source.SourceProxy;
+import dev.rekindle.localize.source.SourceTrustStore;
 import dev.rekindle.localize.source.TicketRenewalSource;
 import dev.rekindle.snapshot.EtcdMinor;
 import dev.rekindle.snapshot.TrailerPolicy;
@@ -27,6 +29,8 @@ import java.util.OptionalLong;
  *  url               http(s), usually presigned, or file:///absolute/path
  *  header.NAME       a header to send with every request
  *  ca                CA certificates in PEM, trusted instead of the JDK's
+ *  header.Rekindle-Public-Cas   Trusted: the JDK's CAs are trusted as well as ca
+ *  header.Rekindle-Proxy        http://host:port       proxy-login       user:password for that proxy
  *  size              bytes                        sha256            64 hexadecimal digits
  *  revision          of the store                 cluster-id        hexadecimal
  *  hash-kv           etcd's HashKV at revision    compact-revision  -1: never compacted
@@ -46,7 +50,10 @@ import java.util.OptionalLong;
  *
  * Only {@code url} is required, and a {@link Role#JOINER} does not need that either. Unknown files are rejected,
  * because a misspelled expectation would go unchecked. No message quotes the content of {@code url}, of a header, of
- * {@code data-key} or of {@code login-hash}.
+ * {@code proxy-login}, of {@code data-key} or of {@code login-hash}.
+ *
+ * <p>The two settings that are named like headers are not sent. An older init container, which would reject any other
+ * name, sends them to the store, which ignores them. It rejects {@code proxy-login}, so no store receives that.
  *
  * <p>If the store refuses {@code url} in the middle of a download, it and the headers are read again until they change.
  *
@@ -78,6 +85,8 @@ public record Ticket(
     /** The kubelet takes up to 90 seconds to update a mounted Secret. */
     private static final Duration RENEWAL_TIMEOUT = Duration.ofMinutes(3);
 
+    private static final String PROXY = "header.Rekindle-Proxy";
+    private static final String PUBLIC_CAS = "header.Rekindle-Public-Cas";
     private static final String GZIP = "gzip";
     private static final String PACKED = "packed";
     private static final String AES = "aes256-gcm-hkdf-1mb";
@@ -108,10 +117,7 @@ public record Ticket(
             throw files.invalid("bump-revision", "0 or a positive whole number");
         }
         Ticket ticket = new Ticket(
-                decoded(
-                        files,
-                        source(files, new TicketRenewalSource(() -> rereadSource(directory), RENEWAL_TIMEOUT)),
-                        expectations),
+                decoded(files, source(files, new TicketRenewalSource(() -> rereadSource(directory), RENEWAL_TIMEOUT))),
                 expectations,
                 existingData(files),
                 bump.orElse(0) == 0 ? OptionalLong.empty() : bump,
@@ -122,6 +128,20 @@ public record Ticket(
                 password(files));
         files.rejectUnknown();
         return ticket;
+    }
+
+    /**
+     * Creates the source that a ticket's values describe, for a caller that needs no files.
+     *
+     * @throws IllegalArgumentException if a value is invalid
+     */
+    public static SnapshotSource sourceOf(Map<String, String> values, TicketRenewalSource renewal) {
+        TicketFiles files = TicketFiles.of(values);
+        try {
+            return decoded(files, source(files, renewal)).orElseThrow(() -> files.missing("url"));
+        } catch (UsageException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
     }
 
     /** Rereads only the URL and headers, because the expected values never change during a download. */
@@ -138,6 +158,15 @@ public record Ticket(
     private static Optional<SnapshotSource> source(TicketFiles files, TicketRenewalSource renewal)
             throws UsageException {
         Optional<String> url = files.text("url");
+        Optional<String> proxy = files.text(PROXY);
+        if (proxy.isEmpty()) {
+            files.rejectWithout(PROXY, "proxy-login");
+        }
+        Optional<String> proxyLogin = files.text("proxy-login");
+        Optional<String> publicCas = files.text(PUBLIC_CAS);
+        if (!publicCas.orElse("Trusted").equals("Trusted")) {
+            throw files.invalid(PUBLIC_CAS, "Trusted");
+        }
         Map<String, String> headers = files.headers();
         Optional<String> caPem = files.text("ca");
         if (url.isEmpty()) {
@@ -149,14 +178,22 @@ public record Ticket(
         }
         try {
             HttpSource source = HttpSource.of(uri, headers).renewedBy(renewal);
-            return Optional.of(caPem.isPresent() ? source.trusting(caPem.get()) : source);
+            if (proxy.isPresent()) {
+                SourceProxy address = SourceProxy.parse(proxy.get());
+                source = source.through(proxyLogin.isPresent() ? address.withLogin(proxyLogin.get()) : address);
+            }
+            if (caPem.isPresent()) {
+                SourceTrustStore own = SourceTrustStore.of(caPem.get());
+                source = source.trusting(publicCas.isPresent() ? own.andPublicCas() : own);
+            }
+            return Optional.of(source);
         } catch (IllegalArgumentException e) {
             throw new UsageException("ticket: " + e.getMessage());
         }
     }
 
-    private static Optional<SnapshotSource> decoded(
-            TicketFiles files, Optional<SnapshotSource> stored, Expectations expectations) throws UsageException {
+    private static Optional<SnapshotSource> decoded(TicketFiles files, Optional<SnapshotSource> stored)
+            throws UsageException {
         Optional<String> layers = files.text("encoding");
         if (layers.isEmpty()) {
             files.rejectWithout("encoding", "stored-size", "stored-sha256", "data-key", "associated-data");
@@ -184,7 +221,7 @@ public record Ticket(
                             : Optional.empty(),
                     files.number("stored-size"),
                     files.text("stored-sha256"),
-                    expectations.size().orElseThrow(() -> files.missing("size")));
+                    files.number("size").orElseThrow(() -> files.missing("size")));
             return stored.map(source -> new DecodedSource(source, encoding));
         } catch (IllegalArgumentException e) {
             throw new UsageException("ticket: " + e.getMessage());

@@ -18,6 +18,9 @@ import java.util.TreeSet;
 /** The values in a ticket directory, by file name. Tracks which ones were read. */
 final class TicketFiles {
     private static final int MAX_BYTES = 16 << 10;
+    /** A bundle of CAs may be as large as the Secret. */
+    private static final int MAX_CA_BYTES = 1 << 20;
+
     private static final String HEADER = "header.";
 
     private final Path directory;
@@ -28,6 +31,11 @@ final class TicketFiles {
         this.directory = directory;
         this.values = values;
         this.unread = new TreeSet<>(values.keySet());
+    }
+
+    /** Wraps values that are not stored in files. */
+    static TicketFiles of(Map<String, String> values) {
+        return new TicketFiles(Path.of(""), values);
     }
 
     static TicketFiles read(Path directory) throws UsageException {
@@ -49,10 +57,11 @@ final class TicketFiles {
 
     /** Reads a file and strips trailing line breaks. */
     private static String value(Path file) throws UsageException {
+        int limit = file.endsWith("ca") ? MAX_CA_BYTES : MAX_BYTES;
         try (InputStream in = Files.newInputStream(file)) {
-            byte[] content = in.readNBytes(MAX_BYTES + 1);
-            if (content.length > MAX_BYTES) {
-                throw new UsageException("ticket " + file + ": longer than " + MAX_BYTES + " bytes");
+            byte[] content = in.readNBytes(limit + 1);
+            if (content.length > limit) {
+                throw new UsageException("ticket " + file + ": longer than " + limit + " bytes");
             }
             String text = StandardCharsets.UTF_8
                     .newDecoder()
@@ -118,11 +127,11 @@ final class TicketFiles {
         }
     }
 
+    /** Returns the headers, except those already read as settings. */
     Map<String, String> headers() {
         Map<String, String> headers = new TreeMap<>();
         values.forEach((name, value) -> {
-            if (name.startsWith(HEADER)) {
-                unread.remove(name);
+            if (name.startsWith(HEADER) && unread.remove(name)) {
                 headers.put(name.substring(HEADER.length()), value);
             }
         });

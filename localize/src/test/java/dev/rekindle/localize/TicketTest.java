@@ -9,6 +9,7 @@ import dev.rekindle.localize.failure.UsageException;
 import dev.rekindle.localize.materialize.PasswordReset;
 import dev.rekindle.localize.source.FileSource;
 import dev.rekindle.localize.source.HttpSource;
+import dev.rekindle.localize.source.SourceProxy;
 import dev.rekindle.snapshot.EtcdMinor;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -63,6 +64,22 @@ class TicketTest {
         assertThat(ticket.targetVersion()).contains(new EtcdMinor(3, 6));
         assertThat(ticket.emptyKeyspace()).isEqualTo(Acceptance.EmptyKeyspace.ALLOWED);
         assertThat(ticket.toString()).doesNotContain("secret").doesNotContain("security-token=");
+    }
+
+    @Test
+    void readsTheProxyWithoutSendingItToTheStore() throws Exception {
+        put("url", "https://store/b/k");
+        put("header.Rekindle-Proxy", "http://proxy:3128");
+        put("header.Rekindle-Public-Cas", "Trusted");
+        put("proxy-login", "ops:secret");
+
+        Ticket ticket = Ticket.read(directory);
+
+        assertThat(ticket.source()).get().isInstanceOfSatisfying(HttpSource.class, http -> {
+            assertThat(http.proxy()).contains(new SourceProxy("proxy", 3128, Optional.of("ops:secret")));
+            assertThat(http.headers()).isEmpty();
+            assertThat(http.proxy().toString()).doesNotContain("secret");
+        });
     }
 
     @Test

@@ -10,10 +10,12 @@ import dev.rekindle.testing.TestCa.PemPair;
 import dev.rekindle.testing.TestCa.Validity;
 import dev.rekindle.testing.TestCache;
 import dev.rekindle.testing.TestCertificates;
+import dev.rekindle.testing.fault.LoopbackProxy;
 import dev.rekindle.testing.gcs.FakeGcs;
 import dev.rekindle.testing.store.Minio;
 import dev.rekindle.testing.store.RunningS3Server;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -93,6 +95,11 @@ class IdentityTest {
     @Test
     void usesGoogleMetadataServer() throws IOException {
         assertSignsIn("GET /computeMetadata/v1/instance/service-accounts/default/token", run(GCS));
+    }
+
+    @Test
+    void getsATicketsTokenThroughTheStoresProxy() throws IOException {
+        assertSignsIn("CONNECT sts.googleapis.com:443 HTTP/1.1", run(GCS, "WITH_PROXY=true"));
     }
 
     @Test
@@ -176,8 +183,15 @@ class IdentityTest {
                         Validity.now());
                 SSLContext.setDefault(google.trusting(trusted));
                 try (FakeGcs gcs = FakeGcs.startAsGoogle(google).withBucket("backups");
-                        var _ = IdentityServices.ofGoogle(gcs.newToken())) {
-                    roundTrip(GCS + "?ca=" + trusted);
+                        var _ = IdentityServices.ofGoogle(gcs.newToken());
+                        LoopbackProxy proxy = LoopbackProxy.start()) {
+                    for (String host : List.of("storage", "sts")) {
+                        URI name = URI.create("https://" + host + ".googleapis.com:443");
+                        proxy.route(name, name);
+                    }
+                    roundTrip(GCS + "?ca=" + trusted
+                            + (System.getenv("WITH_PROXY") == null ? "" : "&proxy=" + proxy.url()));
+                    System.out.println(proxy.takeTraffic());
                 }
             } else {
                 TestCertificates certificates = TestCertificates.create(home);

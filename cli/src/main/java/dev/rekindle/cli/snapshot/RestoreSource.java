@@ -31,7 +31,7 @@ public final class RestoreSource {
     }
 
     /** Creates a source for a file, pipe or URL. Errors omit the URL, which may be signed. */
-    static SnapshotSource of(String source, Console console)
+    static SnapshotSource of(String source, ProxyOption proxy, Console console)
             throws UsageException, CommandFailedException, IOException {
         if (!isUrl(source)) {
             if (source.isEmpty()) {
@@ -41,7 +41,7 @@ public final class RestoreSource {
             return UnpackedSource.of(Pipes.isInput(path) ? Pipes.source(path, console) : new FileSource(path));
         }
         try {
-            return UnpackedSource.of(HttpSource.of(new URI(source), Map.of()));
+            return UnpackedSource.of(proxy.applyTo(HttpSource.of(new URI(source), Map.of()), console));
         } catch (URISyntaxException | IllegalArgumentException _) {
             throw new UsageException(
                     "the snapshot URL is malformed; use https://host/path, in shell quotes and without user or password");

@@ -71,6 +71,9 @@ final class SnapshotRestoreCommand implements Subcommand {
     private @Nullable Path manifest;
 
     @Mixin
+    private final ProxyOption proxy = new ProxyOption();
+
+    @Mixin
     private final IncrementsOption increments = new IncrementsOption();
 
     @Override
@@ -86,7 +89,7 @@ final class SnapshotRestoreCommand implements Subcommand {
                             "use rekindle restore --from for a backup in a store, with the same flags")
                     .asException();
         }
-        SnapshotSource from = RestoreSource.of(source, console);
+        SnapshotSource from = RestoreSource.of(source, proxy, console);
         boolean isFile = !RestoreSource.isUrl(source) && !Pipes.isInput(Path.of(source));
         if (isFile) {
             Path file = Path.of(source);

@@ -11,7 +11,9 @@ import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.MemberPlan;
 import dev.rekindle.testing.SnapshotShape;
+import dev.rekindle.testing.fault.LoopbackProxy;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -177,6 +179,44 @@ class RestoreTest {
             assertThat(run.orFail().out()).startsWith("restored: ");
             assertThat(missing.exit()).isEqualTo(10);
             assertThat(run.out() + run.err() + missing.out() + missing.err()).doesNotContain("topsecret");
+        }
+    }
+
+    @Test
+    void restoresFromUrlThroughAProxy() throws IOException {
+        URI name = URI.create("http://backups.invalid:8080");
+        try (LocalFileServer server = LocalFileServer.serve(
+                        SnapshotShape.ONE_KEY.of(EtcdVersion.V3_6).file());
+                LoopbackProxy proxy = LoopbackProxy.requiring("ops:topsecret")) {
+            URI served = URI.create(server.url().toString());
+            proxy.route(name, served);
+
+            CommandLineRun run = restore(
+                    name + served.getPath(),
+                    "--proxy",
+                    "http://ops:topsecret@" + proxy.url().getAuthority());
+
+            assertThat(run.orFail().out() + run.err()).startsWith("restored: ").doesNotContain("topsecret");
+        }
+    }
+
+    @Test
+    void namesAProxyVariableThatItDoesNotUse() throws IOException {
+        try (LocalFileServer server =
+                LocalFileServer.serve(SnapshotShape.ONE_KEY.of(EtcdVersion.V3_6).file())) {
+            CommandLineRun run = CommandLineRun.with(
+                    Map.of("HTTP_PROXY", "http://ops:topsecret@127.0.0.1:1"),
+                    "",
+                    Optional.empty(),
+                    "snapshot",
+                    "restore",
+                    server.url(),
+                    "--data-dir",
+                    dataDir());
+
+            assertThat(run.orFail().err())
+                    .contains("HTTP_PROXY is set, but not used", "--proxy http://USER:PASSWORD@127.0.0.1:1")
+                    .doesNotContain("topsecret");
         }
     }
 

@@ -25,7 +25,6 @@ import dev.rekindle.objectstore.gcs.GcsEncryption;
 import dev.rekindle.objectstore.gcs.GcsOptions;
 import dev.rekindle.objectstore.gcs.GcsStore;
 import dev.rekindle.objectstore.net.AddressPolicy;
-import dev.rekindle.objectstore.net.PemTls;
 import dev.rekindle.objectstore.remote.RemoteOptions;
 import dev.rekindle.objectstore.remote.RemoteStore;
 import dev.rekindle.objectstore.remote.SharedSecret;
@@ -137,10 +136,7 @@ final class StoreFactory {
     private static ObjectStore volume(EtcdBackupDestinationSpec spec, VolumeServerAccess access) {
         return RemoteStore.open(
                 new RemoteOptions(
-                        access.url(),
-                        location(spec),
-                        PemTls.trusting(access.certificate()),
-                        SharedSecret.parse(access.requestSecret())),
+                        access.url(), location(spec), access.certificate(), SharedSecret.parse(access.requestSecret())),
                 InstantSource.system());
     }
 

@@ -3,6 +3,7 @@ package dev.rekindle.localize.source;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
 import java.net.ProtocolException;
 import java.net.Proxy;
 import java.net.ProxySelector;
@@ -31,18 +32,30 @@ final class BlockingGet {
     private final HttpURLConnection connection;
 
     /** Prepares the request. Requests with the same {@code tls} reuse each other's idle connections. */
-    BlockingGet(URI url, Map<String, String> headers, SSLSocketFactory tls) throws IOException {
-        connection = (HttpURLConnection) URI.create(url.toASCIIString()).toURL().openConnection(proxy(url));
+    BlockingGet(URI url, Map<String, String> headers, Optional<SourceProxy> proxy, SSLSocketFactory tls)
+            throws IOException {
+        Proxy route = proxy.isPresent() ? route(url, proxy.get()) : jvmProxy(url);
+        connection = (HttpURLConnection) URI.create(url.toASCIIString()).toURL().openConnection(route);
         connection.setInstanceFollowRedirects(false);
         connection.setConnectTimeout(CONNECT_TIMEOUT_MILLIS);
         headers.forEach(connection::setRequestProperty);
         if (connection instanceof HttpsURLConnection secure) {
             secure.setSSLSocketFactory(tls);
+        } else {
+            proxy.flatMap(SourceProxy::authorization)
+                    .ifPresent(login -> connection.setRequestProperty("Proxy-Authorization", login));
         }
     }
 
+    /** For a {@link LoginTunnel} the connection asks for a direct socket, which then connects to the proxy. */
+    private static Proxy route(URI url, SourceProxy proxy) {
+        return LoginTunnel.isNeeded(url, proxy)
+                ? Proxy.NO_PROXY
+                : new Proxy(Proxy.Type.HTTP, InetSocketAddress.createUnresolved(proxy.host(), proxy.port()));
+    }
+
     /** Selects the JVM's HTTP proxy, if any. A connection that is given its proxy tries no other route. */
-    private static Proxy proxy(URI url) {
+    private static Proxy jvmProxy(URI url) {
         List<Proxy> proxies = ProxySelector.getDefault().select(url);
         return !proxies.isEmpty() && proxies.getFirst().type() == Proxy.Type.HTTP ? proxies.getFirst() : Proxy.NO_PROXY;
     }

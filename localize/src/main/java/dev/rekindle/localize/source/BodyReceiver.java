@@ -10,6 +10,7 @@ final class BodyReceiver implements ByteSink {
     private final ByteSink sink;
     private boolean abandoned;
     private volatile boolean delivering;
+    private volatile boolean received;
     private volatile long lastByte = System.nanoTime();
 
     BodyReceiver(ByteSink sink) {
@@ -21,6 +22,7 @@ final class BodyReceiver implements ByteSink {
         if (abandoned) {
             throw new InterruptedException("the request was abandoned");
         }
+        received = true;
         delivering = true;
         try {
             sink.accept(bytes);
@@ -28,6 +30,10 @@ final class BodyReceiver implements ByteSink {
             lastByte = System.nanoTime();
             delivering = false;
         }
+    }
+
+    boolean hasReceived() {
+        return received;
     }
 
     /** Returns the nanoseconds since the last byte, or 0 while the sink is busy. */

@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.Proxy;
 import java.net.Socket;
+import java.net.SocketAddress;
 import java.net.SocketException;
 import java.util.Optional;
 import javax.net.ssl.SSLSocketFactory;
@@ -20,9 +21,16 @@ final class BufferedTlsSocketFactory extends SSLSocketFactory {
     private static final int BUFFER_BYTES = 128 << 10;
 
     private final Optional<SourceTrustStore> trustStore;
+    private final Optional<LoginTunnel> tunnel;
 
     BufferedTlsSocketFactory(Optional<SourceTrustStore> trustStore) {
+        this(trustStore, Optional.empty());
+    }
+
+    /** With a tunnel, every socket connects through it, whatever address it is given. */
+    BufferedTlsSocketFactory(Optional<SourceTrustStore> trustStore, Optional<LoginTunnel> tunnel) {
         this.trustStore = trustStore;
+        this.tunnel = tunnel;
     }
 
     /** Loads the JDK's trust store only if it is used. */
@@ -35,7 +43,7 @@ final class BufferedTlsSocketFactory extends SSLSocketFactory {
     /** Creates a plain socket, which the connection connects and then passes to the next method. */
     @Override
     public Socket createSocket() {
-        return new BufferedSocket();
+        return new BufferedSocket(tunnel);
     }
 
     @Override
@@ -79,10 +87,27 @@ final class BufferedTlsSocketFactory extends SSLSocketFactory {
     }
 
     private static final class BufferedSocket extends Socket {
+        private final Optional<LoginTunnel> tunnel;
         private @Nullable InputStream input;
 
-        BufferedSocket() {
+        BufferedSocket(Optional<LoginTunnel> tunnel) {
             super(Proxy.NO_PROXY);
+            this.tunnel = tunnel;
+        }
+
+        @Override
+        public void connect(SocketAddress address, int timeout) throws IOException {
+            if (tunnel.isEmpty()) {
+                super.connect(address, timeout);
+                return;
+            }
+            try {
+                super.connect(tunnel.get().proxyAddress(), timeout);
+                tunnel.get().open(this);
+            } catch (IOException e) {
+                close();
+                throw e;
+            }
         }
 
         @Override

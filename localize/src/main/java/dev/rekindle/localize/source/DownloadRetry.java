@@ -14,13 +14,13 @@ final class DownloadRetry {
     private static final long INITIAL_BACKOFF_MILLIS = 100;
     private static final long MAX_BACKOFF_MILLIS = 10_000;
 
-    private final String what;
-    private final Duration timeout;
+    private final HttpObject object;
+    private final HttpLimits limits;
     private final AtomicLong lastSuccess = new AtomicLong(System.nanoTime());
 
-    DownloadRetry(String what, Duration timeout) {
-        this.what = what;
-        this.timeout = timeout;
+    DownloadRetry(HttpObject object, HttpLimits limits) {
+        this.object = object;
+        this.limits = limits;
     }
 
     void succeeded() {
@@ -34,10 +34,15 @@ final class DownloadRetry {
         long millis =
                 Math.max(jittered, last.retryAfter().map(Duration::toMillis).orElse(0L));
         long end = System.nanoTime() + Duration.ofMillis(millis).toNanos() - lastSuccess.get();
-        if (end > timeout.toNanos()) {
+        // A store that has never responded is more likely out of reach than busy, and no progress is lost.
+        if (!object.hasResponded() && end > limits.firstResponseTimeout().toNanos()) {
+            throw object.unreachable(last);
+        }
+        if (end > limits.progressTimeout().toNanos()) {
             throw new EnvironmentException(
                     Reason.DOWNLOAD_FAILED,
-                    what + ": gave up after " + (failures + 1) + " consecutive attempts without progress for "
+                    object.describe() + ": gave up after " + (failures + 1)
+                            + " consecutive attempts without progress for "
                             + Duration.ofNanos(System.nanoTime() - lastSuccess.get())
                                     .toSeconds() + " s; last error: "
                             + last.getMessage() + ". Check the network and the object store, then run again");

@@ -4,6 +4,7 @@ import dev.rekindle.localize.failure.EnvironmentException;
 import dev.rekindle.localize.failure.Reason;
 import dev.rekindle.localize.failure.RestoreException;
 import dev.rekindle.localize.source.BlockingGet.Response;
+import java.net.HttpURLConnection;
 import java.net.URI;
 import java.security.cert.CertificateException;
 import java.time.Duration;
@@ -17,6 +18,8 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLSocketFactory;
 
 /**
@@ -28,19 +31,45 @@ final class HttpObject {
     /** Stores answer an expired signature, session or token with one of these. */
     private static final Set<Integer> AUTH_FAILURE_STATUSES = Set.of(400, 401, 403);
 
+    /** A proxy answers with one of these if it cannot reach the store. */
+    private static final Set<Integer> GATEWAY_STATUSES = Set.of(502, 503, 504);
+
+    /** {@code HttpsURLConnection} reports the status of a refused {@code CONNECT} only in its message. */
+    private static final Pattern TUNNEL_REFUSED = Pattern.compile("Proxy returns \"HTTP/\\S+ (\\d{3})");
+
     private final HttpSource source;
     private final CurrentTicket ticket;
     private final SSLSocketFactory tls;
+    private volatile boolean responded;
 
     HttpObject(HttpSource source) {
         RequestLogger.silence();
         this.source = source;
         this.ticket = new CurrentTicket(source);
-        this.tls = new BufferedTlsSocketFactory(source.trustStore());
+        this.tls = new BufferedTlsSocketFactory(source.trustStore(), LoginTunnel.of(source));
     }
 
     String describe() {
         return source.describe();
+    }
+
+    /** Returns whether the store itself has responded to any request. */
+    boolean hasResponded() {
+        return responded;
+    }
+
+    /** Creates the error for a store that has never responded. */
+    EnvironmentException unreachable(TransientDownloadException last) {
+        String advice = source.proxy().isPresent()
+                ? "check that the proxy can be reached from here, and that it can reach the store"
+                : "check the address, DNS and firewalls, and whether this network needs a proxy";
+        return new EnvironmentException(
+                Reason.DOWNLOAD_FAILED,
+                describe() + ": cannot be reached"
+                        + source.proxy()
+                                .map(proxy -> " through the proxy " + proxy)
+                                .orElse("") + " ("
+                        + last.getMessage() + "); " + advice);
     }
 
     /**
@@ -84,6 +113,12 @@ final class HttpObject {
         while (true) {
             HttpSource used = ticket.get();
             Response response = send(used.url(), headers.apply(used), check, new BodyReceiver(sink), timeout);
+            if (response.status() == HttpURLConnection.HTTP_PROXY_AUTH) {
+                throw refusedByProxy(response.status());
+            }
+            if (source.proxy().isEmpty() || !GATEWAY_STATUSES.contains(response.status())) {
+                responded = true;
+            }
             if (!AUTH_FAILURE_STATUSES.contains(response.status())) {
                 ticket.markAccepted();
             } else if (ticket.replace(used)) {
@@ -98,7 +133,7 @@ final class HttpObject {
     private Response send(
             URI url, Map<String, String> headers, ResponseCheck check, BodyReceiver receiver, Duration timeout)
             throws TransientDownloadException, RestoreException, InterruptedException {
-        var future = new FutureTask<>(() -> new BlockingGet(url, headers, tls).send(check, receiver));
+        var future = new FutureTask<>(() -> new BlockingGet(url, headers, source.proxy(), tls).send(check, receiver));
         // An interrupt closes the socket that a virtual thread waits for. A platform thread would keep waiting.
         Thread.ofVirtual().name("restore-http").start(future);
         try {
@@ -108,7 +143,21 @@ final class HttpObject {
         } finally {
             future.cancel(true);
             receiver.abandon();
+            if (receiver.hasReceived()) {
+                responded = true;
+            }
         }
+    }
+
+    private EnvironmentException refusedByProxy(int status) {
+        String advice = status == HttpURLConnection.HTTP_PROXY_AUTH
+                ? "check the user and password in the proxy's URL; only Basic authentication is supported"
+                : "allow the store's host and port in the proxy";
+        return new EnvironmentException(
+                Reason.DOWNLOAD_FAILED,
+                describe() + ": the proxy"
+                        + source.proxy().map(proxy -> " " + proxy).orElse("") + " refuses the request (HTTP status "
+                        + status + "); " + advice);
     }
 
     private void requireUnexpired(HttpSource used, Response response) throws EnvironmentException {
@@ -157,6 +206,14 @@ final class HttpObject {
             }
         }
         String message = cause.getMessage() == null ? "" : ": " + cause.getMessage();
+        Matcher tunnel = TUNNEL_REFUSED.matcher(message);
+        if (tunnel.find()) {
+            int status = Integer.parseInt(tunnel.group(1));
+            if (status == HttpURLConnection.HTTP_PROXY_AUTH || status == HttpURLConnection.HTTP_FORBIDDEN) {
+                throw refusedByProxy(status);
+            }
+            return new TransientDownloadException("the proxy returns HTTP status " + status);
+        }
         if (url.getRawQuery() != null && message.contains("?")) {
             // Some messages of HttpURLConnection quote the URL or a proxy's answer.
             message = message.substring(0, message.indexOf('?'));

@@ -16,7 +16,8 @@ import java.util.regex.Pattern;
  *
  * @param url absolute, {@code http} or {@code https}, without user information
  * @param headers sent with every request
- * @param trustStore CA certificates to trust instead of the JDK's
+ * @param trustStore empty for the JDK's CAs
+ * @param proxy empty for the JVM's proxy settings, which are usually none
  * @param renewal supplies a new URL and headers when these expire
  */
 public record HttpSource(
@@ -24,6 +25,7 @@ public record HttpSource(
         Map<String, String> headers,
         HttpLimits limits,
         Optional<SourceTrustStore> trustStore,
+        Optional<SourceProxy> proxy,
         TicketRenewalSource renewal)
         implements SnapshotSource {
     /**
@@ -67,7 +69,7 @@ public record HttpSource(
 
     /** Creates a source that uses the JDK's trust store. */
     public HttpSource(URI url, Map<String, String> headers, HttpLimits limits) {
-        this(url, headers, limits, Optional.empty(), TicketRenewalSource.NONE);
+        this(url, headers, limits, Optional.empty(), Optional.empty(), TicketRenewalSource.NONE);
     }
 
     /** Creates a source with the default limits. */
@@ -77,17 +79,27 @@ public record HttpSource(
 
     /** Returns a copy that trusts only these PEM-encoded CA certificates. */
     public HttpSource trusting(String pem) {
-        return new HttpSource(url, headers, limits, Optional.of(SourceTrustStore.of(pem)), renewal);
+        return trusting(SourceTrustStore.of(pem));
+    }
+
+    /** Returns a copy that trusts these CAs. */
+    public HttpSource trusting(SourceTrustStore other) {
+        return new HttpSource(url, headers, limits, Optional.of(other), proxy, renewal);
+    }
+
+    /** Returns a copy that connects through a proxy. */
+    public HttpSource through(SourceProxy other) {
+        return new HttpSource(url, headers, limits, trustStore, Optional.of(other), renewal);
     }
 
     /** Returns a copy with other limits. */
     public HttpSource withLimits(HttpLimits other) {
-        return new HttpSource(url, headers, other, trustStore, renewal);
+        return new HttpSource(url, headers, other, trustStore, proxy, renewal);
     }
 
     /** Returns a copy that continues with the next ticket when this one expires. */
     public HttpSource renewedBy(TicketRenewalSource other) {
-        return new HttpSource(url, headers, limits, trustStore, other);
+        return new HttpSource(url, headers, limits, trustStore, proxy, other);
     }
 
     private static void requireHeader(String name, String value) {

@@ -39,7 +39,7 @@ final class RangedStream implements SnapshotStream {
 
     /** Fetches the first range, which provides length and ETag, and starts the readers. */
     static SnapshotStream open(HttpObject object, HttpLimits limits) throws RestoreException, InterruptedException {
-        DownloadRetry retry = new DownloadRetry(object.describe(), limits.progressTimeout());
+        DownloadRetry retry = new DownloadRetry(object, limits);
         ByteBuffer first = ByteBuffer.allocateDirect(limits.rangeBytes());
         ObjectHead head = firstRange(object, retry, first);
         if (head.ranges() == ObjectHead.Ranges.IGNORED) {

@@ -42,6 +42,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class HttpConnectionsTest {
     private static final int TIMEOUT_MILLIS = 30_000;
     private static final HttpLimits LIMITS = new HttpLimits(4, 1, Duration.ofMinutes(5), Duration.ofMinutes(5));
+    private static final HttpLimits ONE_FIRST_ATTEMPT =
+            new HttpLimits(4, 1, LIMITS.stall(), LIMITS.progressTimeout(), Duration.ZERO);
     private static final String TARGET = "/a%2Fb//c?" + ObjectServer.SIGNATURE;
     private static final String PARTIAL = "HTTP/1.1 206 Partial Content\r\n";
     private static final String FIRST_HEAD = PARTIAL + "Content-Range: bytes 0-3/8\r\nETag: \"1\"\r\n";
@@ -167,6 +169,78 @@ class HttpConnectionsTest {
     }
 
     @Test
+    void showsTheLoginOnlyToTheProxy() throws Exception {
+        Future<String> download = download(source("https").through(proxy()));
+
+        try (Socket plain = accept("http")) {
+            assertThat(answer(plain, "HTTP/1.1 200 OK\r\n\r\n"))
+                    .startsWith("CONNECT ")
+                    .contains("\r\nProxy-Authorization: Basic b3BzOmRvLW5vdC1wcmludA==\r\n");
+            Socket socket = secure(plain);
+            assertThat(answer(socket, FIRST) + answer(socket, SECOND)).doesNotContain("Proxy-Authorization");
+
+            assertThat(download.get()).isEqualTo("abcdefgh");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"http", "https"})
+    void failsAtOnceIfTheProxyRefusesTheLogin(String scheme) throws Exception {
+        Future<String> download = download(source(scheme).through(proxy()));
+
+        try (Socket socket = accept("http")) {
+            answer(socket, "HTTP/1.1 407 No\r\nProxy-Authenticate: Basic realm=x\r\nContent-Length: 0\r\n\r\n");
+
+            assertThatThrownBy(download::get)
+                    .hasMessageContaining("the proxy " + proxy() + " refuses the request (HTTP status 407)")
+                    .hasMessageNotContaining("do-not-print");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"http", "https"})
+    void namesTheProxyIfItCannotReachTheStore(String scheme) throws Exception {
+        Future<String> download = download(source(scheme).through(proxy()).withLimits(ONE_FIRST_ATTEMPT));
+
+        try (Socket socket = accept("http")) {
+            answer(socket, "HTTP/1.1 502 No\r\nContent-Length: 0\r\n\r\n");
+
+            assertThatThrownBy(download::get)
+                    .hasMessageContaining("cannot be reached through the proxy " + proxy())
+                    .hasMessageContaining("502")
+                    .hasMessageNotContaining("do-not-print");
+        }
+    }
+
+    @Test
+    void givesUpSoonOnAStoreThatNeverResponded() throws Exception {
+        HttpSource source = source("http").withLimits(ONE_FIRST_ATTEMPT);
+        server.close();
+        Future<String> download = download(source);
+
+        assertThatThrownBy(download::get)
+                .hasMessageContaining("cannot be reached")
+                .hasMessageContaining("whether this network needs a proxy");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"HTTP/1.1 503 Busy\r\nContent-Length: 0\r\n\r\n", FIRST_HEAD + "Content-Length: 4\r\n\r\nab"})
+    void keepsTryingAStoreThatHasResponded(String response) throws Exception {
+        Future<String> download = download(source("http").withLimits(ONE_FIRST_ATTEMPT));
+
+        try (Socket socket = accept("http")) {
+            answer(socket, response);
+        }
+        try (Socket socket = accept("http")) {
+            answer(socket, FIRST);
+            answer(socket, SECOND);
+
+            assertThat(download.get()).isEqualTo("abcdefgh");
+        }
+    }
+
+    @Test
     void rejectsCertificateForAnotherHost() throws Exception {
         actAsProxy();
         Future<String> download = download(source("https", "127.0.0.2"));
@@ -230,6 +304,10 @@ class HttpConnectionsTest {
     private static void assertUntrusted(Socket socket, Future<String> download) {
         assertThatThrownBy(() -> answer(socket, FIRST)).isInstanceOf(IOException.class);
         assertThatThrownBy(download::get).hasMessageContaining("certificate is not trusted");
+    }
+
+    private SourceProxy proxy() {
+        return SourceProxy.parse("http://ops:do-not-print@127.0.0.1:" + server.getLocalPort());
     }
 
     private void actAsProxy() {

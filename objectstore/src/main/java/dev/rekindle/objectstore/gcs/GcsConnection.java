@@ -1,7 +1,11 @@
 package dev.rekindle.objectstore.gcs;
 
+import dev.rekindle.objectstore.ProxyUrl;
+import dev.rekindle.objectstore.ReadTicket.PublicCas;
 import dev.rekindle.objectstore.net.AddressPolicy;
 import dev.rekindle.objectstore.net.EndpointUrl;
+import dev.rekindle.objectstore.net.ProxyVariable;
+import dev.rekindle.objectstore.net.TrustedCas;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.net.URI;
 import java.nio.file.Path;
@@ -12,13 +16,19 @@ import java.util.Optional;
  *
  * @param endpoint the origin of the JSON API: public, private or an emulator
  * @param authorities a PEM file of CAs to trust in addition to the JDK's
- * @param proxy {@code http://host:port}. The proxy resolves names, so the address policy then applies only to the
+ * @param proxy {@code http://[user:password@]host:port}. The proxy resolves names, so the address policy then applies only to the
  *     proxy.
+ * @param unusedProxy is named if the store cannot be reached without a proxy
  * @param addresses the allowed addresses, checked after every name resolution
  */
 @RecordBuilder
 public record GcsConnection(
-        URI endpoint, Optional<Path> authorities, Optional<URI> proxy, AddressPolicy addresses, GcsDeadlines deadlines)
+        URI endpoint,
+        Optional<Path> authorities,
+        Optional<URI> proxy,
+        Optional<ProxyVariable> unusedProxy,
+        AddressPolicy addresses,
+        GcsDeadlines deadlines)
         implements GcsConnectionBuilder.With {
 
     /** Google's public endpoint with the JDK's CAs, no proxy, {@link AddressPolicy#PERSONAL} and default timeouts. */
@@ -30,17 +40,30 @@ public record GcsConnection(
             GcsDeadlines.DEFAULTS);
 
     public GcsConnection {
-        requireOrigin("endpoint", endpoint);
+        requireOrigin(endpoint);
         if (!"https".equals(endpoint.getScheme()) && !"http".equals(endpoint.getScheme())) {
             throw new IllegalArgumentException(
                     "endpoint " + endpoint + " must start with https:// (or http:// for emulators)");
         }
-        proxy.ifPresent(address -> {
-            requireOrigin("proxy", address);
-            if (!"http".equals(address.getScheme()) || address.getPort() < 0) {
-                throw new IllegalArgumentException("proxy " + address + " must be http://host:port");
-            }
-        });
+        proxy.ifPresent(ProxyUrl::new);
+    }
+
+    /** Creates settings that name no proxy variable. */
+    public GcsConnection(
+            URI endpoint,
+            Optional<Path> authorities,
+            Optional<URI> proxy,
+            AddressPolicy addresses,
+            GcsDeadlines deadlines) {
+        this(endpoint, authorities, proxy, Optional.empty(), addresses, deadlines);
+    }
+
+    Optional<ProxyUrl> proxyUrl() {
+        return proxy.map(ProxyUrl::new);
+    }
+
+    Optional<TrustedCas> trustedCas() {
+        return authorities.map(file -> new TrustedCas(file, PublicCas.TRUSTED));
     }
 
     /** Returns a copy that also trusts the CAs of a PEM file. */
@@ -68,11 +91,18 @@ public record GcsConnection(
                 && !host.equals("[::1]");
     }
 
+    /** Omits the proxy's user and password. */
+    @Override
+    public String toString() {
+        return "GcsConnection[" + endpoint
+                + proxyUrl().map(url -> ", by proxy " + url).orElse("") + "]";
+    }
+
     private String host() {
         return EndpointUrl.host(endpoint).orElse("");
     }
 
-    private static void requireOrigin(String what, URI uri) {
+    private static void requireOrigin(URI uri) {
         boolean bare = EndpointUrl.host(uri).isPresent()
                 && uri.getRawUserInfo() == null
                 && uri.getRawQuery() == null
@@ -80,7 +110,7 @@ public record GcsConnection(
                 && (uri.getRawPath().isEmpty() || uri.getRawPath().equals("/"));
         if (!bare) {
             // Do not quote the URL: it may contain a password.
-            throw new IllegalArgumentException(what + " must be exactly scheme://host or scheme://host:port");
+            throw new IllegalArgumentException("endpoint must be exactly scheme://host or scheme://host:port");
         }
     }
 }

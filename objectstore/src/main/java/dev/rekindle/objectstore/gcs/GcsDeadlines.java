@@ -5,6 +5,7 @@ import java.time.Duration;
 /**
  * Timeouts of a {@link GcsStore}.
  *
+ * @param connect also how long to retry while the store has never accepted a connection
  * @param silence the idle timeout, in either direction
  * @param call how long to retry after the first failure; resets when an upload or read makes progress
  * @param firstPause the initial backoff; doubles up to 16 s, with jitter

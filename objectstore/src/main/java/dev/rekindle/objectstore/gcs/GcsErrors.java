@@ -4,6 +4,7 @@ import com.google.auth.Retryable;
 import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.ObjectStoreException.Kind;
 import dev.rekindle.objectstore.net.ForbiddenAddressException;
+import dev.rekindle.objectstore.net.ProxyFailure;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
@@ -39,6 +40,9 @@ final class GcsErrors {
         IOException network = problem.network();
         if (network != null) {
             return networkError(start, network);
+        }
+        if (problem.status() == 407) {
+            return new ObjectStoreException(Kind.DENIED, start + ProxyFailure.LOGIN_REFUSED);
         }
         Kind kind = kind(problem);
         return new ObjectStoreException(kind, start + describeResponse(problem) + advice(kind, problem));
@@ -134,8 +138,9 @@ final class GcsErrors {
         return new ObjectStoreException(Kind.UNAVAILABLE, start + reason(network), network);
     }
 
-    private static String reason(IOException network) {
+    static String reason(IOException network) {
         return switch (network) {
+            case GcsTransport.NoConnectionException explained -> String.valueOf(explained.getMessage());
             case UnknownHostException _ -> "unknown host; check the endpoint and DNS";
             case SSLHandshakeException _, SSLPeerUnverifiedException _ ->
                 "its certificate is not trusted (" + GcsRedactor.text(network.getMessage())

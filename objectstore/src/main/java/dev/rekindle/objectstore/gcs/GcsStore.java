@@ -17,6 +17,7 @@ import dev.rekindle.objectstore.Upload;
 import dev.rekindle.objectstore.gcs.GcsObjects.ObjectWithAttempt;
 import dev.rekindle.objectstore.net.EndpointUrl;
 import dev.rekindle.objectstore.net.NameResolution;
+import dev.rekindle.objectstore.net.TrustedCas;
 import java.io.ByteArrayInputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.ReadableByteChannel;
@@ -112,7 +113,9 @@ public final class GcsStore implements ObjectStore {
 
     @Override
     public ReadTicket ticket(ObjectKey key, ObjectVersion version, Duration life) throws ObjectStoreException {
-        return tickets.issue(key, objects.generation(key, version), life);
+        GcsConnection connection = client.options().connection();
+        return tickets.issue(key, objects.generation(key, version), life)
+                .via(connection.proxyUrl(), TrustedCas.forTicket(connection.trustedCas()));
     }
 
     @Override

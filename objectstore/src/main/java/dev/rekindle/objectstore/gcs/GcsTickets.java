@@ -85,8 +85,11 @@ final class GcsTickets {
     }
 
     private ReadTicket downscoped(ObjectKey key, long generation, GoogleCredentials credentials) throws IOException {
+        // A network that reaches the store only through a proxy reaches Google's token service the same way.
+        Optional<HttpTransportFactory> transport =
+                client.options().connection().proxy().map(_ -> client::transport);
         AccessToken token =
-                new DownscopedToken(client.options().bucket(), client.name(key)).from(credentials, Optional.empty());
+                new DownscopedToken(client.options().bucket(), client.name(key)).from(credentials, transport);
         var headers = new TreeMap<>(client.customerKey());
         headers.put("Authorization", "Bearer " + token.getTokenValue());
         client.options().project().ifPresent(project -> headers.put("x-goog-user-project", project));

@@ -3,15 +3,24 @@ package dev.rekindle.objectstore.gcs;
 import com.google.api.client.http.HttpTransport;
 import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.ObjectStoreException.Kind;
+import dev.rekindle.objectstore.ProxyUrl;
 import dev.rekindle.objectstore.net.GuardedDnsResolver;
 import dev.rekindle.objectstore.net.NameResolution;
-import java.net.URI;
+import dev.rekindle.objectstore.net.ProxyFailure;
+import dev.rekindle.objectstore.net.TrustedCas;
+import java.io.IOException;
+import java.net.ConnectException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import org.apache.hc.client5.http.auth.AuthScope;
+import org.apache.hc.client5.http.auth.UsernamePasswordCredentials;
 import org.apache.hc.client5.http.config.ConnectionConfig;
+import org.apache.hc.client5.http.impl.auth.BasicCredentialsProvider;
 import org.apache.hc.client5.http.impl.classic.HttpClientBuilder;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
 import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
@@ -19,6 +28,7 @@ import org.apache.hc.core5.http.EntityDetails;
 import org.apache.hc.core5.http.HttpHost;
 import org.apache.hc.core5.http.HttpResponse;
 import org.apache.hc.core5.http.protocol.HttpContext;
+import org.apache.hc.core5.ssl.SSLContexts;
 import org.apache.hc.core5.util.TimeValue;
 import org.apache.hc.core5.util.Timeout;
 
@@ -50,8 +60,10 @@ final class GcsTransport {
                 .setSocketTimeout(Timeout.of(deadlines.silence()))
                 .setValidateAfterInactivity(TimeValue.ofSeconds(1))
                 .build();
+        Optional<TrustedCas> cas = connection.trustedCas();
+        SSLContext tls = cas.isPresent() ? cas.get().context() : SSLContexts.createDefault();
         var connections = PoolingHttpClientConnectionManagerBuilder.create()
-                .setTlsSocketStrategy(new DefaultClientTlsStrategy(TrustedCas.context(connection.authorities())))
+                .setTlsSocketStrategy(new DefaultClientTlsStrategy(tls))
                 .setDnsResolver(new GuardedDnsResolver(names, connection.addresses()))
                 .setDefaultConnectionConfig(times)
                 .setMaxConnTotal(CONNECTIONS)
@@ -65,7 +77,14 @@ final class GcsTransport {
                 .disableContentCompression()
                 .disableCookieManagement()
                 .disableAuthCaching();
-        connection.proxy().map(GcsTransport::host).ifPresent(client::setProxy);
+        connection.proxyUrl().ifPresent(proxy -> useProxy(client, proxy));
+        client.addExecInterceptorFirst("proxy-advice", (request, scope, chain) -> {
+            try {
+                return chain.proceed(request, scope);
+            } catch (IOException e) {
+                throw withProxyAdvice(connection, e);
+            }
+        });
         return new ApacheTransport(client.build());
     }
 
@@ -80,7 +99,37 @@ final class GcsTransport {
         }
     }
 
-    private static HttpHost host(URI proxy) {
-        return new HttpHost(proxy.getScheme(), proxy.getHost(), proxy.getPort());
+    private static void useProxy(HttpClientBuilder client, ProxyUrl proxy) {
+        HttpHost host = HttpHost.create(proxy.address());
+        client.setProxy(host);
+        if (proxy.login().isPresent()) {
+            var login = new BasicCredentialsProvider();
+            login.setCredentials(
+                    new AuthScope(host),
+                    new UsernamePasswordCredentials(
+                            proxy.user().orElseThrow(),
+                            proxy.password().orElseThrow().toCharArray()));
+            client.setDefaultCredentialsProvider(login);
+        }
+    }
+
+    /** Names the proxy, or a proxy variable that is not used, if no connection was made. */
+    private static IOException withProxyAdvice(GcsConnection connection, IOException failure) {
+        Optional<String> advice = connection.proxyUrl().isPresent()
+                ? ProxyFailure.explain(connection.proxyUrl().get(), failure)
+                : connection
+                        .unusedProxy()
+                        .filter(_ -> ProxyFailure.isNoConnection(failure))
+                        .map(variable -> GcsErrors.reason(failure) + "; " + variable.storeAdvice());
+        return advice.isPresent() ? new NoConnectionException(advice.get()) : failure;
+    }
+
+    /** A failure to connect, with a message for users. */
+    static final class NoConnectionException extends ConnectException {
+        private static final long serialVersionUID = 1L;
+
+        NoConnectionException(String message) {
+            super(message);
+        }
     }
 }

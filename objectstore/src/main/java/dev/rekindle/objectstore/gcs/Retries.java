@@ -1,6 +1,7 @@
 package dev.rekindle.objectstore.gcs;
 
 import dev.rekindle.objectstore.ObjectStoreException;
+import dev.rekindle.objectstore.net.ProxyFailure;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
@@ -13,6 +14,7 @@ final class Retries {
     private static final Duration MAX_BACKOFF = Duration.ofSeconds(16);
 
     private final GcsDeadlines deadlines;
+    private volatile boolean reached;
 
     Retries(GcsDeadlines deadlines) {
         this.deadlines = deadlines;
@@ -28,7 +30,9 @@ final class Retries {
         Attempts attempts = start(action, place);
         while (true) {
             try {
-                return call.run();
+                T result = call.run();
+                reached = true;
+                return result;
             } catch (ObjectStoreException e) {
                 throw e;
             } catch (IOException | RuntimeException e) {
@@ -49,7 +53,7 @@ final class Retries {
         private final String action;
         private final String place;
         private Duration next;
-        private long end;
+        private long firstFailure;
         private int failures;
 
         private Attempts(String action, String place) {
@@ -67,8 +71,15 @@ final class Retries {
         /** Waits before the next attempt, or throws if no retry is allowed. */
         void failed(GcsFailure problem) throws ObjectStoreException {
             if (failures++ == 0) {
-                end = System.nanoTime() + deadlines.call().toNanos();
+                firstFailure = System.nanoTime();
             }
+            IOException network = problem.network();
+            if (network == null) {
+                reached = true;
+            }
+            // A store that has never accepted a connection is more likely out of reach than busy.
+            boolean unreachable = !reached && network != null && ProxyFailure.isNoConnection(network);
+            long end = firstFailure + (unreachable ? deadlines.connect() : deadlines.call()).toNanos();
             if (Thread.currentThread().isInterrupted()) {
                 throw GcsErrors.interrupted(action, place);
             }

@@ -109,9 +109,12 @@ public final class RemoteStore implements ObjectStore {
         Duration granted = life.compareTo(MAX_TICKET_LIFETIME) < 0 ? life : MAX_TICKET_LIFETIME;
         Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
         return new ReadTicket(
-                URI.create(calls.signed("GET", "/object", key(key).with("version", version.value()), granted)),
-                Map.of(),
-                Optional.of(now.plus(granted)));
+                        URI.create(calls.signed("GET", "/object", key(key).with("version", version.value()), granted)),
+                        Map.of(),
+                        Optional.of(now.plus(granted)))
+                .via(
+                        Optional.empty(),
+                        Optional.of(new ReadTicket.Trust(options.certificate(), ReadTicket.PublicCas.REPLACED)));
     }
 
     @Override

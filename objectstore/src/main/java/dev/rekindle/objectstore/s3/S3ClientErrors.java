@@ -2,12 +2,14 @@ package dev.rekindle.objectstore.s3;
 
 import dev.rekindle.objectstore.ObjectStoreException.Kind;
 import dev.rekindle.objectstore.net.ForbiddenAddressException;
+import dev.rekindle.objectstore.net.ProxyFailure;
 import dev.rekindle.objectstore.s3.S3Errors.TranslatedError;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import org.apache.hc.client5.http.ConnectTimeoutException;
 import software.amazon.awssdk.core.exception.SdkException;
 
 /** Translates connection, TLS and credential failures into actionable messages. */
@@ -24,7 +26,25 @@ final class S3ClientErrors {
         this.secrets = secrets;
     }
 
+    /** Names the proxy, or a proxy variable that is not used, if the store gave no response. */
     TranslatedError translate(SdkException failure) {
+        TranslatedError error = byCause(failure);
+        S3Connection connection = options.connection();
+        if (error.kind() != Kind.UNAVAILABLE) {
+            return error;
+        }
+        if (connection.proxyUrl().isPresent()) {
+            return new TranslatedError(
+                    Kind.UNAVAILABLE,
+                    ProxyFailure.explain(connection.proxyUrl().get(), failure).orElse(error.text()));
+        }
+        return connection
+                .unusedProxy()
+                .map(variable -> new TranslatedError(Kind.UNAVAILABLE, error.text() + "; " + variable.storeAdvice()))
+                .orElse(error);
+    }
+
+    private TranslatedError byCause(SdkException failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof ForbiddenAddressException forbidden) {
                 return new TranslatedError(
@@ -39,7 +59,7 @@ final class S3ClientErrors {
                         "the host" + S3Errors.at(options)
                                 + " cannot be resolved; check the endpoint, the region and DNS");
             }
-            if (cause instanceof ConnectException) {
+            if (cause instanceof ConnectException || cause instanceof ConnectTimeoutException) {
                 return new TranslatedError(
                         Kind.UNAVAILABLE,
                         "nothing answers" + S3Errors.at(options) + "; check endpoint, port and firewall");

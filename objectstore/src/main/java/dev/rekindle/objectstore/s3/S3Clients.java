@@ -1,29 +1,25 @@
 package dev.rekindle.objectstore.s3;
 
 import dev.rekindle.objectstore.ObjectStoreException;
-import dev.rekindle.objectstore.net.CertificateFile;
 import dev.rekindle.objectstore.net.GuardedDnsResolver;
 import dev.rekindle.objectstore.net.NameResolution;
+import dev.rekindle.objectstore.net.TrustedCas;
 import dev.rekindle.objectstore.s3.S3Connection.Addressing;
-import java.io.IOException;
-import java.net.URI;
-import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
 import java.time.Clock;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
+import org.apache.hc.client5.http.ConnectTimeoutException;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.http.apache5.Apache5HttpClient;
 import software.amazon.awssdk.http.apache5.ProxyConfiguration;
+import software.amazon.awssdk.profiles.ProfileFile;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.retries.StandardRetryStrategy;
 import software.amazon.awssdk.retries.api.AcquireInitialTokenRequest;
@@ -34,6 +30,7 @@ import software.amazon.awssdk.retries.api.RecordSuccessResponse;
 import software.amazon.awssdk.retries.api.RefreshRetryTokenRequest;
 import software.amazon.awssdk.retries.api.RefreshRetryTokenResponse;
 import software.amazon.awssdk.retries.api.RetryStrategy;
+import software.amazon.awssdk.retries.api.TokenAcquisitionFailedException;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3Configuration;
 import software.amazon.awssdk.services.s3.presigner.S3Presigner;
@@ -71,6 +68,8 @@ final class S3Clients {
                         .apiCallTimeout(deadlines.call())
                         .apiCallAttemptTimeout(attempt));
         connection.endpoint().ifPresent(builder::endpointOverride);
+        profileFlag(options, "use_fips_endpoint").ifPresent(builder::fipsEnabled);
+        profileFlag(options, "use_dualstack_endpoint").ifPresent(builder::dualstackEnabled);
         return builder.build();
     }
 
@@ -84,7 +83,20 @@ final class S3Clients {
                         .pathStyleAccessEnabled(connection.addressing() == Addressing.PATH)
                         .build());
         connection.endpoint().ifPresent(builder::endpointOverride);
+        profileFlag(options, "use_fips_endpoint").ifPresent(builder::fipsEnabled);
+        profileFlag(options, "use_dualstack_endpoint").ifPresent(builder::dualstackEnabled);
         return builder.build();
+    }
+
+    /** Reads a choice among Amazon's endpoints from a named profile. The SDK reads only that of {@code AWS_PROFILE}. */
+    private static Optional<Boolean> profileFlag(S3Options options, String key) {
+        return options.credentials() instanceof S3Credentials.Profile(String name)
+                        && options.connection().endpoint().isEmpty()
+                ? ProfileFile.defaultProfileFile()
+                        .profile(name)
+                        .flatMap(profile -> profile.property(key))
+                        .map(Boolean::parseBoolean)
+                : Optional.empty();
     }
 
     private static RetryStrategy retries(S3Deadlines deadlines, Clock clock) {
@@ -113,8 +125,9 @@ final class S3Clients {
                 .proxyConfiguration(proxy(connection))
                 .dnsResolver(
                         new GuardedDnsResolver(resolution, connection.rules().addresses()));
-        if (connection.authority().isPresent()) {
-            TrustManager[] trust = trust(connection.authority().get());
+        Optional<TrustedCas> cas = connection.trustedCas();
+        if (cas.isPresent()) {
+            TrustManager[] trust = cas.get().managers();
             builder.tlsTrustManagersProvider(() -> trust);
         }
         return builder;
@@ -124,42 +137,26 @@ final class S3Clients {
     private static ProxyConfiguration proxy(S3Connection connection) {
         var builder =
                 ProxyConfiguration.builder().useSystemPropertyValues(false).useEnvironmentVariableValues(false);
-        connection.proxy().ifPresent(url -> {
-            builder.endpoint(URI.create("http://" + url.getHost() + ":" + url.getPort()));
-            String user = url.getUserInfo();
-            if (user != null) {
-                int colon = user.indexOf(':');
-                builder.username(colon < 0 ? user : user.substring(0, colon));
-                builder.password(colon < 0 ? "" : user.substring(colon + 1));
-            }
+        connection.proxyUrl().ifPresent(proxy -> {
+            builder.endpoint(proxy.address());
+            proxy.user().ifPresent(builder::username);
+            proxy.password().ifPresent(builder::password);
         });
         return builder.build();
     }
 
-    /** Trusts the certificates of a PEM file and no others. */
-    private static TrustManager[] trust(Path pem) throws ObjectStoreException {
-        try {
-            KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-            store.load(null, null);
-            int count = 0;
-            for (Certificate certificate : CertificateFile.read(pem)) {
-                store.setCertificateEntry("authority-" + count++, certificate);
-            }
-            var factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            factory.init(store);
-            return factory.getTrustManagers();
-        } catch (ObjectStoreException e) {
-            throw e;
-        } catch (IOException | GeneralSecurityException e) {
-            throw new IllegalStateException("cannot create a trust store", e);
-        }
-    }
-
-    /** Makes a retry strategy honour {@code Retry-After}, which the SDK ignores. */
+    /**
+     * Makes a retry strategy honour {@code Retry-After}, which the SDK ignores, and give up early on a store that has
+     * never accepted a connection.
+     */
     static final class RetryAfter implements RetryStrategy {
         /** Caps a single delay. */
         private static final Duration MAX_DELAY = Duration.ofMinutes(1);
 
+        private static final int MAX_FIRST_CONNECT_TIMEOUTS = 2;
+
+        private final AtomicInteger connectTimeouts = new AtomicInteger();
+        private volatile boolean reached;
         private final RetryStrategy strategy;
         private final Clock clock;
 
@@ -170,7 +167,15 @@ final class S3Clients {
 
         @Override
         public RefreshRetryTokenResponse refreshRetryToken(RefreshRetryTokenRequest request) {
-            Duration asked = asked(request.failure()).orElse(Duration.ZERO);
+            Throwable failure = request.failure();
+            if (failure instanceof AwsServiceException) {
+                reached = true;
+            } else if (!reached
+                    && failure.getCause() instanceof ConnectTimeoutException
+                    && connectTimeouts.incrementAndGet() >= MAX_FIRST_CONNECT_TIMEOUTS) {
+                throw new TokenAcquisitionFailedException("the store cannot be reached", request.token(), failure);
+            }
+            Duration asked = asked(failure).orElse(Duration.ZERO);
             Duration suggested = request.suggestedDelay().orElse(Duration.ZERO);
             return strategy.refreshRetryToken(request.toBuilder()
                     .suggestedDelay(asked.compareTo(suggested) > 0 ? asked : suggested)
@@ -209,6 +214,7 @@ final class S3Clients {
 
         @Override
         public RecordSuccessResponse recordSuccess(RecordSuccessRequest request) {
+            reached = true;
             return strategy.recordSuccess(request);
         }
 

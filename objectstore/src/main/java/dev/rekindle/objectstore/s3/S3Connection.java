@@ -1,9 +1,13 @@
 package dev.rekindle.objectstore.s3;
 
 import dev.rekindle.objectstore.ObjectStoreException;
+import dev.rekindle.objectstore.ProxyUrl;
+import dev.rekindle.objectstore.ReadTicket.PublicCas;
 import dev.rekindle.objectstore.net.AddressPolicy;
 import dev.rekindle.objectstore.net.EndpointUrl;
 import dev.rekindle.objectstore.net.NameResolution;
+import dev.rekindle.objectstore.net.ProxyVariable;
+import dev.rekindle.objectstore.net.TrustedCas;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.net.URI;
 import java.nio.file.Path;
@@ -16,8 +20,10 @@ import java.util.regex.Pattern;
  * @param region the signing region, e.g. {@code eu-west-1}; many S3-compatible stores accept any
  * @param endpoint {@code https://host[:port]} of an S3-compatible store; empty for Amazon S3
  * @param authority a PEM file of trusted CAs; empty for the JDK's
+ * @param publicCas whether the JDK's CAs are trusted as well as {@code authority}
  * @param proxy {@code http://[user:password@]host:port}; empty to connect directly, regardless of the environment. The
  *     proxy resolves names, so the address policy then applies only to the proxy.
+ * @param unusedProxy is named if the store cannot be reached without a proxy
  */
 @RecordBuilder
 public record S3Connection(
@@ -25,7 +31,9 @@ public record S3Connection(
         Optional<URI> endpoint,
         Addressing addressing,
         Optional<Path> authority,
+        PublicCas publicCas,
         Optional<URI> proxy,
+        Optional<ProxyVariable> unusedProxy,
         EndpointRules rules)
         implements S3ConnectionBuilder.With {
 
@@ -76,11 +84,26 @@ public record S3Connection(
     public S3Connection {
         requireRegion(region);
         endpoint.ifPresent(url -> check(url, rules));
-        proxy.ifPresent(url -> {
-            if (!"http".equals(url.getScheme()) || url.getHost() == null || url.getPort() < 1) {
-                throw new IllegalArgumentException("a proxy must be http://host:port");
-            }
-        });
+        proxy.ifPresent(ProxyUrl::new);
+    }
+
+    /** Creates settings in which {@code authority} replaces the JDK's CAs. */
+    public S3Connection(
+            String region,
+            Optional<URI> endpoint,
+            Addressing addressing,
+            Optional<Path> authority,
+            Optional<URI> proxy,
+            EndpointRules rules) {
+        this(region, endpoint, addressing, authority, PublicCas.REPLACED, proxy, Optional.empty(), rules);
+    }
+
+    Optional<ProxyUrl> proxyUrl() {
+        return proxy.map(ProxyUrl::new);
+    }
+
+    Optional<TrustedCas> trustedCas() {
+        return authority.map(file -> new TrustedCas(file, publicCas));
     }
 
     /** Returns the region, or throws {@link IllegalArgumentException} if its syntax is invalid. */

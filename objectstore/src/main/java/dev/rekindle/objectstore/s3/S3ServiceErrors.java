@@ -1,6 +1,7 @@
 package dev.rekindle.objectstore.s3;
 
 import dev.rekindle.objectstore.ObjectStoreException.Kind;
+import dev.rekindle.objectstore.net.ProxyFailure;
 import dev.rekindle.objectstore.s3.S3Errors.TranslatedError;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -66,12 +67,12 @@ final class S3ServiceErrors {
                 new TranslatedError(
                         Kind.NO_SPACE,
                         "no space or quota is left" + storeMessage(service) + "; free space or raise the quota");
-            default -> byStatus(service, code);
+            default -> byStatus(service);
         };
     }
 
-    private TranslatedError byStatus(AwsServiceException service, String code) {
-        Optional<String> region = otherRegion(service, code);
+    private TranslatedError byStatus(AwsServiceException service) {
+        Optional<String> region = otherRegion(service);
         if (region.isPresent()) {
             return new TranslatedError(Kind.DENIED, region.get());
         }
@@ -84,6 +85,7 @@ final class S3ServiceErrors {
                                 + "; grant s3:PutObject, s3:GetObject, s3:DeleteObject, s3:AbortMultipartUpload on "
                                 + options.bucket() + "/* and s3:ListBucket on the bucket (without it S3 does not report"
                                 + " that a key is missing)" + customerKeyHint());
+            case 407 -> new TranslatedError(Kind.DENIED, ProxyFailure.LOGIN_REFUSED);
             case 404 ->
                 new TranslatedError(
                         Kind.NOT_FOUND,
@@ -120,11 +122,17 @@ final class S3ServiceErrors {
                 : "";
     }
 
-    private Optional<String> otherRegion(AwsServiceException service, String code) {
-        boolean redirect = service.statusCode() == 301 || service.statusCode() == 307;
-        if (!redirect
-                && !code.equals("AuthorizationHeaderMalformed")
-                && !code.equals("IllegalLocationConstraintException")) {
+    /** Returns whether the store refuses the region that the request was signed for. */
+    static boolean isWrongRegion(AwsServiceException service) {
+        String code = S3Errors.code(service);
+        return service.statusCode() == 301
+                || service.statusCode() == 307
+                || code.equals("AuthorizationHeaderMalformed")
+                || code.equals("IllegalLocationConstraintException");
+    }
+
+    private Optional<String> otherRegion(AwsServiceException service) {
+        if (!isWrongRegion(service)) {
             return Optional.empty();
         }
         Matcher expected = EXPECTED_REGION.matcher(message(service));

@@ -15,11 +15,13 @@ import dev.rekindle.objectstore.StoreProbe;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.Upload;
 import dev.rekindle.objectstore.net.NameResolution;
+import dev.rekindle.objectstore.net.TrustedCas;
 import dev.rekindle.objectstore.text.UrlPath;
 import java.nio.channels.ReadableByteChannel;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
+import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.presigner.S3Presigner;
@@ -77,6 +79,24 @@ public final class S3Store implements ObjectStore {
         return new S3Store(usable, keys, S3Clients.client(usable, keys, resolution, clock), clock);
     }
 
+    /**
+     * Asks the store whether it refuses requests that are signed for the configured region.
+     *
+     * @throws ObjectStoreException if the store does not respond
+     */
+    public boolean refusesRegion() throws ObjectStoreException {
+        try {
+            calls.send(s3 -> s3.listObjectsV2(request -> request.bucket(options.bucket())
+                    .prefix(options.prefix().value())
+                    .maxKeys(1)));
+            return false;
+        } catch (AwsServiceException e) {
+            return S3ServiceErrors.isWrongRegion(e);
+        } catch (SdkException e) {
+            throw calls.errors().explain("open", location(), e);
+        }
+    }
+
     @Override
     public String location() {
         return calls.location();
@@ -132,7 +152,10 @@ public final class S3Store implements ObjectStore {
     public ReadTicket ticket(ObjectKey key, ObjectVersion version, Duration life) throws ObjectStoreException {
         HeadResult seen = heads.require(key, version);
         try {
-            return new S3Tickets(presigner, keys, requests, clock).ticket(key, seen.version(), life);
+            S3Connection connection = options.connection();
+            return new S3Tickets(presigner, keys, requests, clock)
+                    .ticket(key, seen.version(), life)
+                    .via(connection.proxyUrl(), TrustedCas.forTicket(connection.trustedCas()));
         } catch (SdkException e) {
             throw calls.errors().explain("sign a ticket for", calls.locationOf(key), e);
         }

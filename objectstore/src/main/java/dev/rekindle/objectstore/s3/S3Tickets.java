@@ -8,6 +8,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
@@ -47,7 +48,7 @@ final class S3Tickets {
         PresignedGetObjectRequest signed = presigner.presignGetObject(
                 presign -> presign.signatureDuration(granted.compareTo(MIN_LIFETIME) < 0 ? MIN_LIFETIME : granted)
                         .getObjectRequest(requests.get(key, version).build()));
-        var headers = new TreeMap<String, String>();
+        Map<String, String> headers = new TreeMap<>();
         signed.signedHeaders().forEach((name, values) -> {
             if (!"host".equals(name.toLowerCase(Locale.ROOT))) {
                 headers.put(name, String.join(",", values));

@@ -6,6 +6,7 @@ import dev.rekindle.objectstore.gcs.GcsCredentials;
 import dev.rekindle.objectstore.gcs.GcsEncryption;
 import dev.rekindle.objectstore.gcs.GcsOptions;
 import dev.rekindle.objectstore.net.EndpointUrl;
+import dev.rekindle.objectstore.net.ProxyVariable;
 import dev.rekindle.objectstore.text.UserInput;
 import java.net.URI;
 import java.nio.file.Path;
@@ -39,6 +40,7 @@ final class GcsParameters {
                 .orElse(GcsConnection.GOOGLE)
                 .withAuthorities(parameters.path("ca"))
                 .withProxy(parameters.uri("proxy"));
+        connection = connection.withUnusedProxy(ProxyVariable.find(environment, connection.endpoint()));
         boolean toEmulator = endpoint.isEmpty() && emulator.isPresent();
         GcsCredentials credentials = file.<GcsCredentials>map(GcsCredentials.ServiceAccountFile::new)
                 .orElseGet(() -> anonymous || toEmulator ? new GcsCredentials.None() : ambient(environment));

@@ -1,7 +1,10 @@
 package dev.rekindle.objectstore.url;
 
 import dev.rekindle.objectstore.ObjectPrefix;
+import dev.rekindle.objectstore.ObjectStoreException;
+import dev.rekindle.objectstore.ReadTicket.PublicCas;
 import dev.rekindle.objectstore.net.EndpointUrl;
+import dev.rekindle.objectstore.net.ProxyVariable;
 import dev.rekindle.objectstore.s3.Encryption;
 import dev.rekindle.objectstore.s3.S3Connection;
 import dev.rekindle.objectstore.s3.S3Connection.Addressing;
@@ -9,6 +12,7 @@ import dev.rekindle.objectstore.s3.S3Connection.EndpointRules;
 import dev.rekindle.objectstore.s3.S3Connection.MachineCredentials;
 import dev.rekindle.objectstore.s3.S3Credentials;
 import dev.rekindle.objectstore.s3.S3Options;
+import dev.rekindle.objectstore.s3.S3Store;
 import dev.rekindle.objectstore.s3.S3Writing;
 import dev.rekindle.objectstore.s3.S3Writing.Checksums;
 import dev.rekindle.objectstore.s3.S3Writing.CreateOnly;
@@ -22,7 +26,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The parameters of {@code s3://}. Missing values come from the SDK's environment variables.
+ * The parameters of {@code s3://}. Missing values come from the SDK's environment variables, then from the AWS profile.
  *
  * <ul>
  *   <li>Connection: {@code endpoint}, {@code region}, {@code addressing}, {@code ca}, {@code proxy}.
@@ -42,40 +46,75 @@ final class S3Parameters {
         KMS
     }
 
+    /**
+     * Opens the store. A profile's region may be meant for other services or buckets, so the default region is used if
+     * the store refuses it.
+     */
+    static S3Store open(String bucket, ObjectPrefix prefix, Parameters parameters, Map<String, String> environment)
+            throws ObjectStoreException {
+        S3Options options = options(bucket, prefix, parameters, environment);
+        parameters.rejectUnknown("s3://");
+        S3Store store = S3Store.open(options);
+        if (givenRegion(parameters, new StoreEnvironment(environment)).isPresent()
+                || options.connection().region().equals(DEFAULT_REGION)) {
+            return store;
+        }
+        boolean accepted = false;
+        try {
+            accepted = !store.refusesRegion();
+        } finally {
+            if (!accepted) {
+                store.close();
+            }
+        }
+        return accepted
+                ? store
+                : S3Store.open(options.withConnection(options.connection().withRegion(DEFAULT_REGION)));
+    }
+
     static S3Options options(
             String bucket, ObjectPrefix prefix, Parameters parameters, Map<String, String> environment) {
-        return S3Options.of(bucket, connection(parameters, environment))
+        return S3Options.of(bucket, connection(parameters, new StoreEnvironment(environment)))
                 .withPrefix(prefix)
                 .withCredentials(credentials(parameters))
                 .withWriting(writing(parameters));
     }
 
-    private static S3Connection connection(Parameters parameters, Map<String, String> environment) {
-        var variables = new StoreEnvironment(environment);
-        String region = parameters
+    private static Optional<String> givenRegion(Parameters parameters, StoreEnvironment variables) {
+        return parameters
                 .text("region")
-                .or(() -> variables.first(S3Connection::requireRegion, "AWS_REGION", "AWS_DEFAULT_REGION"))
-                .orElse(DEFAULT_REGION);
-        Optional<URI> endpoint = parameters
-                .endpoint()
-                .or(() -> variables.first(EndpointUrl::parse, "AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL"));
-        S3Connection connection =
-                endpoint.map(url -> S3Connection.endpoint(url, region)).orElseGet(() -> S3Connection.aws(region));
-        Optional<Addressing> addressing = parameters.choice("addressing", Addressing.class);
-        Optional<Path> caFile = parameters.path("ca").or(() -> caFile(environment));
-        Optional<URI> proxy = parameters.uri("proxy");
-        Optional<MachineCredentials> machine = parameters.choice("machine-credentials", MachineCredentials.class);
-        EndpointRules fallback = EndpointRules.PERSONAL;
-        return connection
-                .withAddressing(addressing.orElse(connection.addressing()))
-                .withAuthority(caFile)
-                .withProxy(proxy)
-                .withRules(
-                        new EndpointRules(fallback.addresses(), fallback.plain(), machine.orElse(fallback.machine())));
+                .or(() -> variables.first(S3Connection::requireRegion, "AWS_REGION", "AWS_DEFAULT_REGION"));
     }
 
-    static Optional<Path> caFile(Map<String, String> environment) {
-        return new StoreEnvironment(environment).first(Path::of, "AWS_CA_BUNDLE");
+    private static S3Connection connection(Parameters parameters, StoreEnvironment variables) {
+        AwsProfile profile = AwsProfile.read(parameters.text("profile"), variables);
+        String region = givenRegion(parameters, variables).or(profile::region).orElse(DEFAULT_REGION);
+        Optional<URI> given = parameters
+                .endpoint()
+                .or(() -> variables.first(EndpointUrl::parse, "AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL"));
+        Optional<URI> endpoint = given.or(profile::endpoint);
+        S3Connection connection =
+                endpoint.map(url -> S3Connection.endpoint(url, region)).orElseGet(() -> S3Connection.aws(region));
+        // A profile's style is that of its own endpoint.
+        Addressing addressing = parameters
+                .choice("addressing", Addressing.class)
+                .or(() -> given.isEmpty() ? profile.addressing() : Optional.empty())
+                .orElse(connection.addressing());
+        Optional<Path> caFile = parameters.path("ca").or(() -> variables.first(Path::of, "AWS_CA_BUNDLE"));
+        EndpointRules fallback = EndpointRules.PERSONAL;
+        // Whoever writes an endpoint into a profile lets every AWS tool sign requests to it.
+        MachineCredentials machine = parameters
+                .choice("machine-credentials", MachineCredentials.class)
+                .orElse(given.isEmpty() && endpoint.isPresent() ? MachineCredentials.SENT : fallback.machine());
+        URI target = endpoint.orElseGet(() -> URI.create("https://s3." + region + ".amazonaws.com"));
+        return connection
+                .withAddressing(addressing)
+                .withAuthority(caFile.or(profile::caBundle))
+                // A profile's bundle may be meant for another endpoint, so it only adds CAs.
+                .withPublicCas(caFile.isPresent() ? PublicCas.REPLACED : PublicCas.TRUSTED)
+                .withProxy(parameters.uri("proxy"))
+                .withUnusedProxy(ProxyVariable.find(variables.values(), target))
+                .withRules(new EndpointRules(fallback.addresses(), fallback.plain(), machine));
     }
 
     private static S3Credentials credentials(Parameters parameters) {

@@ -6,7 +6,6 @@ import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.file.FileStore;
 import dev.rekindle.objectstore.gcs.GcsStore;
-import dev.rekindle.objectstore.s3.S3Store;
 import dev.rekindle.objectstore.text.UrlPath;
 import dev.rekindle.objectstore.text.UserInput;
 import java.net.URLDecoder;
@@ -14,7 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -120,7 +118,7 @@ public record StoreUrl(Scheme scheme, String bucket, String path, Parameters par
     public ObjectStore openDirectory(Map<String, String> environment) throws ObjectStoreException {
         String at = directory(path);
         ObjectStore store = switch (scheme) {
-            case S3 -> S3Store.open(S3Parameters.options(bucket, new ObjectPrefix(at), parameters, environment));
+            case S3 -> S3Parameters.open(bucket, new ObjectPrefix(at), parameters, environment);
             case GS -> GcsStore.open(GcsParameters.options(bucket, new ObjectPrefix(at), parameters, environment));
             case FILE -> FileStore.open(Path.of(at));
         };
@@ -142,13 +140,6 @@ public record StoreUrl(Scheme scheme, String bucket, String path, Parameters par
         ObjectKey key = new ObjectKey(path.substring(slash + 1));
         var parent = new StoreUrl(scheme, bucket, path.substring(0, slash + 1), parameters);
         return new Opened(parent.openDirectory(environment), key);
-    }
-
-    /** Returns the CA file from the URL or from the SDK's environment variable, if any. */
-    public Optional<Path> caFile(Map<String, String> environment) {
-        return parameters
-                .path("ca")
-                .or(() -> scheme == Scheme.S3 ? S3Parameters.caFile(environment) : Optional.empty());
     }
 
     /** Returns whether the URL requests an object lock. */

@@ -332,7 +332,7 @@ class RemoteStoreTest {
             RemoteOptions impatient = new RemoteOptions(
                     URI.create("https://127.0.0.1:" + proxy.port()),
                     "pvc://backups/",
-                    tls.trust(),
+                    tls.ca(),
                     ServedDirectory.SECRET,
                     Duration.ofSeconds(1),
                     Duration.ofSeconds(2));
@@ -360,7 +360,7 @@ class RemoteStoreTest {
         var options = new RemoteOptions(
                 URI.create("https://127.0.0.1:" + served.port()),
                 "pvc://backups/",
-                others.trust(),
+                others.ca(),
                 ServedDirectory.SECRET,
                 Duration.ofMinutes(1),
                 Duration.ofMillis(1));

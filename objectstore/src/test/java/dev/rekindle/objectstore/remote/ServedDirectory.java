@@ -27,7 +27,10 @@ final class ServedDirectory implements AutoCloseable {
     private StoreServer server;
 
     /** A certificate for 127.0.0.1 and its CA. */
-    record Tls(SSLContext identity, SSLContext trust) {
+    record Tls(SSLContext identity, String ca) {
+        SSLContext trust() {
+            return PemTls.trusting(ca);
+        }
 
         static Tls of(String authority, Path directory) {
             try {
@@ -36,7 +39,7 @@ final class ServedDirectory implements AutoCloseable {
                 TestCa.PemPair pair = issuer.issue(directory, "server", TestCa.Validity.now());
                 return new Tls(
                         PemTls.identity(Files.readString(pair.certificate()), Files.readString(pair.key())),
-                        PemTls.trusting(certificates));
+                        certificates);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
@@ -96,7 +99,7 @@ final class ServedDirectory implements AutoCloseable {
         return new RemoteOptions(
                 URI.create("https://127.0.0.1:" + port),
                 "pvc://backups/",
-                tls.trust(),
+                tls.ca(),
                 secret,
                 Duration.ofMinutes(1),
                 deadline);

@@ -128,8 +128,6 @@ class StoreUrlTest {
         assertThat(options.connection().region()).isEqualTo("eu-west-1");
         assertThat(options.connection().endpoint()).contains(URI.create("http://127.0.0.1:9000"));
         assertThat(options.connection().authority()).contains(Path.of("/etc/ca.pem"));
-        assertThat(StoreUrl.parse("s3://b/").caFile(Map.of("AWS_CA_BUNDLE", "/etc/ca.pem\r")))
-                .contains(Path.of("/etc/ca.pem"));
     }
 
     @ParameterizedTest

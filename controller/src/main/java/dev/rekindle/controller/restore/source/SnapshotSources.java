@@ -8,7 +8,6 @@ import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.controller.destination.DestinationExposure;
 import dev.rekindle.controller.destination.Destinations;
 import dev.rekindle.controller.destination.OpenDestination;
-import dev.rekindle.controller.kube.Install;
 import dev.rekindle.controller.restore.source.ChosenSnapshot.EtcdState;
 import dev.rekindle.controller.restore.source.ChosenSnapshot.SnapshotOrigin;
 import dev.rekindle.controller.restore.source.ChosenSnapshot.SnapshotReports;
@@ -43,11 +42,11 @@ public final class SnapshotSources {
     private final ForeignSnapshotReader metadataReader = new ForeignSnapshotReader();
 
     /** The caller owns the client. */
-    public SnapshotSources(KubernetesClient client, Destinations destinations, Install install) {
+    public SnapshotSources(KubernetesClient client, Destinations destinations) {
         this.client = client;
         this.destinations = destinations;
         this.lookup = new SourceLookup(client, destinations);
-        this.tickets = new TicketIssuer(client, install.namespace());
+        this.tickets = new TicketIssuer(client);
     }
 
     /**

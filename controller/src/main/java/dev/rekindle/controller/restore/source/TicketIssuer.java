@@ -4,11 +4,6 @@ import dev.rekindle.api.EtcdAuth;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.SnapshotReport;
 import dev.rekindle.api.backup.StoredObjectReport;
-import dev.rekindle.api.destination.CertificateAuthority;
-import dev.rekindle.api.destination.EtcdBackupDestination;
-import dev.rekindle.api.destination.EtcdBackupDestinationSpec;
-import dev.rekindle.api.destination.GcsDestination;
-import dev.rekindle.api.destination.S3Destination;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.EtcdRestoreStatus;
 import dev.rekindle.api.restore.ExistingData;
@@ -22,7 +17,6 @@ import dev.rekindle.controller.restore.source.ChosenSnapshot.SnapshotReports;
 import dev.rekindle.controller.restore.source.SnapshotInspector.ChosenManifest;
 import dev.rekindle.controller.restore.source.SnapshotSources.IssuedTicket;
 import dev.rekindle.controller.status.ProblemException;
-import dev.rekindle.controller.volume.VolumeServers.VolumeServerAccess;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectVersion;
 import dev.rekindle.objectstore.ReadTicket;
@@ -48,18 +42,15 @@ final class TicketIssuer {
 
     private final KubernetesClient client;
     private final Secrets secrets;
-    private final String installNamespace;
 
-    TicketIssuer(KubernetesClient client, String installNamespace) {
+    TicketIssuer(KubernetesClient client) {
         this.client = client;
         this.secrets = new Secrets(client);
-        this.installNamespace = installNamespace;
     }
 
     /** Issues a ticket that is valid for at most the given time. */
     IssuedTicket issue(EtcdRestore restore, PinnedSnapshot pinned, OpenDestination destination, Duration lifetime)
             throws ProblemException, IOException {
-        Optional<String> ca = storeCa(destination.name());
         Optional<Manifest> manifest = new ChosenManifest(destination, pinned.object(), pinned.snapshot()).read();
         var values = new TreeMap<String, String>();
         if (manifest.isPresent()) {
@@ -70,9 +61,7 @@ final class TicketIssuer {
         }
         ReadTicket ticket =
                 remoteTicket(destination, new ObjectKey(pinned.object().key()), pinned.version(), lifetime);
-        values.put("url", ticket.url().toString());
-        ticket.headers().forEach((name, value) -> values.put("header." + name, value));
-        ca.ifPresent(pem -> values.put("ca", pem));
+        values.putAll(TicketValues.of(ticket));
         values.put("existing-data", pinned.existingData() == ExistingData.ARCHIVE ? "Archive" : "Refuse");
         values.put("bump-revision", String.valueOf(pinned.bump()));
         values.put("cluster-token", pinned.token());
@@ -124,40 +113,6 @@ final class TicketIssuer {
         });
         content.memberClusterId().ifPresent(id -> values.put("cluster-id", id));
         return values;
-    }
-
-    /** Returns the PEM certificates that a pod must trust to read from the store; empty for the system's CAs. */
-    private Optional<String> storeCa(String destination) throws ProblemException {
-        Optional<EtcdBackupDestinationSpec> spec = Optional.ofNullable(client.resources(EtcdBackupDestination.class)
-                        .withName(destination)
-                        .get())
-                .map(EtcdBackupDestination::getSpec);
-        if (spec.filter(found -> found.pvc() != null).isPresent()) {
-            return Optional.of(VolumeServerAccess.of(destination, installNamespace, secrets)
-                    .certificate());
-        }
-        Optional<CertificateAuthority> authority = spec.flatMap(TicketIssuer::configuredCa);
-        return authority.isEmpty() ? Optional.empty() : Optional.of(pem(authority.get()));
-    }
-
-    private static Optional<CertificateAuthority> configuredCa(EtcdBackupDestinationSpec spec) {
-        return Optional.ofNullable(spec.s3())
-                .map(S3Destination::certificateAuthority)
-                .or(() -> Optional.ofNullable(spec.gcs()).map(GcsDestination::certificateAuthority));
-    }
-
-    private String pem(CertificateAuthority authority) throws ProblemException {
-        if (authority.configMap() != null) {
-            return secrets.configMap(installNamespace, authority.configMap().name())
-                    .text(authority.configMap().key());
-        }
-        if (authority.secret() != null) {
-            return new String(
-                    secrets.secret(installNamespace, authority.secret().name())
-                            .bytes(authority.secret().key()),
-                    StandardCharsets.UTF_8);
-        }
-        return Optional.ofNullable(authority.pem()).orElse("");
     }
 
     /** Returns the ticket files that reset a user's password in the restored data; empty without a reset. */

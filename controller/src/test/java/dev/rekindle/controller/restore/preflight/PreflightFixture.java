@@ -295,7 +295,7 @@ final class PreflightFixture implements AutoCloseable {
     }
 
     SnapshotSources sources() {
-        return new SnapshotSources(controller, destinations(), installation());
+        return new SnapshotSources(controller, destinations());
     }
 
     Targets targets() {

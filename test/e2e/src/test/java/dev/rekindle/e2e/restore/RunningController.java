@@ -60,7 +60,7 @@ final class RunningController implements AutoCloseable {
         this.destinations = new Destinations(client, install);
         this.members = new PodMemberResolver(client);
         this.work = install.directories().work();
-        var sources = new SnapshotSources(client, destinations, install);
+        var sources = new SnapshotSources(client, destinations);
         var targets = new Targets(client);
         var connections = new PodIpConnector(members, work);
         var living = new RunningEtcdProbe(connections);

@@ -24,6 +24,9 @@ public final class Minio {
     /** The one key id that SSE-KMS can name here. */
     public static final String KMS_KEY_ID = "rekindle-test";
 
+    /** A server with TLS serves a bucket also as {@code BUCKET.DOMAIN}. No resolver knows this name. */
+    public static final String DOMAIN = "s3.invalid";
+
     private static final int KMS_KEY_BYTES = 32;
     private static final Set<S3Feature> FEATURES = EnumSet.allOf(S3Feature.class);
 
@@ -44,7 +47,10 @@ public final class Minio {
         copy(certificates.server().certificate(), keys.resolve("public.crt"));
         copy(certificates.server().key(), keys.resolve("private.key"));
         return RunningS3Server.start(
-                home, command(access, home), S3Requests.to(access, certificates.clientContext()), FEATURES);
+                home,
+                command(access, home).environment("MINIO_DOMAIN", DOMAIN),
+                S3Requests.to(access, certificates.clientContext()),
+                FEATURES);
     }
 
     /** Starts a server without TLS that rejects requests signed for another region. */
@@ -71,7 +77,7 @@ public final class Minio {
         S3Request request = S3Request.of("POST", "/")
                 .header("content-type", "application/x-www-form-urlencoded")
                 .body("Action=AssumeRole&Version=2011-06-15&" + parameters);
-        try (S3Requests tokens = S3Requests.toTokenService(minio.access())) {
+        try (S3Requests tokens = minio.requests().toTokenService()) {
             return SessionKeys.parse(new String(tokens.sendOrFail(request).body(), StandardCharsets.UTF_8));
         }
     }

@@ -56,8 +56,8 @@ public final class S3Requests implements AutoCloseable {
     }
 
     /** Creates a client for the server's STS endpoint. */
-    static S3Requests toTokenService(S3Access access) {
-        return new S3Requests(access, "sts", HttpClient.newBuilder());
+    S3Requests toTokenService() {
+        return new S3Requests(access, "sts", HttpClient.newBuilder().sslContext(http.sslContext()));
     }
 
     public static S3Requests to(S3Access access, SSLContext tls) {

@@ -1,0 +1,92 @@
+package dev.rekindle.objectstore.net;
+
+import dev.rekindle.objectstore.ObjectStoreException;
+import dev.rekindle.objectstore.ObjectStoreException.Kind;
+import dev.rekindle.objectstore.ReadTicket;
+import dev.rekindle.objectstore.ReadTicket.PublicCas;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateEncodingException;
+import java.security.cert.X509Certificate;
+import java.util.Base64;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
+import org.jspecify.annotations.Nullable;
+
+/** The CAs that a store trusts, for its own connections and for the holder of a ticket. */
+public record TrustedCas(Path file, PublicCas publicCas) {
+    private static final int PEM_LINE_LENGTH = 64;
+
+    /** Fails with {@code DENIED} if the certificates cannot be read. */
+    public TrustManager[] managers() throws ObjectStoreException {
+        try {
+            KeyStore trusted = KeyStore.getInstance("PKCS12");
+            trusted.load(null, null);
+            if (publicCas == PublicCas.TRUSTED) {
+                addPublicCas(trusted);
+            }
+            for (Certificate certificate : CertificateFile.read(file)) {
+                trusted.setCertificateEntry("own-" + trusted.size(), certificate);
+            }
+            return managers(trusted);
+        } catch (ObjectStoreException e) {
+            throw e;
+        } catch (IOException | GeneralSecurityException e) {
+            throw new ObjectStoreException(
+                    Kind.DENIED, "cannot read the JDK's CA certificates; check its cacerts file", e);
+        }
+    }
+
+    /** Returns a client context with {@link #managers}. */
+    public SSLContext context() throws ObjectStoreException {
+        try {
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(null, managers(), null);
+            return context;
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("cannot create a TLS context", e);
+        }
+    }
+
+    /** Encodes the certificates anew, because the file may be in DER or contain a private key. */
+    public static Optional<ReadTicket.Trust> forTicket(Optional<TrustedCas> cas) throws ObjectStoreException {
+        if (cas.isEmpty()) {
+            return Optional.empty();
+        }
+        Base64.Encoder encoder = Base64.getMimeEncoder(PEM_LINE_LENGTH, "\n".getBytes(StandardCharsets.US_ASCII));
+        var pem = new StringBuilder();
+        try {
+            for (Certificate certificate : CertificateFile.read(cas.get().file)) {
+                pem.append("-----BEGIN CERTIFICATE-----\n")
+                        .append(encoder.encodeToString(certificate.getEncoded()))
+                        .append("\n-----END CERTIFICATE-----\n");
+            }
+        } catch (CertificateEncodingException e) {
+            throw new IllegalStateException("cannot encode a parsed certificate", e);
+        }
+        return Optional.of(new ReadTicket.Trust(pem.toString(), cas.get().publicCas));
+    }
+
+    private static void addPublicCas(KeyStore trusted) throws GeneralSecurityException {
+        for (TrustManager manager : managers(null)) {
+            if (manager instanceof X509TrustManager known) {
+                for (X509Certificate certificate : known.getAcceptedIssuers()) {
+                    trusted.setCertificateEntry("jdk-" + trusted.size(), certificate);
+                }
+            }
+        }
+    }
+
+    private static TrustManager[] managers(@Nullable KeyStore trusted) throws GeneralSecurityException {
+        TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        factory.init(trusted);
+        return factory.getTrustManagers();
+    }
+}
