@@ -104,7 +104,7 @@ class EtcdctlCompatibilityTest {
         "--write-out=protobuf, -o json"
     })
     void suggestsAlternativeForUnsupportedFlag(String flag, String ours) {
-        CommandLineRun run = CommandLineRun.of("snapshot", "status", "a.db", flag);
+        CommandLineRun run = CommandLineRun.of("snapshot", "save", "a.db", flag);
 
         assertThat(run.exit()).isEqualTo(40);
         assertThat(run.err()).contains(ours);
