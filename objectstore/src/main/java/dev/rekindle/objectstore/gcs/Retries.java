@@ -79,7 +79,9 @@ final class Retries {
             }
             // A store that has never accepted a connection is more likely out of reach than busy.
             boolean unreachable = !reached && network != null && ProxyFailure.isNoConnection(network);
-            long end = firstFailure + (unreachable ? deadlines.connect() : deadlines.call()).toNanos();
+            long limit = deadlines.call().toNanos();
+            long end = firstFailure
+                    + (unreachable ? Math.min(limit, deadlines.connect().toNanos()) : limit);
             if (Thread.currentThread().isInterrupted()) {
                 throw GcsErrors.interrupted(action, place);
             }
