@@ -60,6 +60,7 @@ public final class BackupPipeline {
     private BackupResult run(BackupRequest request, ClusterSurvey survey) throws IOException {
         Map<Long, String> suspects = new HashMap<>();
         Optional<IOException> last = Optional.empty();
+        Optional<BackupEvent> retry = Optional.empty();
         while (true) {
             boolean confirmed = request.options().quorum() == Quorum.REQUIRED;
             ClusterView cluster = confirmed ? survey.inspect() : survey.inspectSurvivor();
@@ -69,6 +70,8 @@ public final class BackupPipeline {
                 throw last.isPresent() ? last.get() : noMember(choice);
             }
             Candidate source = choice.chosen().get();
+            // Without another member, the failure is reported once, as the error.
+            retry.ifPresent(listener::on);
             listener.on(new BackupEvent.Chosen(source, choice.rejected()));
             try {
                 EtcdConnection connection = survey.connection(source.member().id())
@@ -86,7 +89,7 @@ public final class BackupPipeline {
                 last.ifPresent(e::addSuppressed);
                 last = Optional.of(e);
                 suspects.put(source.member().id(), reason);
-                listener.on(new BackupEvent.Retrying(source, reason));
+                retry = Optional.of(new BackupEvent.Retrying(source, reason));
             }
         }
     }

@@ -109,12 +109,14 @@ class ClusterBackupTest {
                         .extracting(verdict -> verdict.member().name())
                         .containsExactly(damaged.plan().name());
 
-                assertThatThrownBy(() -> save(List.of(damaged.clientUrl()), options))
+                var events = new ArrayList<BackupEvent>();
+                assertThatThrownBy(() -> save(List.of(damaged.clientUrl()), options, events::add))
                         .hasMessageContaining(
                                 "the data of member " + damaged.plan().name())
                         .isInstanceOfSatisfying(
                                 BackupException.class,
                                 e -> assertThat(e.reason()).isEqualTo(BackupException.Reason.MEMBERS_DIFFER));
+                assertThat(events).noneMatch(BackupEvent.Retrying.class::isInstance);
                 assertThat(snapshots()).hasSize(before + 1);
             }
         }
