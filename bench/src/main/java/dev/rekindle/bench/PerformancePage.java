@@ -45,7 +45,7 @@ record PerformancePage(Map<Part, Results> results, Properties reasons) {
     private String writes() {
         return Stream.of(Part.WRITES, Part.LARGE_WRITES).noneMatch(results::containsKey)
                 ? ""
-                : "Three members share the cores and the disk with the backup. Each gets a put every 20 ms. The other backups on this page are of one member.\n\n"
+                : "Three members share the cores and the disk with the backup. Each gets a put every 20 ms. Rekindle flushes its file as it grows and etcdctl at the end, so etcdctl's figure depends on the disk. The other backups on this page are of one member.\n\n"
                         + bothSizes(Figures.WRITES, "");
     }
 
