@@ -331,7 +331,7 @@ class RetentionPlanTest {
         RetentionPlan plan = onePass(policy, backups("11-20T02:00 11-21T02:00 11-22T02:00"));
 
         assertThat(plan.deletions()).isEmpty();
-        assertThat(plan.notes()).singleElement().asString().contains("3030 bytes", "2020");
+        assertThat(plan.notes()).singleElement().asString().contains("keep 3.1 kB", "(2.0 kB)");
     }
 
     /** {@code a} and {@code b} are clusters; the newest backup is on the right. */

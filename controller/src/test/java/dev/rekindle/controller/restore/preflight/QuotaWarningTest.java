@@ -60,10 +60,7 @@ class QuotaWarningTest {
     void suggestsQuota() {
         assertThat(SnapshotChecks.quotaWarning(3000 * MEBIBYTE, OptionalLong.of(2048 * MEBIBYTE)))
                 .hasValueSatisfying(warning -> assertThat(warning)
-                        .contains(
-                                "3145728000 bytes",
-                                "2147483648 bytes",
-                                "--quota-backend-bytes to at least 4294967296"));
+                        .contains("has 3.1 GB", "is 2.1 GB", "--quota-backend-bytes to at least 4294967296"));
         assertThat(SnapshotChecks.quotaWarning(3000 * MEBIBYTE, OptionalLong.empty()))
                 .isEmpty();
     }
