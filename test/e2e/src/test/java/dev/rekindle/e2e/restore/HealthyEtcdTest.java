@@ -97,7 +97,7 @@ class HealthyEtcdTest {
                 () -> assertFailsWithoutOutage("a program that does not start", "at-backup", "was tried on node"));
         withFullVolume(() -> assertFailsWithoutOutage("a volume without room", "at-backup", "has too little space"));
         new BackupStore(client, namespace, "store").lose();
-        assertFailsWithoutOutage("a store that went away", "at-backup", "the store at");
+        assertFailsWithoutOutage("a store that went away", "at-backup", "nothing answers at");
     }
 
     private interface Scenario {
