@@ -2,6 +2,9 @@ package dev.rekindle.testing;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 
 /**
  * The kinds of snapshot that readers and restores are tested with. {@link #of} generates each once per machine with a
@@ -48,10 +51,17 @@ public enum SnapshotShape {
 
     /** Returns every shape for every version. Missing ones are generated in parallel. */
     public static List<PreparedSnapshot> ofEveryVersion() {
-        return Arrays.stream(EtcdVersion.values())
-                .parallel()
-                .flatMap(version -> Arrays.stream(values()).map(shape -> shape.of(version)))
-                .toList();
+        // Not the common pool: Process.onExit needs one of its threads, and all of them may be waiting for a snapshot.
+        try (ExecutorService threads = Executors.newCachedThreadPool()) {
+            List<CompletableFuture<List<PreparedSnapshot>>> versions = Arrays.stream(EtcdVersion.values())
+                    .map(version -> CompletableFuture.supplyAsync(
+                            () -> Arrays.stream(values())
+                                    .map(shape -> shape.of(version))
+                                    .toList(),
+                            threads))
+                    .toList();
+            return versions.stream().flatMap(shapes -> shapes.join().stream()).toList();
+        }
     }
 
     /** Returns whether the file ends with etcd's SHA-256. */
