@@ -482,7 +482,7 @@ class BadStoreInputTest {
         cases.process(
                 "a full volume, on restore",
                 10,
-                "needs [0-9]+ bytes",
+                "needs [0-9.]+ MB",
                 RealProcess.onSmallVolume(
                                 full, quietly("restore", "--from", backupUrl, "--data-dir", full.resolve("m1")))
                         .run());
