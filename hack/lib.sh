@@ -35,6 +35,15 @@ lock() { # FILE
   flock --nonblock 9 || { say "$(basename "$0"): waiting for another one to end"; flock 9; }
 }
 
+# Records the wall and CPU time of the subshell that calls it, for the table of hack/test: ( phase NAME; ... )
+phase() { # NAME
+  [ -n "${REKINDLE_PHASES:-}" ] || return 0
+  # shellcheck disable=SC2034 # the trap reads it
+  PHASE_FILE=$REKINDLE_PHASES/$1 PHASE_STARTED=$SECONDS
+  : >"$PHASE_FILE"
+  trap '{ echo $((SECONDS - PHASE_STARTED)); LC_ALL=C times; } >"$PHASE_FILE"' EXIT
+}
+
 java_major() { # JAVA_HOME -> major version, empty when there is no java there
   [ -x "$1/bin/javac" ] || return 0
   sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "$1/release" 2>/dev/null
@@ -173,7 +182,7 @@ older_than() { # FILE MODULE...
 }
 
 jar_of() { # MODULE
-  local jars=("$REKINDLE_ROOT/$1"/target/rekindle-"$1"-*.jar)
+  local jars=("$REKINDLE_ROOT/$1/target/rekindle-$1"-*.jar)
   printf '%s' "${jars[0]}"
 }
 
