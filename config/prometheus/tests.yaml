@@ -1,4 +1,4 @@
-# Each alert has a firing and a quiet case. AlertsTest runs them with promtool. Cases that span days are in tests-of-days.yaml.
+# Each alert has a firing and a quiet case. AlertsIT runs them with promtool. Cases that span days are in tests-of-days.yaml.
 rule_files:
 - rules.yaml
 evaluation_interval: 1m

@@ -11,13 +11,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 
-/** Writes the seeds of {@link ScannerFuzzTest}. Run its main from an IDE with the resources directory as the argument when the format grows. */
+/** Writes the seeds of {@link ScannerFuzzIT}. Run its main from an IDE with the resources directory as the argument when the format grows. */
 final class ScannerSeeds {
     private ScannerSeeds() {}
 
     public static void main(String[] arguments) throws IOException {
         Path directory = Files.createDirectories(
-                Path.of(arguments[0], "dev/rekindle/snapshot/ScannerFuzzTestInputs/scansAnyBytes"));
+                Path.of(arguments[0], "dev/rekindle/snapshot/ScannerFuzzITInputs/scansAnyBytes"));
         byte[] small = SnapshotImage.small();
         write(directory, "small", small);
         write(directory, "small-bare", Arrays.copyOf(small, small.length - SnapshotImage.TRAILER));

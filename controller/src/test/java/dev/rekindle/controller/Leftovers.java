@@ -11,7 +11,7 @@ import java.net.HttpURLConnection;
 
 /**
  * Deletes what earlier tests left on the shared API server, since a controller reconciles all namespaces. {@link
- * UninstallTest} checks that the controller removes its own finalizers.
+ * UninstallIT} checks that the controller removes its own finalizers.
  */
 final class Leftovers {
     private static final String SYSTEM = "rekindle-system";

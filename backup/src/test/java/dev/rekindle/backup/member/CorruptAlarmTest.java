@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The alarm with member id 0, as {@code ClusterBackupTest} gets it from a real etcd. */
+/** The alarm with member id 0, as {@code ClusterBackupIT} gets it from a real etcd. */
 class CorruptAlarmTest {
     private static final EtcdAlarm OF_NOBODY = MemberChoiceTest.WITHOUT_MEMBER_ID;
     private static final EtcdMember SOURCE = MemberChoiceTest.member(1, Role.VOTER);

@@ -26,7 +26,7 @@ class MemberChoiceTest {
 
     /**
      * etcd 3.5 reports corruption for member ID 0: {@code "alarms":[{"alarm":"CORRUPT"}]}. etcd 3.6 names the member:
-     * {@code "alarms":[{"memberID":"10245748394167183613","alarm":"CORRUPT"}]}. {@code ClusterBackupTest} confirms both
+     * {@code "alarms":[{"memberID":"10245748394167183613","alarm":"CORRUPT"}]}. {@code ClusterBackupIT} confirms both
      * on real clusters.
      */
     static final EtcdAlarm WITHOUT_MEMBER_ID = new EtcdAlarm(0, EtcdAlarm.Type.CORRUPT);

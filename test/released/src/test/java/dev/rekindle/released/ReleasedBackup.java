@@ -23,7 +23,7 @@ record ReleasedBackup(Release release, Path manifest) {
     }
 
     /**
-     * Returns the CLI options with the backup's URL and keys. It has two recipients; {@link JsonOutputTest} uses the other
+     * Returns the CLI options with the backup's URL and keys. It has two recipients; {@link JsonOutputIT} uses the other
      * one's key.
      */
     List<String> options() {

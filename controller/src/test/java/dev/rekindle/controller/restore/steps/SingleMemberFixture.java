@@ -61,7 +61,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A single-member StatefulSet with a simulated StatefulSet controller and kubelet. No data is restored: a real etcd
- * runs throughout, and the snapshot report describes its data. {@code RestoreChainTest} restores real data.
+ * runs throughout, and the snapshot report describes its data. {@code RestoreChainIT} restores real data.
  */
 final class SingleMemberFixture {
     static final String SET = "etcd";

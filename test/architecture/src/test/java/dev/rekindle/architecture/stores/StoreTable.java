@@ -37,7 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The rows of {@link StoreOptionsTest} and their servers. Only the proxies resolve names that end in {@code .invalid}. */
+/** The rows of {@link StoreOptionsIT} and their servers. Only the proxies resolve names that end in {@code .invalid}. */
 final class StoreTable {
     static final String PROXY_PASSWORD = "canary@proxy";
     static final String VOLUME = "volume";

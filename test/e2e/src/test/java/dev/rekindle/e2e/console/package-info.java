@@ -1,4 +1,4 @@
-/** The web console in Chromium, against a real API server. {@code ConsoleTest} adds the controller and etcd. */
+/** The web console in Chromium, against a real API server. {@code ConsoleIT} adds the controller and etcd. */
 @NullMarked
 package dev.rekindle.e2e.console;
 

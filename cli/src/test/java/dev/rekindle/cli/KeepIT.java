@@ -1,0 +1,166 @@
+package dev.rekindle.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.rekindle.testing.Await;
+import dev.rekindle.testing.Command;
+import dev.rekindle.testing.CommandResult;
+import dev.rekindle.testing.EtcdBinary;
+import dev.rekindle.testing.EtcdProcess;
+import dev.rekindle.testing.EtcdVersion;
+import dev.rekindle.testing.RunningCommand;
+import dev.rekindle.testing.TestCache;
+import dev.rekindle.testing.TestCertificates;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Runs {@code rekindle keep} as a process against a real etcd. */
+class KeepIT {
+    private static final Duration DEADLINE = Duration.ofMinutes(2);
+    private static final int TERMINATED = 143;
+
+    @TempDir
+    private Path directory = Path.of("");
+
+    private Path backups = Path.of("");
+
+    @BeforeEach
+    void makeDirectory() throws IOException {
+        backups = Files.createDirectory(directory.resolve("backups"));
+    }
+
+    @Test
+    void backsUpImmediatelyAndDoesNotRepeatAfterRestart() throws IOException {
+        TestCertificates certificates = TestCertificates.create(Files.createDirectory(directory.resolve("tls")));
+        Path metrics = directory.resolve("keep.prom");
+        try (EtcdProcess etcd =
+                EtcdProcess.of(EtcdVersion.V3_6).tls(certificates).start()) {
+            etcd.api().put("k", "v");
+            Command keep = RealProcess.command(
+                    "keep",
+                    "--endpoints=" + etcd.clientUrl(),
+                    "--cacert=" + certificates.ca(),
+                    "--cert=" + certificates.client().certificate(),
+                    "--key=" + certificates.client().key(),
+                    "--to=" + backups.toUri(),
+                    "--schedule=@yearly",
+                    "--min-free=1MB",
+                    "--metrics-file=" + metrics,
+                    "-o",
+                    "json");
+
+            CommandResult first = until(keep, "\"Waiting\"");
+            List<String> files = names();
+            CommandResult second = until(keep, "\"Waiting\"");
+
+            assertThat(events(first)).containsExactly("BackedUp", "Waiting");
+            assertThat(events(second)).containsExactly("Waiting");
+            assertThat(first.exit()).isEqualTo(TERMINATED);
+            assertThat(names()).isEqualTo(files).hasSize(2);
+            JsonNode backedUp = json(first.out().lines().findFirst().orElseThrow());
+            assertThat(backedUp.path("revision").asLong()).isEqualTo(2);
+            CommandLineRun.of("verify", "--deep", backedUp.path("object").asText())
+                    .orFail();
+            Instant due = Instant.parse(json(second.out().lines().findFirst().orElseThrow())
+                    .path("until")
+                    .asText());
+            Command.of(Path.of("bash"), "-c", "\"$0\" check metrics <\"$1\"")
+                    .with(List.of(TestCache.binary("promtool", "promtool").toString(), metrics.toString()))
+                    .run()
+                    .orFail();
+            assertThat(Files.readString(metrics))
+                    .contains("rekindle_keep_due_timestamp_seconds{store=\"file://" + backups + "/\"} "
+                            + due.getEpochSecond() + ".000\n")
+                    .contains("\nrekindle_keep_last_revision{store=\"file://" + backups + "/\"} 2\n");
+        }
+    }
+
+    /** Simulates a volume that is mounted after the container has started. */
+    @Test
+    void retriesAfterFailure(@EtcdBinary EtcdProcess etcd) throws IOException {
+        Files.delete(backups);
+        try (RunningCommand keep = keep(etcd).start()) {
+            awaitOutput(keep, "does not exist; create it or mount its volume first; retrying at ");
+
+            Files.createDirectory(backups);
+
+            awaitOutput(keep, "backed up: file://" + backups);
+            awaitOutput(keep, "warning: the snapshot has no keys");
+        }
+    }
+
+    @Test
+    void skipsBackupThatWouldFillVolume(@EtcdBinary EtcdProcess etcd) throws IOException {
+        try (RunningCommand keep = keep(etcd, "--min-free=900000TB").start()) {
+            awaitOutput(keep, "would leave less free space than --min-free: expected 900 PB free, found ");
+            assertThat(names()).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--schedule=60 * * * *, --to=file:///tmp/, --schedule '60 * * * *' is invalid",
+        "--schedule=@daily, --to=s3://backups/m1/, --min-free requires a file:/// store",
+        "--schedule=@daily, --to=/var/backups/, expected a store URL",
+    })
+    void exitsOnInvalidOptions(String schedule, String to, String message) {
+        CommandLineRun run = CommandLineRun.of("keep", schedule, to, "--min-free=1GiB");
+
+        assertThat(run.exit()).as(run.toString()).isEqualTo(40);
+        assertThat(run.err()).contains(message);
+    }
+
+    private Command keep(EtcdProcess etcd, String... more) {
+        return RealProcess.command(
+                        "keep", "--endpoints=" + etcd.clientUrl(), "--to=file://" + backups + "/", "--schedule=@yearly")
+                .with(List.of(more));
+    }
+
+    private static CommandResult until(Command command, String word) {
+        try (RunningCommand running = command.start()) {
+            awaitOutput(running, word);
+            Command.of(Path.of("kill"), "-TERM", Long.toString(running.process().pid()))
+                    .run()
+                    .orFail();
+            return running.await(DEADLINE);
+        }
+    }
+
+    private static void awaitOutput(RunningCommand command, String word) {
+        Await.until(word, DEADLINE, () -> command.output().contains(word), () -> "; output: " + command.output());
+    }
+
+    private static List<String> events(CommandResult result) {
+        return result.out()
+                .lines()
+                .map(line -> json(line).path("event").asText())
+                .toList();
+    }
+
+    private static JsonNode json(String line) {
+        try {
+            return new ObjectMapper().readTree(line);
+        } catch (JsonProcessingException e) {
+            throw new AssertionError("no JSON: " + line, e);
+        }
+    }
+
+    private List<String> names() throws IOException {
+        try (Stream<Path> names = Files.list(backups)) {
+            return names.map(name -> name.getFileName().toString()).sorted().toList();
+        }
+    }
+}

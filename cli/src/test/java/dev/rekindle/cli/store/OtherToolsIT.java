@@ -1,0 +1,166 @@
+package dev.rekindle.cli.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.rekindle.cli.CommandLineRun;
+import dev.rekindle.testing.EtcdProcess;
+import dev.rekindle.testing.EtcdVersion;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.zip.DeflaterOutputStream;
+import java.util.zip.GZIPOutputStream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests snapshots with the names and compression that other tools use, according to their source code. */
+@TestInstance(Lifecycle.PER_CLASS)
+class OtherToolsIT {
+    private static final int KEYS = 50;
+
+    @TempDir
+    private Path directory;
+
+    private Path snapshot = Path.of("");
+    private Path place = Path.of("");
+
+    @BeforeAll
+    void takeASnapshotWithEtcdctl(@TempDir Path made) {
+        snapshot = made.resolve("plain.db");
+        try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start()) {
+            for (int i = 0; i < KEYS; i++) {
+                etcd.api().put("key/" + i, "value " + i);
+            }
+            etcd.etcdctl().snapshotSave(snapshot);
+        }
+    }
+
+    @BeforeEach
+    void makeStore() throws IOException {
+        place = Files.createTempDirectory(directory, "store");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "etcd-snapshot-node-1-1796000000, k3s or RKE2, plain",
+        "on-demand-node-1-1796000000.zip, k3s or RKE2, zip",
+        "Full-00000000-00000051-1796000000, etcd-druid, plain",
+        "Full-00000000-00000051-1796000000.gz, etcd-druid, gzip",
+        "Full-00000000-00000051-1796000000.zlib.final, etcd-druid, zlib",
+        "snapshot_2026-05-01_020000.db, OpenShift, plain",
+        "prod-hourly-2026-05-01t02-00-00.db.gz, KKP, gzip",
+        "prod-2026.snap, talos-backup, plain",
+        "mine.db, '', plain"
+    })
+    void restoresSnapshotsOfOtherTools(String name, String tool, String packing) throws IOException {
+        pack(packing, place.resolve(name));
+        String url = place.toUri() + name;
+        Path data = place.resolve("data");
+
+        JsonNode entry = CommandLineRun.inJson("list", place.toUri())
+                .orFail()
+                .json()
+                .path("entries")
+                .get(0);
+        assertThat(entry.path("explanation").asText()).contains(tool);
+        CommandLineRun refused = CommandLineRun.inJson("restore", "--from", url, "--data-dir", data);
+        assertThat(refused.exit()).isEqualTo(20);
+        assertThat(refused.err()).contains("--without-manifest", "rekindle snapshot restore");
+        CommandLineRun verified =
+                CommandLineRun.inJson("verify", "--deep", place.toUri()).orFail();
+        assertThat(verified.json().path("sound").asBoolean()).isTrue();
+        assertThat(CommandLineRun.inJson("verify", place.toUri()).exit()).isEqualTo(40);
+
+        CommandLineRun.inJson("restore", "--from", url, "--without-manifest", "--data-dir", data)
+                .orFail();
+        assertKeys(data);
+    }
+
+    @Test
+    void requiresFlagToSkipDruidDeltas() throws IOException {
+        String full = "Full-00000000-00000051-1796000000";
+        Files.copy(snapshot, place.resolve(full));
+        Files.writeString(place.resolve("Incr-00000052-00000300-1796000300.gz"), "events");
+        Files.writeString(place.resolve("Incr-00000301-00000451-1796000600.gz"), "events");
+        Path data = place.resolve("data");
+
+        CommandLineRun fromStore = CommandLineRun.inJson(
+                "restore", "--from", place.toUri() + full, "--without-manifest", "--data-dir", data);
+        CommandLineRun fromFile = CommandLineRun.inJson("snapshot", "restore", place.resolve(full), "--data-dir", data);
+
+        for (CommandLineRun refused : new CommandLineRun[] {fromStore, fromFile}) {
+            assertThat(refused.exit()).isEqualTo(30);
+            assertThat(refused.err()).contains("2 files of events", "400 revisions", "--ignore-increments");
+        }
+        assertThat(data).doesNotExist();
+        CommandLineRun.inJson("snapshot", "restore", place.resolve(full), "--ignore-increments", "--data-dir", data)
+                .orFail();
+    }
+
+    @Test
+    void detectsDamageWithoutManifest() throws IOException {
+        byte[] bytes = Files.readAllBytes(snapshot);
+        bytes[bytes.length / 2] ^= 1;
+        Files.write(place.resolve("etcd-snapshot-node-1-1796000000"), bytes);
+
+        CommandLineRun verified = CommandLineRun.inJson("verify", "--deep", place.toUri());
+
+        assertThat(verified.exit()).isEqualTo(20);
+        assertThat(verified.json().path("backups").get(0).path("verdict").asText())
+                .isEqualTo("not sound");
+    }
+
+    @Test
+    void suggestsCommandForUnsupportedCompression() throws IOException {
+        Path zstd = place.resolve("prod.db.zst");
+        Files.write(zstd, new byte[] {0x28, (byte) 0xb5, 0x2f, (byte) 0xfd, 4, 0, 0, 0});
+
+        CommandLineRun restore =
+                CommandLineRun.inJson("snapshot", "restore", zstd, "--data-dir", place.resolve("data"));
+        CommandLineRun status = CommandLineRun.inJson("snapshot", "status", zstd);
+
+        assertThat(restore.exit()).isEqualTo(20);
+        assertThat(restore.err()).contains("is packed with zstd", "zstd -d");
+        assertThat(status.exit()).isEqualTo(20);
+        assertThat(status.err()).contains("is packed with zstd", "zstd -d");
+    }
+
+    private static void assertKeys(Path data) {
+        try (EtcdProcess restored =
+                EtcdProcess.of(EtcdVersion.V3_6).dataDir(data).start()) {
+            assertThat(restored.api().list("key/"))
+                    .hasSize(KEYS)
+                    .allSatisfy(entry -> assertThat(entry.value())
+                            .hasToString("value " + entry.key().toString().substring("key/".length())));
+        }
+    }
+
+    private void pack(String packing, Path target) throws IOException {
+        switch (packing) {
+            case "plain" -> Files.copy(snapshot, target);
+            case "zip" -> {
+                try (var zip = new ZipOutputStream(Files.newOutputStream(target))) {
+                    zip.putNextEntry(new ZipEntry("etcd-snapshot-node-1"));
+                    Files.copy(snapshot, zip);
+                }
+            }
+            default -> {
+                OutputStream file = Files.newOutputStream(target);
+                try (OutputStream packed =
+                        packing.equals("gzip") ? new GZIPOutputStream(file) : new DeflaterOutputStream(file)) {
+                    Files.copy(snapshot, packed);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,178 @@
+package dev.rekindle.kubectl.operation;
+
+import static dev.rekindle.kubectl.operation.OperationFixture.assertFails;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rekindle.api.EtcdAuth;
+import dev.rekindle.api.Reason;
+import dev.rekindle.api.SecretReference;
+import dev.rekindle.api.restore.EtcdRestore;
+import dev.rekindle.api.restore.EtcdRestoreSpec;
+import dev.rekindle.api.restore.ExistingData;
+import dev.rekindle.api.restore.ForeignCluster;
+import dev.rekindle.api.restore.Rollback;
+import dev.rekindle.testing.kubernetes.ApiServer;
+import dev.rekindle.testing.kubernetes.KubernetesApi;
+import dev.rekindle.testing.kubernetes.TestNamespace;
+import java.time.Instant;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@ApiServer
+class RestoreCommandsIT {
+    private static final String RESTORER = "restorer";
+
+    private final OperationFixture fixture;
+    private final NamespaceClient namespace;
+
+    RestoreCommandsIT(KubernetesApi api, TestNamespace testNamespace) {
+        fixture = new OperationFixture(api, testNamespace);
+        namespace = fixture.namespace;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "\n", "yes\n"})
+    void replacesNothingWithoutTheTypedName(String typed) {
+        fixture.completedBackup("good");
+        var running = fixture.start(RESTORER, "restore good --into sts/etcd", typed);
+        passPreflight();
+        assertFails(running.join(), 30, "keys lost 50", "nothing was changed");
+        assertThat(namespace.visible(EtcdRestore.class)).isEmpty();
+    }
+
+    @Test
+    void restoresTheBackupThatWasShown() {
+        fixture.completedBackup("good");
+        fixture.completedBackup("damaged");
+        var running = fixture.start(RESTORER, "restore --latest --into sts/etcd", "etcd\n");
+        passPreflight();
+        EtcdRestoreSpec spec = fixture.finish(
+                        EtcdRestore.class, Reason.COMPLETED, "aftermath: {restart: [{what: clients, why: stale}]}")
+                .getSpec();
+
+        assertThat(running.join().orFail().out()).contains("good.db", "Restart clients: stale");
+        assertThat(spec)
+                .extracting("source.backup.name", "existingData", "rollback", "dryRun")
+                .containsExactly("good", ExistingData.ARCHIVE, Rollback.AUTOMATIC, false);
+    }
+
+    @Test
+    void dryRunPinsABackupWithoutResourceByTime() {
+        var running =
+                fixture.start(RESTORER, "restore --latest --from offsite --into sts/etcd --replace --dry-run", "");
+        passPreflight();
+        Instant before =
+                requireNonNull(requireNonNull(passPreflight().source().latest()).before());
+        assertThat(running.join().orFail().err())
+                .endsWith(fixture.next("restore --latest --from offsite --into sts/etcd --replace --before " + before));
+        assertThat(namespace.visible(EtcdRestore.class)).isEmpty();
+    }
+
+    @Test
+    void dryRunShowsEveryObstacle() {
+        var running = fixture.start(RESTORER, "restore --dry-run good --into sts/etcd", "");
+        fixture.finish(EtcdRestore.class, Reason.NAMESPACE_NOT_ENABLED, """
+                phase: Refused, preflight: {clear: false, warnings: [third],
+                obstacles: [{reason: NamespaceNotEnabled, message: first}, {reason: OfALaterVersion, where: Pod/a, message: second}]}
+                """);
+        assertFails(
+                running.join(),
+                30,
+                "NamespaceNotEnabled: first",
+                "(Pod/a): second",
+                "warning: third",
+                "next: kubectl rekindle enable " + namespace.name());
+    }
+
+    @Test
+    void rollbackIsAFailure() {
+        fixture.completedBackup("good");
+        var running = fixture.start(RESTORER, "restore good --into sts/etcd --replace --wait", "");
+        fixture.finish(EtcdRestore.class, Reason.BOOT_FAILED, "phase: RolledBack");
+        assertFails(running.join(), 30, "was rolled back: the report");
+    }
+
+    @Test
+    void printedResourceReplacesDataOnlyWithTheFlag() {
+        fixture.completedBackup("good", new EtcdAccess(null, null, new EtcdAuth(new SecretReference("login"))));
+        String command = "restore --latest --of shop/main --into sts/etcd --dry-run=client";
+        assertThat(fixture.run(RESTORER, command).orFail().out())
+                .contains("login")
+                .doesNotContain("Archive");
+        fixture.plugin.apply(
+                fixture.run(RESTORER, command + " --name copy --replace --no-rollback --allow-foreign --reset-password")
+                        .orFail()
+                        .out());
+
+        assertThat(namespace.require(EtcdRestore.class, "copy").getSpec())
+                .extracting(
+                        "source.latest.namespace",
+                        "source.latest.cluster",
+                        "rollback",
+                        "foreignCluster",
+                        "target.auth.reset")
+                .containsExactly("shop", "main", Rollback.NEVER, ForeignCluster.ALLOW, true);
+    }
+
+    @Test
+    void rejectsContradictoryArguments() {
+        Map.of(
+                        "good --latest",
+                        "either",
+                        "good --before x",
+                        "only with --latest",
+                        "--latest --before yesterday",
+                        "not a time",
+                        "good --if-empty",
+                        "exclude",
+                        "schedule/good",
+                        "not an EtcdBackup",
+                        "good --reset-password",
+                        "--auth-secret",
+                        "typo",
+                        "there is no EtcdBackup 'typo'",
+                        "Good?",
+                        "not a valid name")
+                .forEach((arguments, text) ->
+                        assertFails(fixture.run(RESTORER, "restore --into sts/etcd --replace " + arguments), 40, text));
+        assertThat(namespace.visible(EtcdRestore.class)).isEmpty();
+    }
+
+    @Test
+    void runningRestoreBlocksDeletionsUntilItIsCancelled() {
+        fixture.completedBackup("good");
+        assertThat(fixture.admin(
+                                "restore good --into sts/etcd --if-empty --name back --wait=false --as admin --as-group system:masters")
+                        .orFail()
+                        .err()
+                        .lines())
+                .as("commands keep the connection's flags")
+                .hasSize(2)
+                .allMatch(line -> line.contains("system:masters"));
+        fixture.setStatus(namespace.require(EtcdRestore.class, "back"), "token: abc");
+        assertFails(fixture.admin("delete good --yes"), 30, "restore/back still needs backup/good");
+        assertFails(fixture.run(RESTORER, "delete restore/back --yes"), 30, fixture.next("cancel restore/back"));
+        assertFails(fixture.run(RESTORER, "cancel back"), 30, "does not move the old data back");
+
+        var running = fixture.start(RESTORER, "cancel back --yes", "");
+        assertThat(fixture.finish(EtcdRestore.class, Reason.CANCELLED, "phase: Cancelled")
+                        .getSpec()
+                        .cancel())
+                .isTrue();
+        running.join().orFail();
+        fixture.run(RESTORER, "delete restore/back --yes").orFail();
+    }
+
+    private EtcdRestoreSpec passPreflight() {
+        EtcdRestoreSpec spec = fixture.finish(
+                        EtcdRestore.class,
+                        Reason.DRY_RUN_CLEAR,
+                        OperationFixture.object("good") + ", preflight: {clear: true, keys: {message: keys lost 50}}")
+                .getSpec();
+        assertThat(spec.dryRun()).isTrue();
+        return spec;
+    }
+}

@@ -1,0 +1,94 @@
+package dev.rekindle.testing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the checks and the signature of {@code hack/release}. The cluster tests build and use a whole release. */
+class HackReleaseIT {
+    private static final Path ROOT = Path.of("..", "..").toAbsolutePath().normalize();
+
+    private final Path directory;
+
+    HackReleaseIT(@TempDir Path parent) throws IOException {
+        directory = Files.createDirectory(parent.resolve("a repository"));
+    }
+
+    @BeforeEach
+    void createRepository() {
+        shell("""
+                mkdir hack && cp -R "$ROOT"/hack/{release,release.d,lib.sh} hack && cp "$ROOT/pom.xml" .
+                git init -q && git add . && git -c user.name=test -c user.email=test@example.org commit -qm first
+                """).orFail();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            hack/release                           | name a version such as
+            hack/release 1.2                       | name a version such as
+            hack/release 1.2.0+build               | name a version such as
+            hack/release 1.2.0 --key missing       | --key takes the file of an SSH key
+            hack/release 1.2.0 --out hack          | does not exist yet
+            echo >>pom.xml; hack/release 1.2.0     | uncommitted changes
+            git tag v1.2.0; hack/release v1.2.0    | a release of another commit
+            """)
+    void refusesBeforeBuilding(String command, String message) {
+        CommandResult result = shell(command);
+
+        assertThat(result.exit()).isOne();
+        assertThat(result.err()).contains(message);
+        assertThat(directory.resolve("target")).doesNotExist();
+    }
+
+    @Test
+    void documentedCheckAcceptsReleaseAndOfflineArchive() throws IOException {
+        sign();
+
+        assertThat(shell("cd release\n" + documentedCheck()).orFail().out())
+                .contains("images/a.tar: OK", "-offline.tar: OK");
+        assertThat(shell("tar -xf release/*-offline.tar; cd *-offline\n" + documentedCheck())
+                        .orFail()
+                        .out())
+                .contains("images/a.tar: OK");
+    }
+
+    @Test
+    void documentedCheckRejectsChangedFileAndChangedList() throws IOException {
+        sign();
+
+        CommandResult file = shell("cd release; echo other >images/a.tar\n" + documentedCheck());
+        CommandResult list = shell("cd release; sha256sum images/a.tar >SHA256SUMS\n" + documentedCheck());
+
+        assertThat(file.exit()).isNotZero();
+        assertThat(file.out()).contains("images/a.tar: FAILED");
+        assertThat(list.exit()).isNotZero();
+        assertThat(list.err()).contains("incorrect signature");
+    }
+
+    private void sign() {
+        shell("""
+                mkdir -p release/images && echo image >release/images/a.tar
+                ssh-keygen -q -t ed25519 -N '' -f key
+                hack/release.d/sign release "$PWD/key"
+                """).orFail();
+    }
+
+    private static String documentedCheck() throws IOException {
+        return Files.readString(ROOT.resolve("docs/reference/release.md")).split("```(sh)?\n", -1)[1];
+    }
+
+    private CommandResult shell(String script) {
+        return Command.of(Path.of("bash"), "-ec", "cd \"$0\"\n" + script, directory.toString())
+                .environment("ROOT", ROOT.toString())
+                .environment("GIT_CONFIG_GLOBAL", "/dev/null")
+                .environment("LC_ALL", "C")
+                .run();
+    }
+}
