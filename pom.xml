@@ -41,16 +41,22 @@
     <!-- The version of everything: jars, images, packages, chart and labels. hack/release sets it. -->
     <revision>0.1.0-SNAPSHOT</revision>
     <java.release>25</java.release>
-    <!-- JUnit tags. What is too long for every change is tagged soak, what needs a whole Kubernetes cluster is tagged cluster, what needs built
-         images is tagged images. hack/soak and hack/e2e run these. -->
+    <!-- JUnit tags that Maven leaves out: hack/soak runs soak, and hack/e2e runs cluster and images. -->
     <tests.run></tests.run>
     <tests.leave>soak | cluster | images</tests.leave>
     <!-- The longest a test and a module's tests may take before they count as hung. -->
     <tests.timeout>10 m</tests.timeout>
     <tests.module.seconds>1800</tests.module.seconds>
-    <!-- Processes among which a module's test classes are dealt out. Most of a test is waiting for etcd, disks and time-outs: one alone leaves two
-         cores half idle. -->
+    <tests.junit>
+      junit.jupiter.execution.timeout.default = ${tests.timeout}
+      junit.jupiter.execution.timeout.threaddump.enabled = true
+    </tests.junit>
+    <!-- JVMs that share a module's *IT classes. Most of such a test is waiting for etcd, disks and timeouts. -->
     <tests.forks>2</tests.forks>
+    <!-- Foreign functions are for renameat2 and getrusage. The heap is small on purpose: a parser that needs more is a bug. hack/test reads this line. -->
+    <tests.jvm>-Xmx768m -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading -Djdk.attach.allowAttachSelf=true</tests.jvm>
+    <!-- hack/test sets it to run `mvn test` beside other tests, whose classes must not change. -->
+    <tests.compile.skip>${maven.test.skip}</tests.compile.skip>
     <!-- Further options for the tests' Java, such as a configuration of its logging. -->
     <tests.java></tests.java>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
@@ -96,6 +102,7 @@
     <protobuf.version>4.36.2</protobuf.version>
     <slf4j.version>2.0.20</slf4j.version>
     <springcrypto.version>7.2.0</springcrypto.version>
+    <surefire.version>3.6.1</surefire.version>
   </properties>
 
   <dependencyManagement>
@@ -609,22 +616,22 @@
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>${surefire.version}</version>
           <configuration>
-            <!-- Foreign functions for renameat2 and getrusage; the heap is small on purpose: a parser that needs more is a bug. -->
-            <argLine>-Xmx768m --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading ${tests.java}</argLine>
-            <failIfNoTests>false</failIfNoTests>
-            <forkCount>${tests.forks}</forkCount>
+            <!-- A *Test needs nothing but the JDK. The fixtures refuse to start a process, and no program, tool or snapshot can be found. -->
+            <argLine>${tests.jvm} -XX:TieredStopAtLevel=1 -Dtests.unit=true ${tests.java}</argLine>
+            <environmentVariables>
+              <PATH>${project.build.directory}/only-an-IT-has-programs</PATH>
+              <REKINDLE_CACHE>${project.build.directory}/only-an-IT-has-tools</REKINDLE_CACHE>
+            </environmentVariables>
             <groups>${tests.run}</groups>
             <excludedGroups>${tests.leave}</excludedGroups>
             <trimStackTrace>true</trimStackTrace>
+            <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <!-- A test that hangs says where, and ends the run: JUnit prints all threads, and Surefire ends a process that does not heed it. -->
             <forkedProcessTimeoutInSeconds>${tests.module.seconds}</forkedProcessTimeoutInSeconds>
             <properties>
-              <configurationParameters>
-                junit.jupiter.execution.timeout.default = ${tests.timeout}
-                junit.jupiter.execution.timeout.threaddump.enabled = true
-              </configurationParameters>
+              <configurationParameters>${tests.junit}</configurationParameters>
             </properties>
           </configuration>
         </plugin>
@@ -666,41 +673,16 @@
         <configuration>
           <release>${java.release}</release>
           <parameters>true</parameters>
-          <fork>true</fork>
           <showWarnings>true</showWarnings>
           <compilerArgs>
             <!-- Not path: a module of tests alone has no target/classes, which Maven puts on the class path all the same. -->
             <arg>-Xlint:all,-processing,-classfile,-path</arg>
             <arg>-Werror</arg>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-            <!-- Each module's compiler is a process of its own, too short-lived for the second compiler of the VM to pay: 40 % less CPU time. -->
+            <!-- If Maven runs on an older JDK, each module's compiler is a process of its own, too short-lived for C2 to pay. -->
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseSerialGC</arg>
           </compilerArgs>
           <annotationProcessorPaths>
-            <path>
-              <groupId>com.google.errorprone</groupId>
-              <artifactId>error_prone_core</artifactId>
-              <version>${errorprone.version}</version>
-            </path>
-            <path>
-              <groupId>com.uber.nullaway</groupId>
-              <artifactId>nullaway</artifactId>
-              <version>${nullaway.version}</version>
-            </path>
             <path>
               <groupId>io.soabase.record-builder</groupId>
               <artifactId>record-builder-processor</artifactId>
@@ -708,6 +690,40 @@
             </path>
           </annotationProcessorPaths>
         </configuration>
+        <executions>
+          <execution>
+            <id>default-testCompile</id>
+            <configuration>
+              <skip>${tests.compile.skip}</skip>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- The *IT classes start etcd, object stores and Kubernetes. Run hack/tools first. -->
+      <plugin>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <version>${surefire.version}</version>
+        <configuration>
+          <argLine>${tests.jvm} ${tests.java}</argLine>
+          <classesDirectory>${project.build.outputDirectory}</classesDirectory>
+          <forkCount>${tests.forks}</forkCount>
+          <groups>${tests.run}</groups>
+          <excludedGroups>${tests.leave}</excludedGroups>
+          <trimStackTrace>true</trimStackTrace>
+          <redirectTestOutputToFile>true</redirectTestOutputToFile>
+          <forkedProcessTimeoutInSeconds>${tests.module.seconds}</forkedProcessTimeoutInSeconds>
+          <properties>
+            <configurationParameters>${tests.junit}</configurationParameters>
+          </properties>
+        </configuration>
+        <executions>
+          <execution>
+            <goals>
+              <goal>integration-test</goal>
+              <goal>verify</goal>
+            </goals>
+          </execution>
+        </executions>
       </plugin>
       <!-- An installed or published POM needs the version itself in place of the property. -->
       <plugin>
@@ -762,7 +778,7 @@
   </build>
 
   <profiles>
-    <!-- The formatter runs inside Maven's own JVM and must be able to parse Java 25. -->
+    <!-- The formatter runs inside Maven's own JVM and must be able to parse Java 25. hack/lint runs it too, with Error Prone and NullAway. -->
     <profile>
       <id>format</id>
       <activation>
@@ -775,7 +791,7 @@
             <artifactId>spotless-maven-plugin</artifactId>
             <executions>
               <execution>
-                <phase>process-sources</phase>
+                <phase>verify</phase>
                 <goals>
                   <goal>check</goal>
                 </goals>

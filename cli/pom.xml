@@ -83,24 +83,6 @@
           </archive>
         </configuration>
       </plugin>
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <executions>
-          <!-- hack/rekindle runs the jars, so its tests come after they are packed. -->
-          <execution>
-            <id>launcher</id>
-            <phase>integration-test</phase>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <includes>
-                <include>**/*IT.java</include>
-              </includes>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <!-- Everything that hack/rekindle puts on the class path beside the jar. -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>

@@ -42,18 +42,21 @@ use_current_context() { # KUBECTL
 
 use_hack_cluster() {
   local image environment
-  "$REKINDLE_ROOT/hack/images" --changed "${CLUSTER_IMAGES[@]}" >&2
+  (phase images; "$REKINDLE_ROOT/hack/images" --changed "${CLUSTER_IMAGES[@]}" >&2)
   # Only one cluster runs at a time. A concurrent run, also from another clone, would replace its images or stop it.
   make_directory "$REKINDLE_CACHE" "set REKINDLE_CACHE to one"
   lock "$REKINDLE_CACHE/e2e.lock"
   if ! "$CLUSTER_SCRIPT" status >/dev/null; then
     CLUSTER_STARTED=1
-    "$CLUSTER_SCRIPT" up
+    (phase cluster; "$CLUSTER_SCRIPT" up)
   fi
   # Two steps, since eval would hide a failure.
   environment=$("$CLUSTER_SCRIPT" env)
   eval "$environment"
-  for image in "${CLUSTER_IMAGES[@]}"; do "$CLUSTER_SCRIPT" load "$REKINDLE_ROOT/target/images/$image.tar" >&2; done
+  (
+    phase image-loading
+    for image in "${CLUSTER_IMAGES[@]}"; do "$CLUSTER_SCRIPT" load "$REKINDLE_ROOT/target/images/$image.tar" >&2; done
+  )
 }
 
 # Ends the cluster if use_cluster has started it. After a failure its logs are kept in target/cluster-logs.

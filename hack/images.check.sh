@@ -1,4 +1,4 @@
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2030,SC2031,SC2034 # each image has a subshell, and hack/images reads the variables
 # Tries images out as a node would run them: unpacked from their tar, as a user without rights. Sourced by hack/images.
 
 RUNS=15

@@ -1,4 +1,4 @@
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2013 # the lines are single words
 # Writes an image's SBOM in CycloneDX 1.6: Maven's jars, the runtime and native libraries. Sourced by hack/images.
 
 # The libraries of glibc.

@@ -102,5 +102,6 @@ start_gcs() {
 
 start_file() {
   mkdir -p "$work/files"
+  # shellcheck disable=SC2034 # for the caller
   url="file://$work/files/"
 }

@@ -1,12 +1,12 @@
 # shellcheck shell=bash
-# Compiles all tests and runs them: shared by test, e2e, soak and secrets. Source it after lib.sh.
+# Compiles all tests and runs them: shared by test, lint, e2e, soak and secrets. Source it after lib.sh.
 #
 # Maven compiles, and JUnit's own console launcher runs the classes, in groups of one module each. So modules share the machine, the longest groups
-# begin first, the classes of a group share their servers, and what fails in one module keeps no other from running. `mvn test` runs the same classes,
+# begin first, the classes of a group share their servers, and what fails in one module keeps no other from running. `mvn verify` runs the same classes,
 # one module after the other.
 
 COMPILED=$REKINDLE_ROOT/target/compiled
-KNOWN_SECONDS=$REKINDLE_ROOT/hack/test.d/seconds # "seconds class" of the classes that take two seconds or more
+KNOWN_SECONDS=$REKINDLE_ROOT/hack/test.d/seconds # "wall CPU name" of the phases, and of the classes that take two seconds or more
 GROUP_SECONDS=500                                # the classes of a group take about so long together
 
 # The directories of all modules, in the order of their dependencies.
@@ -23,28 +23,35 @@ need_test_programs() {
   need ssh-keygen openssh-client
 }
 
-# Compiles and packages every changed module. A module that fails, and each that depends on it, has no class path afterwards. REKINDLE_AS_BUILT=1 skips this,
-# since tests may be running.
+is_compiled() {
+  # shellcheck disable=SC2046 # modules are words
+  [ -n "${REKINDLE_AS_BUILT:-}" ] || { [ -e "$COMPILED" ] &&
+    (cd "$REKINDLE_ROOT" && [ -z "$(find pom.xml config/policy config/*-backup $(modules | sed 's|.*|&/pom.xml &/src|') -newer "$COMPILED" -print -quit)" ]); }
+}
+
+# Compiles and packages every changed module. A module that fails, and each that depends on it, has no class path afterwards. REKINDLE_AS_BUILT=1 skips
+# this, since tests may be running.
 compile_tests() {
-  [ -z "${REKINDLE_AS_BUILT:-}" ] || return 0
+  ! is_compiled || return 0
   local module log=$REKINDLE_ROOT/target/compile.log started=$SECONDS
   mkdir -p "$REKINDLE_ROOT/target"
-  # shellcheck disable=SC2046 # modules are words
-  if [ -e "$COMPILED" ] && (cd "$REKINDLE_ROOT" && [ -z "$(find pom.xml config/policy config/*-backup $(modules | sed 's|.*|&/pom.xml &/src|') -newer "$COMPILED" -print -quit)" ]); then
-    return
-  fi
   for module in $(modules); do rm -f "$REKINDLE_ROOT/$module/target/test.classpath"; done
   rm -f "$COMPILED"
   touch "$COMPILED.begun"
   say "compiling all modules; Maven's output is in ${log#"$REKINDLE_ROOT/"}"
   # The SBOMs are for hack/images, which must not run Maven while tests run.
-  if ! mvn_here -B -T 2 --fail-at-end package dependency:build-classpath org.cyclonedx:cyclonedx-maven-plugin:makeBom -DskipTests \
+  if ! mvn_here -B --fail-at-end package dependency:build-classpath org.cyclonedx:cyclonedx-maven-plugin:makeBom -DskipTests \
     -Dmdep.outputFile=target/test.classpath >"$log" 2>&1; then
-    grep -E '^\[ERROR\]|SKIPPED$' "$log" | head -n 60 >&2
+    grep -E '^\[WARNING\].*\.java|^\[ERROR\]|SKIPPED$' "$log" | awk 'NR <= 60' >&2
     return 1
   fi
   mv "$COMPILED.begun" "$COMPILED"
   say "compiled in $((SECONDS - started)) s"
+}
+
+compiled_modules() {
+  local module
+  for module in $(modules); do [ ! -e "$REKINDLE_ROOT/$module/target/test.classpath" ] || echo "$module"; done
 }
 
 # Two groups for each core, since most of a test is waiting, as far as there is memory for them and their servers.
@@ -55,14 +62,16 @@ groups_at_once() {
   echo $((cores * 2 < memory ? cores * 2 : memory > 1 ? memory : 1))
 }
 
-# All test classes that were compiled, and the seconds that each takes: "seconds module class".
-test_classes() {
-  local module classes
-  for module in $(modules); do
-    classes=$REKINDLE_ROOT/$module/target/test-classes
-    [ -e "$REKINDLE_ROOT/$module/target/test.classpath" ] && [ -d "$classes" ] || continue
-    find "$classes" \( -name '*Test.class' -o -name '*IT.class' \) ! -name '*$*' | sed "s|^$classes/||; s|/|.|g; s|\.class$||" | sort |
-      awk -v module="$module" 'FILENAME != "-" { known[$2] = $1; next } { print ($1 in known ? known[$1] : 1), module, $1 }' "$KNOWN_SECONDS" -
+# Prints "seconds module class" for the test classes of these modules, or of all that were compiled.
+test_classes() { # [MODULE...]
+  local module sources
+  # shellcheck disable=SC2046 # modules are words
+  [ $# -gt 0 ] || set -- $(compiled_modules)
+  for module; do
+    sources=$REKINDLE_ROOT/$module/src/test/java
+    [ -d "$sources" ] || continue
+    find "$sources" -name '*Test.java' -o -name '*IT.java' | sed "s|^$sources/||; s|/|.|g; s|\.java$||" | sort |
+      awk -v module="$module" 'FILENAME != "-" { known[$3] = $1; next } { print ($1 in known ? known[$1] : 1), module, $1 }' "$KNOWN_SECONDS" -
   done
 }
 
@@ -83,12 +92,12 @@ asked_for() { # [WORD...]
 }
 
 # Filters the classes on stdin by a text in their bytes, such as a tag, to save a JVM for each of the others.
-that_contain() { # TEXT
+that_contain() { # PATTERN
   local seconds module class file
   while read -r seconds module class; do
     file=${class%%#*}
     file=$REKINDLE_ROOT/$module/target/test-classes/${file//.//}
-    ! grep -qsF "$1" "$file".class "$file"'$'*.class || echo "$seconds $module $class"
+    ! grep -qsE "$1" "$file".class "$file"'$'*.class || echo "$seconds $module $class"
   done
 }
 
@@ -128,8 +137,24 @@ deal() {
 # Makes each class on stdin a group of its own, in the same form.
 one_by_one() { sort -k1,1nr | awk '{ name = $3; sub(/.*\./, "", name); gsub("[#*]", "-", name); print $1, name, $2, $3 }'; }
 
-# Runs a group in a JVM of its own. What JUnit says of it is in `said`, what its tests print in `printed`.
+# Runs a group, and leaves its exit code in `exit`. What JUnit or Maven says is in `said`, what the tests print in `printed`. A plan may name a
+# function run_* in place of a module.
 run_group() { # DIRECTORY MODULE CLASS... -- JUNIT_OPTION...
+  local group=$1 status=0 started=$SECONDS
+  rm -rf "$group"
+  mkdir -p "$group"
+  (
+    phase "${group##*/}"
+    # Some tests run the scripts, whose phases are not those of this run.
+    unset REKINDLE_PHASES
+    case $2 in run_*) "$2" "$group" ;; *) run_junit "$@" ;; esac
+  ) >"$group/said" 2>&1 </dev/null || status=$?
+  echo $((SECONDS - started)) >"$group/took"
+  # The time was up, so the next run repeats this group.
+  [ "$status" -eq 124 ] && [ -n "${UNTIL:-}" ] || echo "$status" >"$group/exit"
+}
+
+run_junit() { # DIRECTORY MODULE CLASS... -- JUNIT_OPTION...
   local group=$1 module=$2 classes=() methods=() some='' class java
   shift 2
   while [ "$1" != -- ]; do
@@ -143,32 +168,24 @@ run_group() { # DIRECTORY MODULE CLASS... -- JUNIT_OPTION...
   done
   shift
   [ -n "$some" ] || methods=()
-  rm -rf "$group"
-  mkdir -p "$group"
-  # The options that pom.xml gives to Surefire.
-  read -r -a java < <(echo "$(sed -n 's|.*<argLine>\(.*\) ${tests.java}</argLine>.*|\1|p' "$REKINDLE_ROOT/pom.xml")" \
-    "$(sed -n 's|.*<tests.java>\(.*\)</tests.java>.*|\1|p' "$REKINDLE_ROOT/$module/pom.xml")" "${TESTS_JAVA:-}")
-  (
-    cd "$REKINDLE_ROOT/$module"
-    status=0 started=$SECONDS
-    timeout --foreground --kill-after=30 "${TESTS_LIMIT:-45m}" "$JAVA_HOME/bin/java" "${java[@]}" -cp "$PWD/target/test-classes:$PWD/target/classes:$(cat target/test.classpath)" \
-      org.junit.platform.console.ConsoleLauncher execute --disable-banner --disable-ansi-colors --details=none --reports-dir="$group" \
-      --redirect-stdout="$group/printed" --redirect-stderr="$group/printed.errors" --include-classname='.*' \
-      --config=junit.jupiter.execution.timeout.default="${TESTS_TIMEOUT:-10 m}" --config=junit.jupiter.execution.timeout.threaddump.enabled=true \
-      "${classes[@]}" "${methods[@]}" "$@" >"$group/said" 2>&1 </dev/null || status=$?
-    echo $((SECONDS - started)) >"$group/took"
-    # The time was up, so the next run repeats this group.
-    [ "$status" -eq 124 ] && [ -n "${UNTIL:-}" ] || echo "$status" >"$group/exit"
-  )
+  cd "$REKINDLE_ROOT/$module" || return
+  read -r -a java <<<"$(pom_property tests.jvm) $(sed -n 's|.*<tests.java>\(.*\)</tests.java>.*|\1|p' pom.xml) ${TESTS_JAVA:-}"
+  timeout --foreground --kill-after=30 "${TESTS_LIMIT:-45m}" "$JAVA_HOME/bin/java" "${java[@]}" -Dtests.costs="$group/costs" \
+    -cp "$PWD/target/test-classes:$PWD/target/classes:$(cat target/test.classpath)" \
+    org.junit.platform.console.ConsoleLauncher execute --disable-banner --disable-ansi-colors --details=none --reports-dir="$group" \
+    --redirect-stdout="$group/printed" --redirect-stderr="$group/printed.errors" --include-classname='.*' \
+    --config=junit.jupiter.execution.timeout.default="${TESTS_TIMEOUT:-10 m}" --config=junit.jupiter.execution.timeout.threaddump.enabled=true \
+    "${classes[@]}" "${methods[@]}" "$@"
 }
 
 # Runs the groups of a plan in parallel, and stops at UNTIL (epoch seconds). Do not call it in a pipe: end_groups finds the groups among the script's jobs.
+# shellcheck disable=SC2094 # await_one only reads the plan
 run_groups() { # PLAN RESULTS AT_ONCE JUNIT_OPTION...
-  local plan=$1 results=$2 at_once=$3 seconds name module classes pids=()
+  local plan=$1 results=$2 at_once=$3 name module classes pids=()
   shift 3
-  left_groups=$(wc -l <"$plan") left_seconds=$(awk '{ s += $1 } END { print int(s) }' "$plan") done_seconds=0 begun=$SECONDS
+  left_groups=$(wc -l <"$plan")
   set -m # a process group for each, and Ctrl-C for this script alone
-  while read -r seconds name module classes <&3; do
+  while read -r _ name module classes <&3; do
     while [ ${#pids[@]} -ge "$at_once" ]; do await_one "$results" "$plan"; done
     [ "$(date +%s)" -lt "${UNTIL:-9999999999}" ] || break
     [ -z "${UNTIL:-}" ] || TESTS_LIMIT=$((UNTIL - $(date +%s) + 1)) # of 0 seconds timeout makes no end
@@ -197,24 +214,21 @@ end_groups() {
 }
 
 say_what_ended() { # RESULTS PLAN
-  local seconds name group tests failed skipped said
-  while read -r seconds name _; do
+  local name group tests failed skipped said
+  while read -r _ name _; do
     group=$1/$name
     [ -e "$group/exit" ] && [ ! -e "$group/counted" ] || continue
-    left_groups=$((left_groups - 1)) left_seconds=$((left_seconds - ${seconds%.*})) done_seconds=$((done_seconds + ${seconds%.*}))
+    left_groups=$((left_groups - 1))
     read -r tests failed skipped < <(count "$group")
     echo "$tests $failed $skipped" >"$group/counted"
-    said="$name: $tests tests"
+    said="$name: $(cat "$group/took") s"
+    [ "$tests" -eq 0 ] || said="$said, $tests tests"
     [ "$failed" -eq 0 ] || said="$said, $failed FAILED"
-    # Extrapolates the pace so far. Running groups count as not started, so the estimate is a little high.
-    if [ "$left_groups" -gt 0 ]; then
-      said="$said; left: $left_groups groups, about $((left_seconds * (SECONDS - begun) / (done_seconds + 1) / 60 + 1)) min"
-    fi
+    [ "$left_groups" -eq 0 ] || said="$said; groups left: $left_groups"
     say "$(date +%T) $said"
-    # What failed, as JUnit says it: from "Failures" to the figures that it ends with.
-    # awk reads to the end, where head would break the pipe and end the run.
-    [ "$failed" -eq 0 ] || sed -n '/^Failures (/,/^Test run finished/p' "$group/said" | awk 'NR <= 100' >&2
-    [ -n "$(find "$group" -name 'TEST-*.xml' -print -quit)" ] || tail -n 20 "$group/said" >&2
+    # What failed, as JUnit or Maven says it. awk reads to the end, where head would break the pipe and end the run.
+    [ "$failed" -eq 0 ] || sed -n '/^Failures (/,/^Test run finished/p; /^\[ERROR\]/p' "$group/said" | awk 'NR <= 100' >&2
+    [ "$failed" -eq 0 ] || [ -n "$(find "$group" -name 'TEST-*.xml' -print -quit)" ] || tail -n 60 "$group/said" >&2
   done <"$2"
 }
 
@@ -229,13 +243,6 @@ count() { # DIRECTORY
     function of(name) { return match($0, " " name "=\"[0-9]+\"") ? substr($0, RSTART + length(name) + 3, RLENGTH - length(name) - 4) : 0 }
     { tests += of("tests"); failed += of("failures") + of("errors"); skipped += of("skipped") }
     END { print tests + 0, failed + 0, skipped + 0 }'
-}
-
-# Prints "seconds class" for each class that takes two seconds or more, longest first.
-class_seconds() { # DIRECTORY
-  find "$1" -name 'TEST-*.xml' -exec grep -ho '<testcase [^>]*' {} + |
-    sed -n 's/.* classname="\([^"$]*\)[^"]*".* time="\([0-9.]*\)".*/\1 \2/p' |
-    awk '{ s[$1] += $2 } END { for (c in s) if (s[c] >= 2) printf "%.1f %s\n", s[c], c }' | sort -nr
 }
 
 # The classes in which something failed, each once.

@@ -110,6 +110,7 @@ dump_cache() { # PROGRAM CACHE JAVA...
 train() { # FOLDER PROGRAM TRAINING_CLASS [ARGUMENT...]
   local folder=$1 program=$2 lab=$1/training java cache
   shift 2
+  # shellcheck disable=SC2054 # the commas belong to options
   java=(env -i PATH="$PATH" HOME="$lab" LC_ALL=C.UTF-8
     "${EMULATOR[@]}" "$folder/runtime/bin/java" "@$folder/lib/java.options" -Xlog:aot=error,cds=error:stderr -Duser.home="$lab" -cp "$folder/lib/$program.jar")
   mkdir -p "$lab/store"

@@ -11,6 +11,7 @@ test_image() { # NAME
   rm -rf "$root"
   for binary in "$directory"/*; do install -D -m 755 "$binary" "$root/usr/local/bin/${binary##*/}"; done
   root_files "$root"
+  LAYER_FORMAT=tar
   begin_image "$OUT/$name.layers"
   case $name in
     # As in etcd's own Dockerfile: a command and no entrypoint, so `args` alone replace it; root; the last working directory is the data's parent.

@@ -14,6 +14,11 @@
   <name>Rekindle: releases</name>
   <description>Holds today's build to what earlier releases have left with their users.</description>
 
+  <properties>
+    <!-- Most of these tests wait for servers and run each line once: the C2 compiler would use 40% of the CPU. -->
+    <tests.java>-XX:TieredStopAtLevel=1</tests.java>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.rekindle</groupId>

@@ -14,6 +14,13 @@
   <name>Rekindle: test support</name>
   <description>Real etcd, object stores and Kubernetes for tests.</description>
 
+  <properties>
+    <!-- A build without tests needs no fixtures. -->
+    <maven.main.skip>${maven.test.skip}</maven.main.skip>
+    <!-- Most of these tests wait for servers and run each line once: the C2 compiler would use 40% of the CPU. -->
+    <tests.java>-XX:TieredStopAtLevel=1</tests.java>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
@@ -38,6 +45,10 @@
       <artifactId>kubernetes-httpclient-jdk</artifactId>
       <scope>runtime</scope>
       <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
     </dependency>
     <!-- What hack/test runs the tests of every module with. -->
     <dependency>

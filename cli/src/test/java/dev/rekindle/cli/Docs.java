@@ -22,7 +22,7 @@ final class Docs {
                 Files.writeString(page, content);
             }
             assertThat(page)
-                    .as("out of date; regenerate it with hack/test -D" + WRITE + "=write '*PageTest'")
+                    .as("out of date; regenerate it with hack/test -D" + WRITE + "=write '*Page'{Test,IT}")
                     .content()
                     .isEqualTo(content);
         } catch (IOException e) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rekindle.controller.admission.AdmissionPolicies;
+import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Which changes to the installed policies count as defects. */
 @ApiServer
+@Sampled(oneIn = 4)
 class AdmissionPoliciesIT {
     private static final String POLICY = "validatingadmissionpolicy";
     private static final String ACCESS = "restore-access.rekindle.dev";

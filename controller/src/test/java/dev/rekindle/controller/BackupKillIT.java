@@ -12,6 +12,7 @@ import dev.rekindle.testing.Bytes;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Sample;
+import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.fault.Fault;
 import dev.rekindle.testing.fault.FaultServer;
 import dev.rekindle.testing.fault.RequestMatch;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Kills the controller during a backup. The next one completes it with one object and one manifest. */
 @ApiServer
+@Sampled(oneIn = 8)
 class BackupKillIT {
     private static final Duration SOON = Duration.ofMinutes(4);
     private static final Set<String> WITHOUT_AN_END = Set.of("Interrupted", "CutOff");

@@ -13,6 +13,7 @@ import dev.rekindle.testing.ClusterPlan;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.ExpectedKeyspace;
+import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests backup, restore and deletion with a volume destination. */
 @ApiServer
+@Sampled(oneIn = 2)
 class VolumeRestoreIT {
     private static final Duration SOON = Duration.ofMinutes(3);
 

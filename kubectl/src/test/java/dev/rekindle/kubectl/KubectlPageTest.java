@@ -28,7 +28,7 @@ class KubectlPageTest {
             Files.writeString(PAGE, page());
         }
         assertThat(PAGE)
-                .as("out of date; regenerate it with hack/test -Drekindle.docs=write '*PageTest'")
+                .as("out of date; regenerate it with hack/test -Drekindle.docs=write '*Page'{Test,IT}")
                 .content(UTF_8)
                 .isEqualTo(page());
     }

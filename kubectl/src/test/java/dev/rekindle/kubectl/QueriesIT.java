@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.rekindle.testing.CommandResult;
+import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.ApiUser;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests {@code status}, {@code list} and {@code destinations}. */
 @ApiServer
+@Sampled(oneIn = 4)
 class QueriesIT {
     private PluginFixture plugin;
     private Reports reports;

@@ -3,6 +3,7 @@ package dev.rekindle.localize;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.localize.stream.PipelineSizes;
+import dev.rekindle.testing.Sampled;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,6 +64,7 @@ class CrashPointIT {
 
     @ParameterizedTest
     @EnumSource
+    @Sampled(oneIn = 2)
     void keepsOldDataWhenAnotherRestoreFollowsAKilledOne(CrashScenario scenario, SmallSnapshot snapshot)
             throws Exception {
         Path golden = directory.resolve("golden");

@@ -32,7 +32,7 @@ class DefinitionsPageTest {
                     .containsExactlyInAnyOrderElementsOf(files.keySet());
         }
         files.forEach((name, content) -> assertThat(GeneratedCrds.COMMITTED.resolve(name))
-                .as("stale; regenerate it: hack/test -Drekindle.docs=write '*PageTest'")
+                .as("stale; regenerate it: hack/test -Drekindle.docs=write '*Page'{Test,IT}")
                 .content()
                 .isEqualTo(content));
     }

@@ -66,7 +66,7 @@ class ResourcesPageTest {
             Files.writeString(page, content);
         }
         assertThat(page)
-                .as("stale; regenerate it: hack/test -Drekindle.docs=write '*PageTest'")
+                .as("stale; regenerate it: hack/test -Drekindle.docs=write '*Page'{Test,IT}")
                 .content()
                 .isEqualTo(content);
     }

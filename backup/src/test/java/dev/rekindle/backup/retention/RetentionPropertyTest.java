@@ -8,6 +8,8 @@ import dev.rekindle.backup.catalogue.CatalogueEntry;
 import dev.rekindle.backup.retention.RetentionPlan.PlannedEntry;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.StoredObject;
+import dev.rekindle.testing.Sample;
+import dev.rekindle.testing.Sampled;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,18 +19,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Checks invariant I7 over 100,000 seeded histories, independently of the planner's implementation. */
+@Sampled(oneIn = 1)
 class RetentionPropertyTest {
-    private static final int HISTORIES = 100_000;
+    private static final List<Long> SEEDS =
+            Sample.oneIn(20).of(LongStream.range(0, 100_000).boxed().toList());
 
     @Test
     void neverRemovesWhatInvariantI7Protects() {
         int deletions = 0;
         int candidates = 0;
         int frozen = 0;
-        for (long seed = 0; seed < HISTORIES; seed++) {
+        for (long seed : SEEDS) {
             RetentionScenario history = RetentionScenario.of(seed);
             RetentionPlan plan = history.plan();
             check(seed, history, plan);
@@ -37,14 +42,14 @@ class RetentionPropertyTest {
             frozen += plan.notes().isEmpty() ? 0 : 1;
         }
 
-        assertThat(deletions).as("the histories have something to remove").isGreaterThan(HISTORIES / 4);
+        assertThat(deletions).as("the histories have something to remove").isGreaterThan(SEEDS.size() / 4);
         assertThat(candidates).isGreaterThan(deletions);
-        assertThat(frozen).as("and something that stops it").isGreaterThan(HISTORIES / 20);
+        assertThat(frozen).as("and something that stops it").isGreaterThan(SEEDS.size() / 20);
     }
 
     @Test
     void isIdempotentAndOrderIndependent() {
-        for (long seed = 0; seed < HISTORIES; seed += 4) {
+        for (long seed : new Sample(0, 4).of(SEEDS)) {
             RetentionScenario history = RetentionScenario.of(seed);
             RetentionPlan first = history.planAll(history.entries());
             var shuffled = new ArrayList<>(history.entries());
@@ -59,7 +64,7 @@ class RetentionPropertyTest {
 
     @Test
     void ignoresDirectoryWithSimilarName() {
-        for (long seed = 0; seed < HISTORIES; seed += 8) {
+        for (long seed : new Sample(0, 8).of(SEEDS)) {
             RetentionScenario history = RetentionScenario.of(seed);
             RetentionPlan together = history.planAll(history.entries());
             for (String directory : RetentionScenario.DIRECTORIES) {

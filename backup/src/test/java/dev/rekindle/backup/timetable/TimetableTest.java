@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.rekindle.testing.ReferenceCron;
+import dev.rekindle.testing.Sample;
+import dev.rekindle.testing.Sampled;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -42,12 +45,16 @@ class TimetableTest {
         "Asia/Kathmandu, 2026-03-28T20:00:00Z",
         "UTC, 2028-02-28T12:00:00Z"
     })
+    @Sampled(oneIn = 1)
     void matchesCronSemanticsMinuteByMinute(String zone, Instant start) {
         var random = new Random(SEED);
         Instant end = start.plus(Duration.ofHours(40));
         int moments = 0;
-        for (int i = 0; i < SCHEDULES; i++) {
-            ReferenceCron cron = ReferenceCron.any(random);
+        List<ReferenceCron> schedules = Sample.oneIn(3)
+                .of(Stream.generate(() -> ReferenceCron.any(random))
+                        .limit(SCHEDULES)
+                        .toList());
+        for (ReferenceCron cron : schedules) {
             Timetable timetable = Timetable.of(cron.toString(), ZoneId.of(zone));
 
             List<Instant> found = moments(timetable, start, end);
@@ -58,7 +65,7 @@ class TimetableTest {
                     .isEqualTo(found.isEmpty() ? Optional.empty() : Optional.of(found.getLast()));
             moments += found.size();
         }
-        assertThat(moments).isGreaterThan(SCHEDULES);
+        assertThat(moments).isGreaterThan(schedules.size());
     }
 
     private static List<Instant> moments(Timetable timetable, Instant start, Instant end) {

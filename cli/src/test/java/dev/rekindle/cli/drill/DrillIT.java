@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rekindle.localize.Expectations;
 import dev.rekindle.localize.failure.ExitCode;
 import dev.rekindle.testing.EtcdVersion;
+import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.SnapshotShape;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs drills against a real etcd. */
+@Sampled(oneIn = 2)
 class DrillIT {
     private static final DrillCluster.WorkloadSpec WORKLOAD = new DrillCluster.WorkloadSpec(300, 7);
 

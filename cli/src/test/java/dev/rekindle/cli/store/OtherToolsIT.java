@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.rekindle.cli.CommandLineRun;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
+import dev.rekindle.testing.Sampled;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests snapshots with the names and compression that other tools use, according to their source code. */
 @TestInstance(Lifecycle.PER_CLASS)
+@Sampled(oneIn = 2)
 class OtherToolsIT {
     private static final int KEYS = 50;
 

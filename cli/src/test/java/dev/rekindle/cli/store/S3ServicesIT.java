@@ -7,6 +7,7 @@ import dev.rekindle.cli.CommandLineRun;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Sample;
+import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.fault.ConnectionEnd;
 import dev.rekindle.testing.fault.Fault;
 import dev.rekindle.testing.fault.FaultServer;
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Backups and restores over each S3 service, with no option but the endpoint. Each test makes one row of the table in {@code docs/how-to/stores.md}, and
  * writes it there with {@code -Drekindle.docs=write}.
  */
+@Sampled(oneIn = 4)
 class S3ServicesIT {
     private static final Path PAGE = Path.of("..", "docs", "how-to", "stores.md");
     private static final int MEGABYTES = 20;

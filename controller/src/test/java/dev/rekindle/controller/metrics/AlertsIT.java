@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.rekindle.testing.Command;
 import dev.rekindle.testing.Sample;
+import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.TemporaryDirectory;
 import dev.rekindle.testing.TestCache;
 import java.io.IOException;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks the shipped alerts and dashboard with {@code promtool}. */
+@Sampled(oneIn = 2)
 class AlertsIT {
     private static final Path DOCS = Path.of("..", "docs");
     private static final String RUNBOOKS = "docs/";

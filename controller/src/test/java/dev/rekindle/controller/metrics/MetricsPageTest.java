@@ -22,7 +22,7 @@ class MetricsPageTest {
         }
 
         assertThat(PAGE)
-                .as("stale; regenerate it: hack/test -Drekindle.docs=write '*PageTest'")
+                .as("stale; regenerate it: hack/test -Drekindle.docs=write '*Page'{Test,IT}")
                 .content()
                 .isEqualTo(page());
     }

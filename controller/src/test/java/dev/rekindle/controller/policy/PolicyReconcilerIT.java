@@ -10,6 +10,7 @@ import dev.rekindle.api.schedule.EtcdBackupScheduleSpec;
 import dev.rekindle.controller.ApiFixture;
 import dev.rekindle.controller.InstalledCrds;
 import dev.rekindle.testing.Await;
+import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests how a policy manages schedules and respects user changes. */
 @ApiServer
+@Sampled(oneIn = 8)
 class PolicyReconcilerIT {
     private static final String OPTED_OUT =
             "{\"metadata\": {\"annotations\": {\"rekindle.dev/backup\": \"disabled\"}}}";

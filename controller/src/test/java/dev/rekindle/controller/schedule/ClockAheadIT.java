@@ -8,6 +8,7 @@ import dev.rekindle.api.schedule.ScheduledRun;
 import dev.rekindle.controller.ApiFixture;
 import dev.rekindle.controller.schedule.ScheduleClient.ScheduleId;
 import dev.rekindle.controller.schedule.ScheduledBackup.ScheduleLabels;
+import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests a schedule after a clock that was hours ahead is corrected. */
 @ApiServer
+@Sampled(oneIn = 4)
 class ClockAheadIT {
     private ScheduleFixture fixture;
 

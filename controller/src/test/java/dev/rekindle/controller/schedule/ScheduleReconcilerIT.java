@@ -7,6 +7,7 @@ import dev.rekindle.api.Condition;
 import dev.rekindle.api.backup.DeletionPolicy;
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.controller.ApiFixture;
+import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests a schedule's lifecycle with a manual clock. */
 @ApiServer
+@Sampled(oneIn = 4)
 class ScheduleReconcilerIT {
     private ScheduleFixture fixture;
 

@@ -7,6 +7,7 @@ import dev.rekindle.kubectl.PluginFixture;
 import dev.rekindle.kubectl.images.ImageName;
 import dev.rekindle.kubectl.images.TestRegistry;
 import dev.rekindle.testing.LoopbackPort;
+import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The audit log gives these tests a server of their own, from which they may remove the CRDs. */
 @ApiServer(audit = ApiServer.Audit.SERVICE_ACCOUNTS)
+@Sampled(oneIn = 2)
 class InstallCommandIT extends InstallFixture {
     InstallCommandIT(KubernetesApi server, TestNamespace namespace) {
         super(server, namespace);

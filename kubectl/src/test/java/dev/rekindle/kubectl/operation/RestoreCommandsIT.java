@@ -12,6 +12,7 @@ import dev.rekindle.api.restore.EtcdRestoreSpec;
 import dev.rekindle.api.restore.ExistingData;
 import dev.rekindle.api.restore.ForeignCluster;
 import dev.rekindle.api.restore.Rollback;
+import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @ApiServer
+@Sampled(oneIn = 4)
 class RestoreCommandsIT {
     private static final String RESTORER = "restorer";
 

@@ -9,6 +9,7 @@ import dev.rekindle.localize.failure.Reason;
 import dev.rekindle.localize.failure.SnapshotRefusedException;
 import dev.rekindle.localize.source.SnapshotSource;
 import dev.rekindle.localize.source.SnapshotStream;
+import dev.rekindle.testing.Sampled;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
@@ -308,6 +309,7 @@ class DecodedSourceTest {
     }
 
     @Test
+    @Sampled(oneIn = 4)
     void usesConstantMemory() throws Exception {
         byte[] member = ReferenceEncoder.gzip(new byte[SEGMENT], SEGMENT);
         int members = 1024;

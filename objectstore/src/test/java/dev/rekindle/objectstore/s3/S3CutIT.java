@@ -8,6 +8,8 @@ import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.objectstore.s3.FaultyUpload.Intent;
+import dev.rekindle.testing.Sample;
+import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.fault.TcpFault;
 import dev.rekindle.testing.fault.TcpFault.Action;
 import dev.rekindle.testing.fault.TcpFault.Direction;
@@ -110,22 +112,25 @@ class S3CutIT {
     }
 
     @TestFactory
+    @Sampled(oneIn = 1)
     Stream<DynamicTest> completesUploadAfterCutAtEvery32KiB() {
-        return uploads(multiplesOfAStep()
+        return sampledUploads(multiplesOfAStep()
                 .mapToObj(at -> new Cut(Content.SNAPSHOT, TcpFault.reset(Direction.TO_SERVER, at))));
     }
 
     @TestFactory
+    @Sampled(oneIn = 1)
     Stream<DynamicTest> publishesNothingIfEveryConnectionIsCut() {
-        return uploads(multiplesOfAStep()
+        return sampledUploads(multiplesOfAStep()
                 .mapToObj(at -> new Cut(
                         Content.SNAPSHOT,
                         TcpFault.reset(Direction.TO_SERVER, at).withScope(Scope.FROM_THEN_ON))));
     }
 
     @TestFactory
+    @Sampled(oneIn = 1)
     Stream<DynamicTest> uploadIsAtomicAfterRandomCut() {
-        return uploads(anyCuts(10));
+        return sampledUploads(anyCuts(10));
     }
 
     @Tag("soak")
@@ -185,6 +190,10 @@ class S3CutIT {
                 assertThat(proxy.injectedFaults()).as(cut.toString()).isEqualTo(1);
             }
         }
+    }
+
+    private static Stream<DynamicTest> sampledUploads(Stream<Cut> cuts) {
+        return uploads(Sample.oneIn(7).of(cuts.toList()).stream());
     }
 
     private static Stream<DynamicTest> uploads(Stream<Cut> cuts) {

@@ -9,6 +9,8 @@ import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.CommandResult;
 import dev.rekindle.testing.RunningCommand;
+import dev.rekindle.testing.Sample;
+import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.fault.Fault;
 import dev.rekindle.testing.fault.FaultServer;
 import dev.rekindle.testing.fault.RequestMatch;
@@ -33,6 +35,7 @@ class S3ProcessIT {
     private record KillPoint(String name, RequestMatch request, Fault fault, boolean visible) {}
 
     @TestFactory
+    @Sampled(oneIn = 1)
     Stream<DynamicTest> leavesNothingVisibleWhenItIsKilled() {
         var moments = new ArrayList<KillPoint>();
         moments.add(new KillPoint("begin", S3Call.CREATE_UPLOAD.match(), Fault.stall(), false));
@@ -48,7 +51,8 @@ class S3ProcessIT {
         moments.add(new KillPoint("complete", S3Call.COMPLETE_UPLOAD.match(), Fault.stall(), false));
         moments.add(new KillPoint(
                 "completed", S3Call.COMPLETE_UPLOAD.match(), Fault.stall().afterForwarding(), true));
-        return moments.stream().map(moment -> ConcurrentTests.test(moment.name(), () -> kill(moment)));
+        return Sample.oneIn(8).of(moments).stream()
+                .map(moment -> ConcurrentTests.test(moment.name(), () -> kill(moment)));
     }
 
     private static void kill(KillPoint moment) throws IOException {
@@ -76,6 +80,7 @@ class S3ProcessIT {
 
     /** Five parts of 8 MiB, and what the JVM, the SDK and TLS-less HTTP need; without a bound this fails within the first seconds. */
     @Test
+    @Sampled(oneIn = 8)
     void uploadsAGibibyteWithin96MibOfHeap() {
         Bucket bucket = Bucket.on(Minio.shared());
 

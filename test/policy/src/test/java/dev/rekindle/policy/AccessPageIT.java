@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.policy.AccessProbes.Probe;
 import dev.rekindle.testing.Await;
+import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.ApiUser;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
  * {@code docs/reference/access.md}.
  */
 @ApiServer
+@Sampled(oneIn = 4)
 class AccessPageIT {
     private static final Path ROOT = Path.of("..", "..");
     private static final Path PAGE = ROOT.resolve("docs/reference/access.md");
@@ -81,6 +83,7 @@ class AccessPageIT {
     }
 
     @Test
+    @Sampled(oneIn = 1)
     void pageMatchesAccessOfEachRole() throws IOException {
         var rows = new StringBuilder();
         for (String role : PermissionsTable.roleNames(ROOT.resolve("config/rbac/people.yaml"))) {
@@ -111,7 +114,7 @@ class AccessPageIT {
 
         assertThat(page).doesNotContain("UNEXPLAINED");
         assertThat(PAGE)
-                .as("stale; run: hack/test -Drekindle.docs=write '*PageTest'")
+                .as("stale; run: hack/test -Drekindle.docs=write '*Page'{Test,IT}")
                 .content()
                 .isEqualTo(page);
     }
@@ -186,6 +189,7 @@ class AccessPageIT {
     }
 
     @Test
+    @Sampled(oneIn = 1)
     void releasedRolesKeepTheirRights() {
         assertThat(probes(testUser("rekindle-backup", "rekindle-restore", "rekindle-destination-administrator"))
                         .allowed())

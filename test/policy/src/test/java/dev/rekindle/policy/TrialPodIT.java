@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
+import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * to abuse it.
  */
 @ApiServer
+@Sampled(oneIn = 2)
 class TrialPodIT {
     private static final Path TRIAL = Path.of("src", "test", "resources", "pods", "trial.yaml");
 

@@ -31,7 +31,8 @@ public final class Command {
 
     /** Returns this JVM's launcher without the C2 compiler, which only slows down short-lived programs. */
     public static Command java() {
-        return of(Path.of(System.getProperty("java.home"), "bin", "java"), "-XX:TieredStopAtLevel=1");
+        return of(
+                Path.of(System.getProperty("java.home"), "bin", "java"), "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
     }
 
     public Command with(List<String> arguments) {

@@ -30,6 +30,10 @@ public final class RunningCommand implements AutoCloseable {
     }
 
     static RunningCommand start(List<String> words, Map<String, String> environment) {
+        if (Boolean.getBoolean("tests.unit")) {
+            throw new IllegalStateException(
+                    "a unit test starts " + words.getFirst() + "; name its class *IT in place of *Test");
+        }
         try {
             Path out = Files.createTempFile("command", ".out");
             Path err = Files.createTempFile("command", ".err");

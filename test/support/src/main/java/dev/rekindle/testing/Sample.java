@@ -5,7 +5,8 @@ import java.util.stream.IntStream;
 
 /**
  * Selects a share of a long series of test cases. {@code hack/test} derives {@value #PROPERTY} from the commit, so one
- * commit always runs the same cases and a few commits cover all. The matching {@code hack/soak} test uses {@link #ALL}.
+ * commit always runs the same cases and a few commits cover all. {@code hack/soak} runs every case: either the test is
+ * {@link Sampled}, or a matching test with the tag {@code soak} uses {@link #ALL}.
  *
  * @param first index of the first one taken
  * @param step 1 for all of them
@@ -13,6 +14,7 @@ import java.util.stream.IntStream;
 public record Sample(int first, int step) {
     /**
      * The system property that selects the share. To reproduce a failure, set it to the number in the test's message.
+     * The value {@code all} selects every case.
      */
     public static final String PROPERTY = "tests.sample";
 
@@ -25,7 +27,11 @@ public record Sample(int first, int step) {
 
     /** Selects different cases for each of several series, numbered from zero. */
     public static Sample oneIn(int step, int series) {
-        return new Sample(Math.floorMod(Integer.getInteger(PROPERTY, 0) + series, step), step);
+        return of(System.getProperty(PROPERTY, "0"), step, series);
+    }
+
+    static Sample of(String share, int step, int series) {
+        return share.equals("all") ? ALL : new Sample(Math.floorMod(Long.parseLong(share) + series, step), step);
     }
 
     /** Returns the selected cases. */

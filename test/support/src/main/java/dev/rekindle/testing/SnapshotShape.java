@@ -1,10 +1,12 @@
 package dev.rekindle.testing;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.Stream;
 
 /**
  * The kinds of snapshot that readers and restores are tested with. {@link #of} generates each once per machine with a
@@ -51,9 +53,21 @@ public enum SnapshotShape {
 
     /** Returns every shape for every version. Missing ones are generated in parallel. */
     public static List<PreparedSnapshot> ofEveryVersion() {
+        return ofVersions(List.of(EtcdVersion.values()));
+    }
+
+    /** Returns every shape of the newest version and of a {@link Sample} of the others, for a {@link Sampled} test. */
+    public static List<PreparedSnapshot> ofSampledVersions() {
+        var older = new ArrayList<>(List.of(EtcdVersion.values()));
+        EtcdVersion newest = older.removeLast();
+        return ofVersions(Stream.concat(Sample.oneIn(older.size()).of(older).stream(), Stream.of(newest))
+                .toList());
+    }
+
+    private static List<PreparedSnapshot> ofVersions(List<EtcdVersion> wanted) {
         // Not the common pool: Process.onExit needs one of its threads, and all of them may be waiting for a snapshot.
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
-            List<CompletableFuture<List<PreparedSnapshot>>> versions = Arrays.stream(EtcdVersion.values())
+            List<CompletableFuture<List<PreparedSnapshot>>> versions = wanted.stream()
                     .map(version -> CompletableFuture.supplyAsync(
                             () -> Arrays.stream(values())
                                     .map(shape -> shape.of(version))

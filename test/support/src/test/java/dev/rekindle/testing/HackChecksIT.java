@@ -41,10 +41,10 @@ class HackChecksIT {
             stub hack/tools '[ "$1" != --print ] || echo "$BIN"'
             stub hack/images ''
             stub hack/cluster 'case $1 in status) exit 1 ;; env) echo export KUBECONFIG=ours ;; esac'
-            mkdir -p jdk/bin jdk/lib test/e2e/target/test-classes && echo 'JAVA_VERSION="25"' >jdk/release
+            mkdir -p jdk/bin jdk/lib test/e2e/{target/test-classes,src/test/java} && echo 'JAVA_VERSION="25"' >jdk/release
             stub jdk/bin/javac ''
             stub jdk/bin/java 'echo "$KUBECONFIG: tests of ${REKINDLE_TEST_KUBECONFIG:-}" >>"$CALLS"'
-            echo 'kubernetes/Cluster;' | tee test/e2e/target/test.classpath >test/e2e/target/test-classes/SomeTest.class
+            echo 'kubernetes/Cluster;' | tee test/e2e/{target/test.classpath,src/test/java/SomeIT.java} >test/e2e/target/test-classes/SomeIT.class
             ln -s $(type -P date sort timeout wc) "$BIN"
             export JAVA_HOME=$PWD/jdk REKINDLE_AS_BUILT=1 REKINDLE_RELEASE=none
             """;

@@ -14,6 +14,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests the checks and the signature of {@code hack/release}. The cluster tests build and use a whole release. */
 class HackReleaseIT {
     private static final Path ROOT = Path.of("..", "..").toAbsolutePath().normalize();
+    /** Stubs for hack/release and gh, and a repository to push to. */
+    private static final String PUBLISHING = """
+            git init -q --bare origin.git && git remote add origin "$PWD/origin.git" && mkdir bin && PATH=$PWD/bin:$PATH
+            printf '#!/bin/sh\\n%s\\n' 'echo "gh $*"' >bin/gh && chmod +x bin/gh
+            printf '#!/bin/sh\\n%s\\n' '[ -z "$REKINDLE_CHECK_ONLY" ] || exit 0
+              echo "signs with $(cat "$3")"; git tag "v$1"; mkdir -p target/release/images; touch target/release/SHA256SUMS' >hack/release
+            """;
 
     private final Path directory;
 
@@ -24,7 +31,7 @@ class HackReleaseIT {
     @BeforeEach
     void createRepository() {
         shell("""
-                mkdir hack && cp -R "$ROOT"/hack/{release,release.d,lib.sh} hack && cp "$ROOT/pom.xml" .
+                mkdir hack && cp -R "$ROOT"/hack/{publish,release,release.d,lib.sh} hack && cp "$ROOT/pom.xml" .
                 git init -q && git add . && git -c user.name=test -c user.email=test@example.org commit -qm first
                 """).orFail();
     }
@@ -70,6 +77,30 @@ class HackReleaseIT {
         assertThat(file.out()).contains("images/a.tar: FAILED");
         assertThat(list.exit()).isNotZero();
         assertThat(list.err()).contains("incorrect signature");
+    }
+
+    @Test
+    void publishesTagAndFilesOfARelease() {
+        CommandResult result = shell(PUBLISHING + """
+                REKINDLE_RELEASE_KEY=key-text hack/publish release-1.2.0-rc.1
+                git -C origin.git tag
+                """).orFail();
+
+        assertThat(result.out().lines())
+                .containsExactly(
+                        "signs with key-text",
+                        "gh release create v1.2.0-rc.1 --verify-tag --title Rekindle 1.2.0-rc.1 --notes CHANGELOG.md lists the changes. "
+                                + directory.resolve("target/release/SHA256SUMS") + " --prerelease",
+                        "v1.2.0-rc.1");
+    }
+
+    @Test
+    void publishesNothingWithoutAKey() {
+        CommandResult result = shell(PUBLISHING + "REKINDLE_RELEASE_KEY= hack/publish 1.2.0");
+
+        assertThat(result.err()).contains("REKINDLE_RELEASE_KEY is empty");
+        assertThat(result.out()).isEmpty();
+        assertThat(result.exit()).isOne();
     }
 
     private void sign() {

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,9 +16,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests {@code hack/test} with stubs for Maven, Java, the tools and {@code hack/e2e}. Two modules have three classes
- * with one test each; two more tests run in pods.
+ * Tests {@code hack/test} with stubs for Maven, Java, the tools and {@code hack/e2e}. Two modules have three integration
+ * tests and one unit test; two more tests run in pods.
  */
+@Sampled(oneIn = 4)
 class HackTestIT {
     @TempDir
     Path directory;
@@ -29,18 +32,25 @@ class HackTestIT {
         repository = directory.resolve("repository");
         calls = Files.createFile(directory.resolve("calls"));
         Path hack = Files.createDirectories(repository.resolve("hack"));
-        for (String name : List.of("test", "tests.lib.sh", "lib.sh")) {
+        for (String name : List.of("test", "tests.lib.sh", "progress.lib.sh", "lib.sh")) {
             Files.copy(original().resolve(name), hack.resolve(name));
         }
-        Files.writeString(Files.createDirectories(hack.resolve("test.d")).resolve("seconds"), "20 some.SlowTest\n");
+        Files.writeString(
+                Files.createDirectories(hack.resolve("test.d")).resolve("seconds"),
+                "20 10 some.SlowIT\n1 200 tool-etcd\n5 5 some.DeletedIT\n");
         Files.writeString(repository.resolve("pom.xml"), "<module>one</module>\n<module>two</module>\n");
         for (String module : List.of("one", "two")) {
             Files.createFile(Files.createDirectories(repository.resolve(module)).resolve("pom.xml"));
         }
-        StubScript.program(hack.resolve("tools"), "");
+        for (String name : List.of("one/QuickIT", "one/UnitTest", "two/SlowIT", "two/OtherIT")) {
+            Path source = repository.resolve(name.replace("/", "/src/test/java/some/") + ".java");
+            Files.createDirectories(source.getParent());
+            Files.createFile(source);
+        }
+        StubScript.program(hack.resolve("tools"), "echo \"tools $*\" >>" + calls + "\n");
         e2e(pods(0));
-        StubScript.program(
-                directory.resolve("bin/mvn"), compiled("one", "QuickTest") + compiled("two", "SlowTest", "OtherTest"));
+        lint("");
+        maven(compiled("one") + compiled("two"), unitTests(0));
         for (String name : List.of("strace", "docker", "unshare")) {
             StubScript.program(directory.resolve("bin").resolve(name), "");
         }
@@ -52,14 +62,65 @@ class HackTestIT {
     }
 
     @Test
-    void runsAndCountsModuleAndPodTests() throws IOException {
+    void runsAndCountsUnitModuleAndPodTests() throws IOException {
         CommandResult result = test();
 
-        assertThat(result.out()).isEqualTo("5 passed, 0 failed, 0 skipped\n");
+        assertThat(result.out()).isEqualTo("6 passed, 0 failed, 0 skipped\n");
         assertThat(result.exit()).isZero();
-        assertThat(ran()).containsExactlyInAnyOrder("QuickTest", "SlowTest", "OtherTest");
-        assertThat(result.err()).contains("left: 1 groups, about 1 min");
-        assertThat(repository.resolve("target/tests/seconds")).content().startsWith("7.5 some.");
+        assertThat(ran()).containsExactlyInAnyOrder("QuickIT", "SlowIT", "OtherIT");
+        assertThat(calls).content().contains("-Dtests.sample.methods=true");
+        assertThat(result.err())
+                .containsPattern("(?m)^compiling +\\d+ +\\d+$")
+                .containsPattern("(?m)^unit +\\d+ +\\d+$")
+                .containsPattern("(?m)^two-1 +\\d+ +\\d+$");
+        assertThat(repository.resolve("target/tests/seconds"))
+                .content()
+                .contains("7.5 3.0 some.SlowIT\n", "1 200 tool-etcd\n")
+                .doesNotContain("DeletedIT");
+    }
+
+    /** One class takes nearly all of the known time, and Java does not end before the report says so. */
+    @Test
+    void reportsProgressWhileAGroupRuns() throws IOException {
+        int cores = Runtime.getRuntime().availableProcessors();
+        Files.writeString(repository.resolve("hack/test.d/seconds"), "20 %d some.SlowIT\n".formatted(600 * cores));
+        Path go = directory.resolve("go");
+        java("case $* in *SlowIT*) until [ -e %s ]; do sleep 0.1; done ;; esac\n".formatted(go));
+
+        try (RunningCommand running =
+                command().environment("REKINDLE_PROGRESS_INTERVAL", "1").start()) {
+            Await.until(
+                    "an estimate",
+                    Duration.ofMinutes(1),
+                    () -> Pattern.compile("0% done, about 1\\d min left; running: two-1\n")
+                            .matcher(running.output())
+                            .find());
+            Files.createFile(go);
+
+            assertThat(running.await(Duration.ofMinutes(1)).exit()).isZero();
+        }
+    }
+
+    @Test
+    void failsOnFindingsOfTheLinters() throws IOException {
+        lint("echo 'A.java:1: warning'; exit 1\n");
+
+        CommandResult result = test();
+
+        assertThat(result.out()).isEqualTo("6 passed, 1 failed, 0 skipped\n");
+        assertThat(result.err()).contains("A.java:1: warning");
+        assertThat(result.exit()).isNotZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void failsIfAUnitTestOrMavenFails(boolean test) throws IOException {
+        maven(compiled("one") + compiled("two"), test ? unitTests(1) : unitTests(0) + "exit 1\n");
+
+        CommandResult result = test("--quick");
+
+        assertThat(result.out()).endsWith(" passed, 1 failed, 0 skipped\n");
+        assertThat(result.exit()).isNotZero();
     }
 
     @Test
@@ -71,57 +132,69 @@ class HackTestIT {
 
     @Test
     void reportsFailureWithRerunCommandAndContinues() throws IOException {
-        java("case $* in *QuickTest*) failed=1 ;; esac\n");
+        java("case $* in *QuickIT*) failed=1 ;; esac\n");
 
         CommandResult result = test();
 
-        assertThat(result.out()).isEqualTo("4 passed, 1 failed, 0 skipped\n");
-        assertThat(result.err()).contains("run again what failed: hack/test QuickTest", "some message");
+        assertThat(result.out()).isEqualTo("5 passed, 1 failed, 0 skipped\n");
+        assertThat(result.err()).contains("run again what failed: hack/test QuickIT", "some message");
         assertThat(result.exit()).isNotZero();
-        assertThat(ran()).contains("SlowTest");
+        assertThat(ran()).contains("SlowIT");
     }
 
     /** Simulates the kernel's OOM killer. */
     @Test
     void countsKilledJvmAsFailure() throws IOException {
-        java("case $* in *QuickTest*) kill -KILL $$ ;; esac\n");
+        java("case $* in *QuickIT*) kill -KILL $$ ;; esac\n");
 
         CommandResult result = test();
 
-        assertThat(result.out()).isEqualTo("4 passed, 1 failed, 0 skipped\n");
+        assertThat(result.out()).isEqualTo("5 passed, 1 failed, 0 skipped\n");
         assertThat(result.exit()).isNotZero();
     }
 
     @Test
     void testsOtherModulesAfterCompileError() throws IOException {
-        StubScript.program(
-                directory.resolve("bin/mvn"),
-                compiled("one", "QuickTest") + "echo '[ERROR] two does not compile'; exit 1\n");
+        maven(compiled("one") + "echo '[ERROR] two does not compile'; exit 1\n", unitTests(0));
 
         CommandResult result = test();
 
-        assertThat(result.out()).isEqualTo("1 passed, 0 failed, 0 skipped; NOT RUN in pods: not everything compiled\n");
+        assertThat(result.out()).isEqualTo("2 passed, 0 failed, 0 skipped; NOT RUN in pods: not everything compiled\n");
         assertThat(result.err()).contains("two does not compile");
         assertThat(result.exit()).isNotZero();
     }
 
     @Test
-    void skipsSlowTestsInQuickMode() throws IOException {
+    void runsOnlyUnitTestsInQuickMode() throws IOException {
         CommandResult result = test("--quick");
 
-        assertThat(result.out()).isEqualTo("2 passed, 0 failed, 0 skipped\n");
-        assertThat(ran()).containsExactlyInAnyOrder("QuickTest", "OtherTest");
+        assertThat(result.out()).isEqualTo("1 passed, 0 failed, 0 skipped\n");
+        assertThat(ran()).isEmpty();
+        assertThat(calls).content().doesNotContain("tools");
+    }
+
+    @Test
+    void leavesPodsOutOnRequest() {
+        assertThat(test("--no-cluster").out()).isEqualTo("4 passed, 0 failed, 0 skipped\n");
+    }
+
+    @Test
+    void runsEveryTestOfANamedModule() throws IOException {
+        test("one");
+
+        assertThat(ran()).containsExactlyInAnyOrder("QuickIT", "UnitTest");
+        assertThat(calls).content().doesNotContain("-Dtests.sample.methods");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"one", "Quick*", "some.QuickTest", "QuickTest#works"})
+    @ValueSource(strings = {"Quick*", "some.QuickIT", "QuickIT#works"})
     void runsOnlySelectedTests(String wanted) throws IOException {
         CommandResult result = test("-Dsome=thing", wanted);
 
         assertThat(result.out()).isEqualTo("1 passed, 0 failed, 0 skipped\n");
-        assertThat(ran()).containsExactly("QuickTest");
+        assertThat(ran()).containsExactly("QuickIT");
         assertThat(Files.readString(calls)).contains("-Dsome=thing").doesNotContain("in pods");
-        assertThat(Files.readString(calls).contains("--include-methodname=some\\.QuickTest#works"))
+        assertThat(Files.readString(calls).contains("--include-methodname=some\\.QuickIT#works"))
                 .isEqualTo(wanted.contains("#"));
     }
 
@@ -139,7 +212,7 @@ class HackTestIT {
 
         CommandResult result = test();
 
-        assertThat(result.out()).isEqualTo("4 passed, 1 failed, 0 skipped\n");
+        assertThat(result.out()).isEqualTo("5 passed, 1 failed, 0 skipped\n");
         assertThat(result.exit()).isNotZero();
     }
 
@@ -150,8 +223,8 @@ class HackTestIT {
 
         CommandResult result = test();
 
-        assertThat(result.err()).contains("NOT RUN: our images as pods").contains("hack/e2e --images");
-        assertThat(result.out()).startsWith("3 passed, 0 failed, 0 skipped; NOT RUN in pods: Docker does not run");
+        assertThat(result.err()).contains("NOT RUN: a restore in pods").contains("hack/e2e --smoke");
+        assertThat(result.out()).startsWith("4 passed, 0 failed, 0 skipped; NOT RUN in pods: Docker does not run");
         assertThat(result.exit()).isZero();
     }
 
@@ -164,7 +237,7 @@ class HackTestIT {
         CommandResult result = test();
 
         assertThat(result.out())
-                .isEqualTo("3 passed, 0 failed, 0 skipped; NOT RUN in pods: images or cluster failed, see above\n");
+                .isEqualTo("4 passed, 0 failed, 0 skipped; NOT RUN in pods: images or cluster failed, see above\n");
         assertThat(result.exit()).isNotZero();
     }
 
@@ -179,18 +252,22 @@ class HackTestIT {
     }
 
     private CommandResult test(String... arguments) {
-        return Command.of(
-                        Path.of("bash"),
-                        repository.resolve("hack").resolve("test").toString())
+        return command().with(List.of(arguments)).run();
+    }
+
+    private Command command() {
+        return Command.of(Path.of("bash"), repository.resolve("hack/test").toString())
                 .environment("PATH", directory.resolve("bin") + ":" + System.getenv("PATH"))
-                .environment("JAVA_HOME", directory.resolve("jdk").toString())
-                .with(List.of(arguments))
-                .run();
+                .environment("JAVA_HOME", directory.resolve("jdk").toString());
     }
 
     /** Stubs a {@code hack/e2e} whose checks pass. */
     private void e2e(String work) throws IOException {
         StubScript.program(repository.resolve("hack/e2e"), "[ -z \"${REKINDLE_CHECK_ONLY:-}\" ] || exit 0\n" + work);
+    }
+
+    private void lint(String work) throws IOException {
+        StubScript.program(repository.resolve("hack/lint"), "[ -z \"${REKINDLE_CHECK_ONLY:-}\" ] || exit 0\n" + work);
     }
 
     /** Stubs a JVM that runs one test per class. The script in {@code first} may set {@code failed}. */
@@ -205,6 +282,7 @@ class HackTestIT {
                       class=${word#*=}
                       echo "<testsuite tests=\\"1\\" skipped=\\"0\\" failures=\\"$failed\\" errors=\\"0\\">
                         <testcase name=\\"works()\\" classname=\\"$class\\" time=\\"7.5\\">" >"$reports/TEST-$class.xml"
+                      echo "7.5 3.0 $class" >>"$reports/costs"
                       [ "$failed" = 0 ] || echo '<failure message="x">' >>"$reports/TEST-$class.xml"
                       ;;
                   esac
@@ -214,12 +292,25 @@ class HackTestIT {
                 """.formatted(calls, first));
     }
 
-    private String compiled(String module, String... classes) {
+    private void maven(String build, String tests) throws IOException {
+        StubScript.program(directory.resolve("bin/mvn"), """
+                echo "mvn $*" >>%s
+                case $* in
+                  *package*) %s ;;
+                  *) %s ;;
+                esac
+                """.formatted(calls, build, tests));
+    }
+
+    private static String compiled(String module) {
+        return "mkdir -p %1$s/target && touch %1$s/target/test.classpath\n".formatted(module);
+    }
+
+    private static String unitTests(int failed) {
         return """
-                mkdir -p %1$s/%2$s/target/test-classes/some
-                for class in %3$s; do touch %1$s/%2$s/target/test-classes/some/$class.class; done
-                touch %1$s/%2$s/target/test.classpath %1$s/%2$s/target/x.jar %1$s/%2$s/target/bom.json
-                """.formatted(repository, module, String.join(" ", classes));
+                mkdir one/target/surefire-reports
+                echo '<testsuite tests="1" errors="0" skipped="0" failures="%d">' >one/target/surefire-reports/TEST-unit.xml
+                """.formatted(failed);
     }
 
     private String pods(int failed) {

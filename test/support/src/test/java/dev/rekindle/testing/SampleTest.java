@@ -19,6 +19,12 @@ class SampleTest {
     }
 
     @Test
+    void selectsEveryCaseForSoak() {
+        assertThat(Sample.of("all", 8, 3)).isEqualTo(Sample.ALL);
+        assertThat(Sample.of("6", 8, 3)).isEqualTo(new Sample(1, 8));
+    }
+
+    @Test
     void describesSelection() {
         assertThat(new Sample(1, 4)).hasToString("1 in 4, from number 2 on");
         assertThat(Sample.ALL).hasToString("every one");

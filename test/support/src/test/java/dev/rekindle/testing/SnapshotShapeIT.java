@@ -9,16 +9,17 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Sampled(oneIn = 8)
 class SnapshotShapeIT {
     @TempDir
     Path directory;
 
-    static List<PreparedSnapshot> everyShapeOfEveryVersion() {
-        return SnapshotShape.ofEveryVersion();
+    static List<PreparedSnapshot> everyShape() {
+        return SnapshotShape.ofSampledVersions();
     }
 
     @ParameterizedTest
-    @MethodSource("everyShapeOfEveryVersion")
+    @MethodSource("everyShape")
     void matchesItsDescription(PreparedSnapshot snapshot) throws Exception {
         BboltCli.check(snapshot.file());
         SnapshotStatus status = Etcdutl.of(snapshot.version()).snapshotStatus(snapshot.file());

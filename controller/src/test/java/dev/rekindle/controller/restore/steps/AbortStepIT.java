@@ -8,6 +8,7 @@ import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
+import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** An aborted restore cleans up and reports the state of its target. */
 @ApiServer
+@Sampled(oneIn = 8)
 class AbortStepIT {
     private static final Duration SOON = Duration.ofMinutes(3);
 

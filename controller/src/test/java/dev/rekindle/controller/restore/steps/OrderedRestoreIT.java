@@ -10,6 +10,7 @@ import dev.rekindle.controller.restore.steps.OrderedReadyFixture.Kubelet;
 import dev.rekindle.testing.EtcdCluster;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Sample;
+import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.CrashingClient;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** OrderedReady pods whose readiness needs a quorum start without the probe and get it back before the restore ends. */
 @ApiServer
+@Sampled(oneIn = 8)
 class OrderedRestoreIT {
     private static final Duration SOON = Duration.ofMinutes(3);
 

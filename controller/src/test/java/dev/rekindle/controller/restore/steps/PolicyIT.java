@@ -7,6 +7,7 @@ import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
+import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** A restore on an API server that injects unreliably or not at all. */
 @ApiServer
+@Sampled(oneIn = 8)
 class PolicyIT {
     private static final Duration SOON = Duration.ofMinutes(3);
 

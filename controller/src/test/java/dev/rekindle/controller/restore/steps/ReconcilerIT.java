@@ -18,6 +18,7 @@ import dev.rekindle.controller.restore.source.SnapshotSources.IssuedTicket;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
+import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.Test;
 
 /** A restore under JOSDK, from its creation on. */
 @ApiServer
+@Sampled(oneIn = 2)
 class ReconcilerIT {
     private static final Duration SOON = Duration.ofMinutes(3);
 

@@ -7,6 +7,7 @@ import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Sample;
+import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.CrashingClient;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** If a controller is killed before any one of its writes, the next one can finish the restore. */
 @ApiServer
+@Sampled(oneIn = 8)
 class RestartIT {
     private static final Duration SOON = Duration.ofMinutes(3);
 

@@ -15,6 +15,7 @@ import dev.rekindle.controller.restore.steps.MemberPodState.MemberState;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
+import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Test;
 
 /** An in-place restore that fails verification is rolled back, unless the spec disables that. */
 @ApiServer
+@Sampled(oneIn = 8)
 class RollbackStepIT {
     private static final Duration SOON = Duration.ofMinutes(3);
 

@@ -7,6 +7,7 @@ import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.controller.SecondWriter;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
+import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** Another writer keeps updating the StatefulSet during template injection. */
 @ApiServer(mutation = ApiServer.Mutation.UNKNOWN)
+@Sampled(oneIn = 8)
 class SecondWriterIT {
     private static final Duration SOON = Duration.ofMinutes(3);
 

@@ -9,6 +9,7 @@ import dev.rekindle.controller.restore.steps.TargetLock.LockOutcome;
 import dev.rekindle.controller.restore.target.Targets.RestoreLock;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
+import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 @ApiServer
+@Sampled(oneIn = 2)
 class TargetLockIT {
     private EtcdProcess etcd;
     private SingleMemberFixture fixture;

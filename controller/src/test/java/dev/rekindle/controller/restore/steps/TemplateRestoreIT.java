@@ -9,6 +9,7 @@ import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Sample;
+import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.CrashingClient;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * unchanged.
  */
 @ApiServer(mutation = ApiServer.Mutation.UNKNOWN)
+@Sampled(oneIn = 8)
 class TemplateRestoreIT {
     private static final Duration SOON = Duration.ofMinutes(3);
 

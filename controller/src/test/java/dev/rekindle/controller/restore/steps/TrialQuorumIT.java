@@ -6,6 +6,7 @@ import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdCluster;
 import dev.rekindle.testing.EtcdVersion;
+import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Members of a cluster of three are protected for as long as they have a quorum. */
 @ApiServer
+@Sampled(oneIn = 4)
 class TrialQuorumIT {
     private static final String FAILED = """
             {terminated: {exitCode: 255, reason: Error, message: "exec /jre/bin/java: exec format error"}}""";

@@ -9,6 +9,7 @@ import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.api.restore.UndoReport;
 import dev.rekindle.testing.EtcdCluster;
 import dev.rekindle.testing.EtcdVersion;
+import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An undo of three members at each stage of a restore. Every wait starts a new controller. */
 @ApiServer
+@Sampled(oneIn = 8)
 class UndoStepIT {
     private static EtcdCluster etcd;
 

@@ -6,6 +6,7 @@ import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
+import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
  * volume cannot be measured.
  */
 @ApiServer
+@Sampled(oneIn = 4)
 class VolumeTrialsIT {
     private static final String TOO_LITTLE = """
             {"terminated": {"exitCode": 0, "reason": "Completed", "message": "{\\"freeBytes\\":1500,\\"reservedBytes\\":1000,\\"kept\\":[\

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rekindle.testing.Await;
+import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.fault.TcpFault;
 import dev.rekindle.testing.fault.TcpFaultProxy;
 import dev.rekindle.testing.kubernetes.ApiServer;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What the pages show, and to whom. */
 @ApiServer
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Sampled(oneIn = 8)
 class ConsolePagesIT {
     private static final String MARKUP =
             "<img src=x onerror=alert(1)></td></pre><script>alert(2)</script> \"a\" 'b' &amp;";

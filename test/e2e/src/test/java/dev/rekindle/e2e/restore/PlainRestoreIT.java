@@ -79,6 +79,7 @@ class PlainRestoreIT {
      * every change.
      */
     @Tag("images")
+    @Tag("smoke")
     @Test
     void restoresABackupThatWasTakenAfterARestore(@TempDir Path scratch) throws Exception {
         EtcdPods etcd = PlainEtcd.FLAGS.start(client, namespace, scratch);

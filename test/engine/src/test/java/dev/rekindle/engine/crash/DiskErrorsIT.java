@@ -6,6 +6,7 @@ import dev.rekindle.engine.LocalizeResult;
 import dev.rekindle.engine.SourceSnapshot;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Sample;
+import dev.rekindle.testing.Sampled;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -83,6 +84,7 @@ class DiskErrorsIT {
     }
 
     @Test
+    @Sampled(oneIn = 2)
     void reportsFullVolumeAndRecovers() throws IOException {
         try (var fixture = fixture(InitialVolume.EMPTY)) {
             var volume = new FullVolume(fixture);

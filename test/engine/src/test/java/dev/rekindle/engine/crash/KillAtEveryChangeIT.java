@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rekindle.engine.SourceSnapshot;
 import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.Sample;
+import dev.rekindle.testing.Sampled;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
@@ -80,6 +81,7 @@ class KillAtEveryChangeIT {
 
     /** Shows that this suite detects a non-atomic restore. */
     @Test
+    @Sampled(oneIn = 4)
     void detectsPartialRestoreByEtcdutl() throws IOException {
         try (var fixture = peer(origin)) {
             var outcomes = FaultSweep.sample(fixture, SAMPLED);

@@ -43,7 +43,8 @@ public final class KubernetesApi implements AutoCloseable {
 
     /** Starts etcd and one server, waits until both are ready, and prints how long that took. */
     static KubernetesApi start(ApiServerKind kind) {
-        return start(EtcdProcess.of(EtcdVersion.V3_6), kind);
+        // Nothing restores into this etcd, so its self-checks would only cost time.
+        return start(EtcdProcess.of(EtcdVersion.V3_6).environment("ETCD_VERIFY", ""), kind);
     }
 
     /** Starts with a custom etcd. */
