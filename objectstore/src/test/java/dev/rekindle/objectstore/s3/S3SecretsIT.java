@@ -11,6 +11,10 @@ import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.ReadTicket;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.testing.TestCertificates;
+import dev.rekindle.testing.fault.Fault;
+import dev.rekindle.testing.fault.FaultServer;
+import dev.rekindle.testing.fault.HttpReply;
+import dev.rekindle.testing.fault.RequestMatch;
 import dev.rekindle.testing.store.Minio;
 import dev.rekindle.testing.store.RunningS3Server;
 import java.io.PrintWriter;
@@ -72,6 +76,25 @@ class S3SecretsIT {
                                         "minio-owner-secret", "token-canary", CUSTOMER_KEY, signature, "Signature=")
                                 .anyMatch(line::contains)))
                 .isEmpty();
+    }
+
+    /** A store may quote the request in an error, and the SDK logs the error before a retry. */
+    @Test
+    void logsNoErrorTextOfTheStore() throws Exception {
+        var lines = new Lines();
+        Bucket bucket = Bucket.on(Minio.shared());
+        try (FaultServer faults = FaultServer.inFrontOf(Minio.shared().endpoint());
+                VerboseLogCapture _ = new VerboseLogCapture(lines);
+                ObjectStore store = S3Store.open(bucket.options(faults.url()))) {
+            String error = "<Error><Code>SlowDown</Code><Message>token-canary</Message></Error>";
+            faults.script(
+                    RequestMatch.any().upTo(1), Fault.reply(HttpReply.of(503).body(error)));
+
+            store.list(ObjectPrefix.ROOT);
+
+            assertThat(faults.injectedFaults()).isOne();
+        }
+        assertThat(lines.all()).isNotEmpty().noneMatch(line -> line.contains("token-canary"));
     }
 
     /** Keys and a token that the store does not know. */
