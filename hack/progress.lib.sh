@@ -25,17 +25,21 @@ ended_steps() { # RESULTS
   find "$1" -name costs -exec cat {} +
 }
 
-# Prints the known CPU seconds of the steps that have ended, and of all.
+running_phases() { find "$REKINDLE_PHASES" -type f -empty | sed 's|.*/||' | sort; }
+
+# Prints the known CPU seconds of the work that is done, and of all. A running phase counts by the share of its known wall time that has passed.
 known_work() { # RESULTS
-  local name classes
+  local name classes now
+  now=$(date +%s)
   {
+    for name in $(running_phases); do echo "$name $((now - $(date -r "$REKINDLE_PHASES/$name" +%s)))"; done
     ended_steps "$1" | cut -d' ' -f3
     # A class never ends if the sample has none of its tests.
     while read -r _ name _ classes; do [ ! -e "$1/$name/exit" ] || tr ' ' '\n' <<<"$classes"; done <"$1/plan"
   } | awk -v known="$KNOWN_SECONDS" '
-    FILENAME == known { cost[$3] = $2; next }
-    FILENAME == "-" { ended[$1]; next }
-    { seconds = $1 in cost ? cost[$1] : 0.5; all += seconds; if ($1 in ended) done += seconds }
+    FILENAME == known { wall[$3] = $1; cost[$3] = $2; next }
+    FILENAME == "-" { share[$1] = NF == 1 ? 1 : $2 < 0.9 * wall[$1] ? $2 / wall[$1] : 0.9; next }
+    { seconds = $1 in cost ? cost[$1] : 0.5; all += seconds; done += seconds * share[$1] }
     END { print int(done), int(all) + 1 }' "$KNOWN_SECONDS" - "$1/steps"
 }
 
@@ -47,15 +51,12 @@ seconds_left() { # DONE ALL ELAPSED CORES
 
 # Prints a line at each interval until the script ends.
 report_progress() { # RESULTS
-  local ended all before=0 measured=0 left running started=$SECONDS cores
+  local ended all left started=$SECONDS cores
   cores=$(getconf _NPROCESSORS_ONLN)
   while sleep "$PROGRESS_INTERVAL" >/dev/null 2>&1 && kill -0 $$ 2>/dev/null; do
     read -r ended all < <(known_work "$1")
-    # A long step shows no progress until it ends, so the pace is that up to the last step that ended.
-    [ "$ended" -eq "$before" ] || before=$ended measured=$((SECONDS - started))
-    left=$(($(seconds_left "$ended" "$all" "$measured" "$cores") - (SECONDS - started - measured)))
-    running=$(find "$REKINDLE_PHASES" -type f -empty | sed 's|.*/||' | sort | paste -sd' ' -)
-    say "$(date +%T) $((100 * ended / all))% done, about $((left < 60 ? 1 : (left + 30) / 60)) min left; running: $running"
+    left=$(seconds_left "$ended" "$all" $((SECONDS - started)) "$cores")
+    say "$(date +%T) $((100 * ended / all))% done, about $((left < 60 ? 1 : (left + 30) / 60)) min left; running: $(running_phases | paste -sd' ' -)"
   done
 }
 

@@ -258,6 +258,7 @@ class HackTestIT {
     private Command command() {
         return Command.of(Path.of("bash"), repository.resolve("hack/test").toString())
                 .environment("PATH", directory.resolve("bin") + ":" + System.getenv("PATH"))
+                .environment("REKINDLE_AS_BUILT", "")
                 .environment("JAVA_HOME", directory.resolve("jdk").toString());
     }
 
