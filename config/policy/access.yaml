@@ -138,6 +138,13 @@ spec:
       'mode: Created makes an EtcdCluster: ' + request.userInfo.username + ' needs the verb create' + (variables.asksForFinalBackup ? ' and the verb backup' : '')
       + ' on etcdclusters.operator.etcd.io in namespace ' + request.namespace + '; or use mode: Awaited, and let somebody else create it'
     reason: Forbidden
+  - expression: >-
+      object.spec.?backupBefore.orValue('Never') == 'Never'
+      || authorizer.group(variables.group).resource(variables.resource).namespace(request.namespace).name(variables.name).check('backup').allowed()
+    messageExpression: >-
+      'backupBefore takes a snapshot of what this etcd holds: ' + request.userInfo.username + ' needs the verb backup on '
+      + variables.resource + '.' + variables.group + ' ' + variables.name + ' in namespace ' + request.namespace + '; or set backupBefore: Never'
+    reason: Forbidden
   - expression: variables.mayRead
     messageExpression: >-
       'whoever restores a snapshot can read it: ' + request.userInfo.username + ' needs the verb restore on ' + variables.read
@@ -157,6 +164,43 @@ metadata:
 spec:
   policyName: restore-access.rekindle.dev
   validationActions: [Deny]
+---
+# The controller does not know a restore's author, so only admission can tell whether the backup before it is allowed.
+apiVersion: admissionregistration.k8s.io/v1
+kind: MutatingAdmissionPolicy
+metadata:
+  name: backup-before-restore.rekindle.dev
+spec:
+  failurePolicy: Ignore
+  reinvocationPolicy: Never
+  matchConstraints:
+    resourceRules:
+    - apiGroups: [rekindle.dev]
+      apiVersions: ["*"]
+      operations: [CREATE]
+      resources: [etcdrestores]
+  matchConditions:
+  - name: replaces-data-and-does-not-choose
+    expression: object.spec.?existingData.orValue('') == 'Archive' && !object.spec.?dryRun.orValue(false) && !has(object.spec.backupBefore)
+  - name: author-may-back-up
+    expression: >-
+      has(object.spec.target.statefulSet)
+      ? authorizer.group('apps').resource('statefulsets').namespace(request.namespace).name(object.spec.target.statefulSet.name).check('backup').allowed()
+      : has(object.spec.target.etcdCluster)
+        && authorizer.group('operator.etcd.io').resource('etcdclusters').namespace(request.namespace).name(object.spec.target.etcdCluster.name)
+          .check('backup').allowed()
+  mutations:
+  - patchType: JSONPatch
+    jsonPatch:
+      expression: >-
+        [JSONPatch{op: "add", path: "/spec/backupBefore", value: "Preferred"}]
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: MutatingAdmissionPolicyBinding
+metadata:
+  name: backup-before-restore.rekindle.dev
+spec:
+  policyName: backup-before-restore.rekindle.dev
 ---
 # An undo decides what etcd holds, and deleting the archives makes a restore final. Both need the verb that the restore needed on its target.
 apiVersion: admissionregistration.k8s.io/v1

@@ -181,11 +181,14 @@ spec:
       && !has(variables.trial.ports) && !has(object.spec.resourceClaims) && !object.spec.?securityContext.?sysctls.hasValue()
     messageExpression: variables.only + 'this one reaches into its node'
     reason: Forbidden
+  # Root needs DAC_OVERRIDE for files of the image's user. The controller could also choose that user, if it knew it.
   - expression: >-
       variables.trial.?securityContext.?allowPrivilegeEscalation.orValue(true) == false
       && !variables.trial.securityContext.?privileged.orValue(false)
       && variables.trial.securityContext.?capabilities.?drop.orValue([]) == ['ALL']
-      && !variables.trial.securityContext.?capabilities.?add.hasValue()
+      && (!variables.trial.securityContext.?capabilities.?add.hasValue()
+        || (variables.trial.securityContext.capabilities.add == ['DAC_OVERRIDE'] && variables.trial.image == variables.rootImage
+          && has(object.spec.volumes[0].persistentVolumeClaim)))
       && variables.trial.securityContext.?seccompProfile.?type.orValue('') == 'RuntimeDefault'
       && !variables.trial.securityContext.?procMount.hasValue()
       && !variables.trial.securityContext.?seLinuxOptions.?type.hasValue()

@@ -38,7 +38,8 @@ spec:
       (params.spec.?roles.orValue([]).filter(r, r.pod == object.metadata.name).map(r, r.role) + ['Member'])[0]
   - name: order
     expression: >-
-      ['--restore=' + params.spec.restore, '--token=' + params.spec.token, '--role=' + string(variables.role), '--ticket-dir=/rekindle/ticket', '--']
+      ['--restore=' + params.spec.restore, '--token=' + params.spec.token, '--role=' + string(variables.role), '--ticket-dir=/rekindle/ticket']
+      + params.spec.?options.orValue([]) + ['--']
   - name: etcdCommand
     expression: variables.etcd[0].?command.orValue([]) + variables.etcd[0].?args.orValue([])
   - name: who
@@ -71,8 +72,8 @@ spec:
           && variables.localize[0].image in [variables.image, variables.rootImage]
           && !has(variables.localize[0].command)
           && !has(variables.localize[0].restartPolicy)
-          && variables.localize[0].?args.orValue([]).size() >= 5
-          && [0, 1, 2, 3, 4].all(i, variables.localize[0].args[i] == variables.order[i]))
+          && variables.localize[0].?args.orValue([]).size() >= variables.order.size()
+          && [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12].all(i, i >= variables.order.size() || variables.localize[0].args[i] == variables.order[i]))
     messageExpression: >-
       variables.who + ', and its init container restore-localize is '
       + (variables.localize.size() == 0 ? 'not there' : 'not the one of this restore')

@@ -82,8 +82,8 @@ spec:
             args: ["--restore=" + params.spec.restore,
                    "--token=" + params.spec.token,
                    "--role=" + string(variables.role),
-                   "--ticket-dir=/rekindle/ticket",
-                   "--"]
+                   "--ticket-dir=/rekindle/ticket"]
+                  + params.spec.?options.orValue([]) + ["--"]
                   + variables.etcd.?command.orValue([]) + variables.etcd.?args.orValue([]),
             ?workingDir: variables.etcd.?workingDir,
             ?env: variables.etcd.?env,

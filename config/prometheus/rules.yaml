@@ -226,8 +226,8 @@ spec:
       expr: >-
         min by (policy) (etcd_backup_admission_policy_enforced) == 0
         unless on (policy) (
-          etcd_backup_admission_policy_enforced{policy=~"restore-injection|restore-injection-trial|bootstrap-guard"}
-          and on () max(etcd_backup_admission_policy_enforced{policy=~"restore-injection|restore-injection-trial|bootstrap-guard"}) == 0
+          etcd_backup_admission_policy_enforced{policy=~"restore-injection|restore-injection-trial|bootstrap-guard|backup-before-restore"}
+          and on () max(etcd_backup_admission_policy_enforced{policy=~"restore-injection|restore-injection-trial|bootstrap-guard|backup-before-restore"}) == 0
         )
       labels:
         severity: critical
@@ -239,7 +239,7 @@ spec:
         runbook: docs/how-to/alerts.md#etcdbackupadmissionpolicymissing
     - alert: EtcdBackupMutatingPoliciesMissing
       expr: >-
-        max(etcd_backup_admission_policy_enforced{policy=~"restore-injection|restore-injection-trial|bootstrap-guard"}) == 0
+        max(etcd_backup_admission_policy_enforced{policy=~"restore-injection|restore-injection-trial|bootstrap-guard|backup-before-restore"}) == 0
       labels:
         severity: warning
       annotations:

@@ -7,9 +7,9 @@ metadata:
       Lets the controller find etcds and bind rekindle-enabled-namespace to itself in any namespace, kube-system too. So whoever has its
       account can read every Secret of the cluster by name, and use the credentials in it.
 rules:
-# To find etcds.
+# To find etcds. Those in Deployments are only reported as unprotected.
 - apiGroups: [apps]
-  resources: [statefulsets]
+  resources: [statefulsets, deployments]
   verbs: [list]
 # To find EtcdClusters. Those of cozystack are only reported as unprotected.
 - apiGroups: [operator.etcd.io, etcd-operator.cozystack.io]

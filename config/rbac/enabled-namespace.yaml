@@ -25,6 +25,10 @@ rules:
 - apiGroups: [""]
   resources: [pods/log]
   verbs: [get]
+# To report why a restored member is not ready.
+- apiGroups: [""]
+  resources: [events]
+  verbs: [list]
 # To check the size of members' volumes.
 - apiGroups: [""]
   resources: [persistentvolumeclaims]

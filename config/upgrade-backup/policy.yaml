@@ -17,15 +17,22 @@ spec:
       apiVersions: ["*"]
       operations: [UPDATE]
       resources: [etcdclusters]
+    - apiGroups: [apps]
+      apiVersions: [v1]
+      operations: [UPDATE]
+      resources: [statefulsets]
   matchConditions:
   - name: asks-and-changes-its-version
     expression: >-
       'rekindle.dev/upgrade-backup' in object.metadata.?annotations.orValue({})
-      && object.spec.version != oldObject.spec.version
+      && (request.kind.kind == 'EtcdCluster' ? dyn(object.spec).version != dyn(oldObject.spec).version
+        : dyn(object.spec).template.spec.containers.exists(c, (c.name == 'etcd' || c.image.matches('etcd[^/]*$'))
+            && dyn(oldObject.spec).template.spec.containers.exists(old, old.name == c.name && old.image != c.image)))
   # Excludes backups of an earlier cluster with the same name.
   - name: backup-is-of-this-cluster
     expression: >-
-      params.spec.source.?etcdCluster.?name.orValue('') == object.metadata.name
+      (request.kind.kind == 'EtcdCluster' ? params.spec.source.?etcdCluster.?name : params.spec.source.?statefulSet.?name).orValue('') == object.metadata.name
+      && !('rekindle.dev/before-restore' in params.metadata.?labels.orValue({}))
       && timestamp(params.metadata.creationTimestamp) >= timestamp(object.metadata.creationTimestamp)
   - name: backup-is-complete
     expression: params.?status.?phase.orValue('') == 'Completed'
@@ -67,11 +74,17 @@ spec:
       apiVersions: ["*"]
       operations: [UPDATE]
       resources: [etcdclusters]
+    - apiGroups: [apps]
+      apiVersions: [v1]
+      operations: [UPDATE]
+      resources: [statefulsets]
   matchConditions:
   - name: asks-and-changes-its-version
     expression: >-
       'rekindle.dev/upgrade-backup' in object.metadata.?annotations.orValue({})
-      && object.spec.version != oldObject.spec.version
+      && (request.kind.kind == 'EtcdCluster' ? dyn(object.spec).version != dyn(oldObject.spec).version
+        : dyn(object.spec).template.spec.containers.exists(c, (c.name == 'etcd' || c.image.matches('etcd[^/]*$'))
+            && dyn(oldObject.spec).template.spec.containers.exists(old, old.name == c.name && old.image != c.image)))
   variables:
   # Somebody pastes the command, and somebody else may have written the annotation.
   - name: destination
@@ -82,10 +95,10 @@ spec:
   - expression: >-
       object.metadata.annotations[?'rekindle.dev/upgrade-backup-found'].orValue('').endsWith('@' + oldObject.metadata.resourceVersion)
     messageExpression: >-
-      'EtcdCluster ' + object.metadata.name + ' needs a backup before its version changes, and no EtcdBackup of it was completed within the last hour; '
+      request.kind.kind + ' ' + object.metadata.name + ' needs a backup before its version changes, and no EtcdBackup of it was completed within the last hour; '
       + 'take one, and change the version once it is complete: '
       + "echo '" + '{"apiVersion": "rekindle.dev/v1alpha1", "kind": "EtcdBackup", "metadata": {"generateName": "' + object.metadata.name + '-upgrade-"}, '
-      + '"spec": {"source": {"etcdCluster": {"name": "' + object.metadata.name + '"}}, '
+      + '"spec": {"source": {"' + (request.kind.kind == 'EtcdCluster' ? 'etcdCluster' : 'statefulSet') + '": {"name": "' + object.metadata.name + '"}}, '
       + '"destination": {"name": "' + variables.destination + '"}}}'
       + "' | kubectl -n " + request.namespace + " create -f -"
     reason: Invalid

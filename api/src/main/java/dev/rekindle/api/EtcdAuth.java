@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 @ApiObject
 public record EtcdAuth(
         @JsonPropertyDescription(
-                "Secret with the keys username and password. The user needs etcd's root role to take a snapshot.")
+                "Secret with the keys username and password, or with root's password in one key such as etcd-root-password. The user needs etcd's root role to take a snapshot.")
         @Required
         SecretReference secret,
 

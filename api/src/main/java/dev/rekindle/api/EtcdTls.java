@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 /** TLS settings for connections to etcd. */
 @ApiObject
 public record EtcdTls(
-        @JsonPropertyDescription("Secret with ca.crt and, if etcd requires a client certificate, tls.crt and tls.key.")
+        @JsonPropertyDescription(
+                "Secret with ca.crt and, if etcd requires a client certificate, tls.crt and tls.key. Without ca.crt, the CA that etcd's pods mount is trusted.")
         @Required
         SecretReference secret,
 

@@ -373,8 +373,8 @@ public enum Reason {
     BOOT_FAILED(
             "BootFailed",
             Meaning.FAILURE,
-            "etcd does not start on the restored data.",
-            "Check its last log lines in the message."),
+            "etcd does not start on the restored data, or its pods do not become ready.",
+            "Check its last log lines or the probe's output in the message."),
     WRITE_PROBE_FAILED(
             "WriteProbeFailed", Meaning.FAILURE, "The restored etcd failed to grant a lease.", "Check its alarms."),
     PROOF_FAILED(

@@ -30,6 +30,8 @@ public record BackupKeys(ObjectKey object, ObjectKey manifest) {
     /** The name prefix of a drill's temporary backup directory. */
     private static final String DRILL = "rekindle-drill-";
 
+    private static final String BEFORE_RESTORE = "/before_restore/";
+
     /** RFC 1123 subdomains, like Kubernetes names. */
     private static final Pattern NAME = Pattern.compile("[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?");
 
@@ -45,6 +47,21 @@ public record BackupKeys(ObjectKey object, ObjectKey manifest) {
         requireName("backup", backup);
         String base = namespace + "/" + cluster + "/" + backup + "-" + STAMP.format(time);
         return new BackupKeys(prefix.key(base + SNAPSHOT), prefix.key(base + MANIFEST));
+    }
+
+    /**
+     * Returns {@code <namespace>/before_restore/<backup>/<backup>-<yyyyMMddTHHmmssZ>.db}, for the data that a restore replaces. Every release
+     * leaves it alone: no etcd can have that name, discovery reads no key of that depth, and retention keeps a directory's only backup.
+     */
+    public static BackupKeys beforeRestore(String namespace, String backup, Instant time) {
+        requireName("namespace", namespace);
+        requireName("backup", backup);
+        return named(new ObjectPrefix(namespace + BEFORE_RESTORE + backup + "/"), backup, time);
+    }
+
+    /** Returns whether a key is one of {@link #beforeRestore}. */
+    public static boolean isBeforeRestore(ObjectKey key) {
+        return key.value().contains(BEFORE_RESTORE);
     }
 
     /** Returns {@code <prefix><backup>-<yyyyMMddTHHmmssZ>.db} and {@code .manifest.json}, for single-cluster stores. */

@@ -23,6 +23,9 @@ public final class EtcdFlags {
 
     private static final Pattern SCRIPT_SEPARATOR = Pattern.compile("[\\s\\\\\"']+");
 
+    /** Linux starts no program with a longer argument or variable (MAX_ARG_STRLEN). */
+    private static final int MAX_ARGUMENT_LENGTH = 128 << 10;
+
     private final String executable;
     private final boolean scripted;
     private final Map<String, String> flags;
@@ -69,6 +72,9 @@ public final class EtcdFlags {
         var out = new StringBuilder(text.length());
         int i = 0;
         while (i < text.length()) {
+            if (out.length() > MAX_ARGUMENT_LENGTH) {
+                return text;
+            }
             int end = text.startsWith("$(", i) ? text.indexOf(')', i) : -1;
             if (end >= 0) {
                 out.append(environment.getOrDefault(text.substring(i + 2, end), text.substring(i, end + 1)));

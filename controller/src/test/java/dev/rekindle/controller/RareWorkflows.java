@@ -7,6 +7,7 @@ import dev.rekindle.api.destination.EtcdBackupDestination;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.controller.SimulatedStatefulSet.Kubelet;
+import dev.rekindle.controller.restore.steps.SimulatedNode;
 import dev.rekindle.testing.Await;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -40,8 +41,29 @@ record RareWorkflows(Installation installation) {
         set.kubelet(Kubelet.RUNS);
     }
 
-    /** Lets the init container of this role succeed with this message. */
+    /** Completes once the probe of the restored pod has stopped failing. */
+    void waitsForReadiness(String name, String source, SimulatedStatefulSet set) {
+        set.kubelet(Kubelet.WAITS);
+        installation.restore(name, Workflows.inPlace(source, set, ""));
+        ends(name, set, "--role=Member", "{\"reason\":\"Restored\"}", "False");
+        SimulatedNode.reportFailedProbe(
+                installation.admin(), installation.find(Pod.class, set.pod()).orElseThrow(), "still starting");
+        installation.await(
+                EtcdRestore.class,
+                name,
+                "waiting",
+                restore -> String.valueOf(restore.getStatus().message()).contains("still starting"));
+        ends(name, set, "--role=Member", "{\"reason\":\"Restored\"}", "True");
+        new Workflows(installation).awaitRestore(name);
+        set.kubelet(Kubelet.RUNS);
+    }
+
     private void ends(String restore, SimulatedStatefulSet set, String role, String message) {
+        ends(restore, set, role, message, "True");
+    }
+
+    /** Lets the init container of this role succeed with this message. */
+    private void ends(String restore, SimulatedStatefulSet set, String role, String message, String ready) {
         Predicate<Pod> isMeant = pod -> Workflows.isInjected(pod, restore)
                 && pod.getSpec().getInitContainers().stream()
                         .anyMatch(one -> one.getArgs().contains(role));
@@ -54,6 +76,10 @@ record RareWorkflows(Installation installation) {
                                 .withNewStatus()
                                 .withPhase("Running")
                                 .withPodIP("127.0.0.1")
+                                .addNewCondition()
+                                .withType("Ready")
+                                .withStatus(ready)
+                                .endCondition()
                                 .addNewInitContainerStatus()
                                 .withName("restore-localize")
                                 .withImage("any")

@@ -65,6 +65,7 @@ class RightsIT {
             job.cancels("never-mind", "{backup: {name: nightly}}", set, "");
             var rare = new RareWorkflows(installation);
             rare.rollsBack("back-and-forth", "{backup: {name: nightly}}", set);
+            rare.waitsForReadiness("slow", "{backup: {name: nightly}}", set);
             String other = destination(installation, bucket, "copies/");
             rare.copies("twice", "{statefulSet: {name: etcd}}", destination, other);
             rare.rediscover("twice", other);

@@ -7,12 +7,16 @@ import static dev.rekindle.kubectl.Reports.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.rekindle.api.policy.EtcdBackupPolicy;
 import dev.rekindle.testing.CommandResult;
 import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.ApiUser;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.time.Instant;
 import java.util.List;
@@ -69,6 +73,77 @@ class QueriesIT {
                 .containsPattern("statefulset/good +Protected +good-1 +1\\dm +in 3h")
                 .contains(
                         "3h late", "no member\\u001b[2J answers", "the store is full", "restore restored is Restoring");
+    }
+
+    @Test
+    void showsRollbacksCrashesAndWhatCannotBeRestored() {
+        for (String etcd : List.of("crashing", "hooked", "rolled-back", "undone")) {
+            reports.etcds(etcd);
+            reports.backup(etcd + "-1", etcd, reports.schedule(etcd, false, succeeded(etcd + "-1")), completed(10));
+        }
+        reports.backup("undone-before", "undone", "rekindle.dev/before-restore: undone", completed(5));
+        reports.restore("rolled-back", false, "phase: RolledBack, terminal: true");
+        reports.restore(
+                "undone",
+                false,
+                "phase: RolledBack, terminal: true, undo: {possible: false, message: done, requestTime: "
+                        + minutesAgo(1) + "}");
+        StatefulSet set = plugin.admin()
+                .apps()
+                .statefulSets()
+                .inNamespace(plugin.namespace())
+                .withName("crashing")
+                .get();
+        plugin.admin()
+                .resource(set.edit().withNewStatus().withReplicas(1).endStatus().build())
+                .updateStatus();
+        Pod pod = plugin.admin()
+                .resource(new PodBuilder()
+                        .withNewMetadata()
+                        .withName("crashing-0")
+                        .withNamespace(plugin.namespace())
+                        .addToLabels("a", "b")
+                        .addNewOwnerReference()
+                        .withApiVersion("apps/v1")
+                        .withKind("StatefulSet")
+                        .withName("crashing")
+                        .withUid(set.getMetadata().getUid())
+                        .endOwnerReference()
+                        .endMetadata()
+                        .withSpec(set.getSpec().getTemplate().getSpec())
+                        .build())
+                .create();
+        plugin.admin()
+                .resource(pod.edit()
+                        .editStatus()
+                        .addNewContainerStatus()
+                        .withName("main")
+                        .withReady(false)
+                        .withRestartCount(5)
+                        .endContainerStatus()
+                        .endStatus()
+                        .build())
+                .updateStatus();
+        reports.create(
+                "EtcdBackupPolicy",
+                "hooks",
+                "namespaces: {from: All}, destination: {name: any}",
+                "notRestorable: [{etcd: " + plugin.namespace() + "/StatefulSet/hooked, message: it has a hook}]");
+        try {
+            assertThat(states())
+                    .containsExactly(
+                            "crashing Failing crashing-1",
+                            "rolled-back Failing rolled-back-1",
+                            "hooked Protected hooked-1",
+                            "undone Protected undone-1");
+            assertThat(plugin.run("status").orFail().out())
+                    .contains(
+                            "pod crashing-0 crashes",
+                            "restore undone is RolledBack",
+                            "cannot be restored in place: it has a hook");
+        } finally {
+            plugin.admin().resources(EtcdBackupPolicy.class).withName("hooks").delete();
+        }
     }
 
     @Test

@@ -43,13 +43,13 @@ final class ArchiveCommand {
      * @param directory etcd's data directory, or its separate WAL directory
      * @param name {@code archive-TOKEN} or {@code rolled-back-TOKEN}
      */
-    static ArchiveCommand of(Path directory, String name, Disk disk) throws UsageException {
+    static ArchiveCommand of(Path directory, String name, Disk disk) throws UsageException, IOException {
         boolean isRolledBack = WorkDirectory.isRolledBack(name);
         String token = isRolledBack ? name.substring(ROLLED_BACK.length()) : WorkDirectory.token(name);
         if (!(isRolledBack || WorkDirectory.isArchive(name)) || !RestoreRequest.isToken(token)) {
             throw new UsageException("archive: expected archive-TOKEN or rolled-back-TOKEN, found \"" + name + "\"");
         }
-        var layout = new RestorePaths(directory, Optional.empty(), token);
+        var layout = RestorePaths.find(directory, Optional.empty(), token, disk);
         return new ArchiveCommand(disk, layout, isRolledBack ? layout.rolledBack() : layout.archive());
     }
 
@@ -91,7 +91,7 @@ final class ArchiveCommand {
         if (new DataDirectoryState(disk, layout).needsRecovery()) {
             throw refusal("a restore or rollback is running here or was interrupted; nothing was deleted");
         }
-        Path work = layout.work().path();
+        Path work = layout.kept().path();
         if (disk.stat(work).isEmpty()) {
             return;
         }

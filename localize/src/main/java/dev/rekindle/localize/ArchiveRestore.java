@@ -42,7 +42,7 @@ final class ArchiveRestore {
                     layout.archivedMember() + ": the old data is missing, so the rollback of restore " + layout.token()
                             + " cannot be completed; is this the same volume?");
         }
-        swap.createDirectory(layout.rolledBack(), layout.work());
+        swap.createDirectory(layout.rolledBack(), layout.kept());
         Optional<RestorePaths.Wal> wal = layout.wal();
         if (wal.isPresent()) {
             moveWalBack(wal.get());

@@ -43,7 +43,7 @@ final class AtomicSwap {
             swapIn(layout.stagedBlocker(), layout.archivedMember());
             archiveWal(layout.wal().get());
         } else if (exists(layout.member())) {
-            createDirectory(layout.archive(), layout.work());
+            createDirectory(layout.archive(), layout.kept());
             steps.at(CrashPoint.ARCHIVE_MEMBER).rename(layout.member(), layout.archivedMember());
             syncBoth(layout.archive(), layout.dataDir());
         }
@@ -81,7 +81,7 @@ final class AtomicSwap {
             return;
         }
         Path place = parent(aside);
-        createDirectory(place, layout.work());
+        createDirectory(place, layout.kept());
         // Rename first, so that the exchange leaves the old data at its final path and never under a staging name.
         steps.at(CrashPoint.PREPARE_EXCHANGE).rename(staged, aside);
         syncBoth(place, layout.staging());

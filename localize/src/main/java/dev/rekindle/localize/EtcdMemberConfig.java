@@ -3,9 +3,11 @@ package dev.rekindle.localize;
 import dev.rekindle.localize.failure.UsageException;
 import dev.rekindle.snapshot.EtcdFlags;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
@@ -60,7 +62,32 @@ public record EtcdMemberConfig(
     }
 
     /**
-     * Returns true if etcd advertises the machine's address instead of its default (embed/config.go, {@code
+     * Finds a pod among members that the controller has listed, because etcd's command does not show them.
+     *
+     * @param members an initial cluster whose names are those of pods; etcd publishes its own name when it starts
+     * @param dataDir may contain {@code {pod}}, like {@code walDir}
+     */
+    static EtcdMemberConfig ofPod(String hostname, String members, String dataDir, Optional<String> walDir)
+            throws UsageException {
+        Map<String, List<String>> urls = new TreeMap<>();
+        for (String member : members.split(",", -1)) {
+            String[] parts = member.split("=", 2);
+            urls.computeIfAbsent(parts[0], _ -> new ArrayList<>()).add(parts[parts.length - 1]);
+        }
+        String pod = urls.keySet().stream()
+                .filter(name -> urls.size() == 1 || (hostname + ".").startsWith(name + "."))
+                .findFirst()
+                .orElseThrow(() ->
+                        new UsageException("members: the host name \"" + hostname + "\" is none of " + urls.keySet()));
+        return new EtcdMemberConfig(
+                pod,
+                Path.of(dataDir.replace("{pod}", pod)),
+                walDir.map(path -> Path.of(path.replace("{pod}", pod))),
+                members,
+                String.join(",", urls.getOrDefault(pod, List.of())));
+    }
+
+    /** * Returns true if etcd advertises the machine's address instead of its default (embed/config.go, {@code
      * UpdateDefaultClusterFromName}).
      */
     private static boolean listensOnAllInterfaces(EtcdFlags flags) {

@@ -37,15 +37,19 @@ final class InterruptedRestoreRecovery {
             completeMoves();
         }
         deleteLeftovers(layout.work());
+        Optional<WorkDirectory> beside = WorkDirectory.beside(layout.dataDir());
+        if (beside.isPresent()) {
+            deleteLeftovers(beside.get());
+        }
         if (layout.wal().isPresent()) {
             deleteLeftovers(layout.wal().get().work());
         }
     }
 
     /** Uses this run's paths, because the mount points may have changed. The blocker's path is only for messages. */
-    private RestorePaths layoutOf(BootBlocker blocker) throws TargetRefusedException {
+    private RestorePaths layoutOf(BootBlocker blocker) throws TargetRefusedException, IOException {
         if (blocker.walDir().isEmpty()) {
-            return new RestorePaths(layout.dataDir(), Optional.empty(), blocker.token());
+            return RestorePaths.find(layout.dataDir(), Optional.empty(), blocker.token(), disk);
         }
         if (layout.walDir().isEmpty()) {
             throw new TargetRefusedException(
@@ -56,7 +60,7 @@ final class InterruptedRestoreRecovery {
                     "wal-dir " + blocker.walDir().get(),
                     "none");
         }
-        return layout.withToken(blocker.token());
+        return layout.withToken(blocker.token(), disk);
     }
 
     private BootBlocker readBlocker() throws IOException, TargetRefusedException {
@@ -75,7 +79,7 @@ final class InterruptedRestoreRecovery {
     private void completeMoves() throws IOException, EnvironmentException, TargetRefusedException {
         for (String name : namesIn(layout.work())) {
             if (WorkDirectory.isStaging(name)) {
-                completeMoves(layout.withToken(WorkDirectory.token(name)));
+                completeMoves(layout.withToken(WorkDirectory.token(name), disk));
             }
         }
     }

@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A member that an earlier restore or rollback moved aside on this volume. It stays until the user deletes it.
@@ -21,10 +22,15 @@ import java.util.stream.Collectors;
  */
 public record KeptData(Path path, long bytes, Instant since) {
 
-    /**
-     * Lists the kept data of a data directory, oldest first. The list is only informational, so a read error yields an
-     * empty list.
-     */
+    /** Lists the kept data in and beside a data directory, oldest first. */
+    static List<KeptData> of(Path dataDir, Disk disk) {
+        return Stream.concat(Stream.of(new WorkDirectory(dataDir)), WorkDirectory.beside(dataDir).stream())
+                .flatMap(work -> in(work, disk).stream())
+                .sorted(Comparator.comparing(KeptData::since))
+                .toList();
+    }
+
+    /** Lists the kept data of one work directory. The list is only informational, so a read error yields an empty list. */
     static List<KeptData> in(WorkDirectory work, Disk disk) {
         try {
             var kept = new ArrayList<KeptData>();
@@ -37,7 +43,7 @@ public record KeptData(Path path, long bytes, Instant since) {
                             Files.getLastModifiedTime(path).toInstant()));
                 }
             }
-            kept.sort(Comparator.comparing(KeptData::since));
+
             return List.copyOf(kept);
         } catch (IOException e) {
             return List.of();

@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The command line of {@code restore-localize}: its own options, then {@code --} and the full command of the etcd
@@ -28,9 +29,21 @@ record LocalizeOptions(
         Ownership ownership,
         EtcdMemberConfig etcd,
         Optional<Path> dataDir,
-        String archive) {
-    private static final List<String> KNOWN =
-            List.of("restore", "token", "role", "ticket-dir", "termination-log", "owner");
+        String archive,
+        Entrypoint entrypoint) {
+    private static final List<String> KNOWN = List.of(
+            "restore",
+            "token",
+            "role",
+            "ticket-dir",
+            "termination-log",
+            "owner",
+            "members",
+            "etcd-data-dir",
+            "etcd-wal-dir",
+            "state-files",
+            "archive-place",
+            "volumes");
 
     /** Only for a trial and for an archive. The other roles read the data directory from etcd's command. */
     private static final String DATA_DIR = "data-dir";
@@ -39,6 +52,7 @@ record LocalizeOptions(
 
     private static final String USAGE =
             "restore-localize --token=TOKEN --role=Seed|Member|Joiner|Rollback [--ticket-dir=DIR] [--owner=UID:GID]"
+                    + " [--members=POD=URL,… --etcd-data-dir=DIR [--etcd-wal-dir=DIR]] [--state-files=NAME,…] [--archive-place=beside] [--volumes=DIR,…]"
                     + " [--restore=NAME] [--termination-log=FILE] -- etcd [etcd's arguments], or restore-localize"
                     + " --role=Trial [--ticket-dir=DIR | --data-dir=DIR], or restore-localize --role=CheckArchive|DeleteArchive"
                     + " --data-dir=DIR --archive=NAME";
@@ -53,12 +67,25 @@ record LocalizeOptions(
                     Role.parse(own.require("role")),
                     Path.of(own.get("ticket-dir").orElse("/rekindle/ticket")),
                     ownership(own.get("owner")),
-                    EtcdMemberConfig.of(own.etcd(), environment, MachineAddress::find),
+                    etcd(own),
                     dataDir(own),
-                    takesArchive(own) ? own.require(ARCHIVE) : "");
+                    takesArchive(own) ? own.require(ARCHIVE) : "",
+                    Entrypoint.parse(own.get("state-files"), own.get("archive-place"), own.get("volumes")));
         } catch (InvalidPathException e) {
             throw new UsageException("not a path: " + e.getReason());
         }
+    }
+
+    private static EtcdMemberConfig etcd(RawArguments own) throws UsageException {
+        if (Stream.of("members", "etcd-data-dir", "etcd-wal-dir")
+                .allMatch(name -> own.get(name).isEmpty())) {
+            return EtcdMemberConfig.of(own.etcd(), own.environment(), MachineAddress::find);
+        }
+        return EtcdMemberConfig.ofPod(
+                own.environment().getOrDefault("HOSTNAME", ""),
+                own.require("members"),
+                own.require("etcd-data-dir"),
+                own.get("etcd-wal-dir"));
     }
 
     private static Optional<Path> dataDir(RawArguments own) throws UsageException {
@@ -75,6 +102,11 @@ record LocalizeOptions(
 
     private static boolean isTrial(RawArguments own) {
         return own.get("role").filter(Role.TRIAL.toString()::equals).isPresent();
+    }
+
+    /** Returns the member's directories. */
+    Target target(ExistingData existingData) throws UsageException {
+        return Target.of(etcd.dataDir(), etcd.walDir(), existingData, ownership);
     }
 
     /** Returns the path of the termination log, even if the other arguments are invalid. */

@@ -178,7 +178,7 @@ final class MemberStaging {
                         layout.dataDir() + ": the snapshot needs " + Sizes.needed(needed) + " on this volume, of which "
                                 + Sizes.of(HEADROOM_BYTES) + " are for etcd to start, and " + Sizes.available(usable)
                                 + " are free; free space or enlarge the volume"
-                                + KeptData.advice(KeptData.in(layout.work(), steps.disk())),
+                                + KeptData.advice(KeptData.of(layout.dataDir(), steps.disk())),
                         Sizes.needed(needed),
                         Sizes.available(usable));
             }

@@ -27,22 +27,26 @@ public final class OldData {
 
     /** Lists the kept data below a volume or data directory, oldest first. Does not follow symbolic links. */
     public List<KeptData> listBelow(Path directory) throws IOException {
-        var found = new ArrayList<KeptData>();
+        var found = new ArrayList<>(KeptData.of(directory, disk));
         collect(directory, MAX_DEPTH, found);
-        return found.stream().sorted(Comparator.comparing(KeptData::since)).toList();
+        return found.stream()
+                .distinct()
+                .sorted(Comparator.comparing(KeptData::since))
+                .toList();
     }
 
     private void collect(Path directory, int levels, List<KeptData> found) throws IOException {
-        var work = new WorkDirectory(directory);
-        found.addAll(KeptData.in(work, disk));
         if (levels == 0) {
+            found.addAll(KeptData.in(new WorkDirectory(directory), disk));
             return;
         }
         for (String name : disk.list(directory)) {
-            Path listBelow = directory.resolve(name);
-            boolean isOther = !listBelow.equals(work.path()) && !name.equals("lost+found");
-            if (isOther && disk.stat(listBelow).filter(DiskEntry::isDirectory).isPresent()) {
-                collect(listBelow, levels - 1, found);
+            Path below = directory.resolve(name);
+            if (WorkDirectory.isWorkDirectory(name)) {
+                found.addAll(KeptData.in(new WorkDirectory(directory, name), disk));
+            } else if (!name.equals("lost+found")
+                    && disk.stat(below).filter(DiskEntry::isDirectory).isPresent()) {
+                collect(below, levels - 1, found);
             }
         }
     }
@@ -51,10 +55,11 @@ public final class OldData {
     public Optional<KeptData> findAt(Path path) {
         Path directory = path.toAbsolutePath().normalize();
         Path work = directory.getParent();
-        Path dataDir = work == null ? null : work.getParent();
-        return dataDir == null
+        Path above = work == null ? null : work.getParent();
+        String name = work == null ? "" : String.valueOf(work.getFileName());
+        return above == null || !WorkDirectory.isWorkDirectory(name)
                 ? Optional.empty()
-                : KeptData.in(new WorkDirectory(dataDir), disk).stream()
+                : KeptData.in(new WorkDirectory(above, name), disk).stream()
                         .filter(kept -> kept.path().equals(directory))
                         .findFirst();
     }

@@ -40,8 +40,8 @@ public final class Restore {
         }
     }
 
-    Restore(RestoreRequest request, Disk disk, Progress progress, Options options) {
-        this.layout = RestorePaths.of(request);
+    Restore(RestoreRequest request, Disk disk, Progress progress, Options options) throws IOException {
+        this.layout = RestorePaths.find(request.target(), request.token(), disk);
         this.target = request.target();
         this.content = request.content();
         this.steps = new DiskSteps(disk, options.hook());
@@ -78,7 +78,7 @@ public final class Restore {
      * otherwise empty.
      */
     public static Optional<RestoreResult> done(String token, Target target, Disk disk) throws IOException {
-        return done(new DataDirectoryState(disk, new RestorePaths(target.dataDir(), target.walDir(), token)));
+        return done(new DataDirectoryState(disk, RestorePaths.find(target, token, disk)));
     }
 
     private static Optional<RestoreResult> done(DataDirectoryState state) throws IOException {

@@ -10,6 +10,7 @@ import dev.rekindle.localize.failure.UsageException;
 import dev.rekindle.localize.source.HttpSource;
 import dev.rekindle.localize.source.SnapshotSource;
 import dev.rekindle.localize.source.TlsPreloader;
+import dev.rekindle.snapshot.SnapshotFile;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -20,6 +21,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
@@ -72,7 +74,11 @@ public final class RestoreLocalize {
                             restore(options, new PosixDisk()), setAside(options), options, lines.elapsedMillis());
                 case ROLLBACK ->
                     TerminationLine.of(
-                            rollBack(options, new PosixDisk()), setAside(options), options, lines.elapsedMillis());
+                            rollBack(options, new PosixDisk()),
+                            revision(options.etcd().dataDir()),
+                            setAside(options),
+                            options,
+                            lines.elapsedMillis());
                 case TRIAL -> runTrial(options);
                 case CHECK_ARCHIVE -> TerminationLine.of(archive(options).check(), options, lines.elapsedMillis());
                 case DELETE_ARCHIVE -> {
@@ -85,31 +91,37 @@ public final class RestoreLocalize {
         }
     }
 
-    private static ArchiveCommand archive(LocalizeOptions options) throws UsageException {
+    private static ArchiveCommand archive(LocalizeOptions options) throws UsageException, IOException {
         return ArchiveCommand.of(options.dataDir().orElseThrow(), options.archive(), new PosixDisk());
     }
 
     /** Returns what the restore, or else its rollback, set aside in the data and WAL directories. */
     private static List<KeptData> setAside(LocalizeOptions options) throws UsageException {
-        EtcdMemberConfig etcd = options.etcd();
-        Target target = Target.of(etcd.dataDir(), etcd.walDir(), ExistingData.REFUSE, options.ownership());
+        Target target = options.target(ExistingData.REFUSE);
+        String name = (options.role() == Role.ROLLBACK ? "rolled-back-" : "archive-") + options.token();
         return Stream.concat(Stream.of(target.dataDir()), target.walDir().stream())
-                .map(WorkDirectory::new)
-                .flatMap(work -> KeptData.in(work, new PosixDisk()).stream()
-                        .filter(kept -> kept.path()
-                                .equals(
-                                        options.role() == Role.ROLLBACK
-                                                ? work.rolledBack(options.token())
-                                                : work.archive(options.token()))))
+                .flatMap(directory -> KeptData.of(directory, new PosixDisk()).stream())
+                .filter(kept -> kept.path().endsWith(name))
                 .toList();
+    }
+
+    /** Returns the revision that etcd has at least when it starts here. Old data may be unreadable, which is no reason to fail. */
+    private static OptionalLong revision(Path dataDir) {
+        try (SnapshotFile database = SnapshotFile.open(dataDir.resolve("member/snap/db"))) {
+            return OptionalLong.of(database.revision());
+        } catch (IOException _) {
+            return OptionalLong.empty();
+        }
     }
 
     /** Rolls back without a ticket, because all the data is on the volume. */
     private RollbackResult rollBack(LocalizeOptions options, Disk disk)
             throws RestoreException, IOException, InterruptedException {
-        EtcdMemberConfig etcd = options.etcd();
-        Target target = Target.of(etcd.dataDir(), etcd.walDir(), ExistingData.REFUSE, options.ownership());
-        return Rollback.run(options.token(), target, disk, lines);
+        Target target = options.target(ExistingData.REFUSE);
+        RollbackResult result = Rollback.run(options.token(), target, disk, lines);
+        RestorePaths layout = RestorePaths.find(target, options.token(), disk);
+        options.entrypoint().moveStateFiles(layout, layout.rolledBackMember(), disk);
+        return result;
     }
 
     private TerminationLine runTrial(LocalizeOptions options)
@@ -125,18 +137,23 @@ public final class RestoreLocalize {
 
     private RestoreResult restore(LocalizeOptions options, Disk disk)
             throws RestoreException, IOException, InterruptedException {
-        EtcdMemberConfig etcd = options.etcd();
-        Target target = Target.of(etcd.dataDir(), etcd.walDir(), ExistingData.REFUSE, options.ownership());
+        Target target = options.target(ExistingData.REFUSE);
         // Check before reading the ticket: it is deleted when the restore ends, and a pod may restart much later.
         Optional<RestoreResult> done = Restore.done(options.token(), target, disk);
-        if (done.isPresent()) {
-            return done.get();
-        }
+        RestoreResult result = done.isPresent() ? done.get() : restoreFromTicket(options, disk);
+        RestorePaths layout = RestorePaths.find(target, options.token(), disk);
+        options.entrypoint().moveStateFiles(layout, layout.archivedMember(), disk);
+        return result;
+    }
+
+    private RestoreResult restoreFromTicket(LocalizeOptions options, Disk disk)
+            throws RestoreException, IOException, InterruptedException {
         Ticket ticket = Ticket.read(options.ticketDir());
         ticket.source().ifPresent(RestoreLocalize::preloadTls);
-        Target admitted = Target.of(etcd.dataDir(), etcd.walDir(), ticket.existingData(), options.ownership());
-        return Restore.runForComparison(
-                RestoreRequest.of(options.token(), admitted, content(options, ticket)), disk, lines);
+        Target target = options.target(ticket.existingData());
+        RestoreRequest request = RestoreRequest.of(options.token(), target, content(options, ticket));
+        options.entrypoint().prepare(target.dataDir(), disk, lines);
+        return Restore.runForComparison(request, disk, lines);
     }
 
     private static void preloadTls(SnapshotSource source) {

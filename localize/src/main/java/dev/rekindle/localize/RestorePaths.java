@@ -1,6 +1,9 @@
 package dev.rekindle.localize;
 
+import dev.rekindle.localize.disk.Disk;
+import dev.rekindle.localize.disk.DiskEntry;
 import dev.rekindle.localize.wal.RestoredWal;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -8,10 +11,26 @@ import java.util.Optional;
  * The paths of one restore.
  *
  * @param walDir etcd's WAL directory, if it is outside {@code member}
+ * @param kept has this restore's archive, and what its rollback sets aside
  */
-record RestorePaths(Path dataDir, Optional<Path> walDir, String token) {
-    static RestorePaths of(RestoreRequest request) {
-        return new RestorePaths(request.target().dataDir(), request.target().walDir(), request.token());
+record RestorePaths(Path dataDir, Optional<Path> walDir, String token, WorkDirectory kept) {
+    RestorePaths(Path dataDir, Optional<Path> walDir, String token) {
+        this(dataDir, walDir, token, new WorkDirectory(dataDir));
+    }
+
+    /** Keeps archives beside the data directory if a work directory exists there, unless this restore has one inside. */
+    static RestorePaths find(Path dataDir, Optional<Path> walDir, String token, Disk disk) throws IOException {
+        var inside = new RestorePaths(dataDir, walDir, token);
+        Optional<WorkDirectory> beside = WorkDirectory.beside(dataDir);
+        boolean isBeside = beside.isPresent()
+                && disk.stat(beside.get().path()).filter(DiskEntry::isDirectory).isPresent()
+                && disk.stat(inside.archive()).isEmpty()
+                && disk.stat(inside.rolledBack()).isEmpty();
+        return isBeside ? new RestorePaths(dataDir, walDir, token, beside.get()) : inside;
+    }
+
+    static RestorePaths find(Target target, String token, Disk disk) throws IOException {
+        return find(target.dataDir(), target.walDir(), token, disk);
     }
 
     WorkDirectory work() {
@@ -37,7 +56,7 @@ record RestorePaths(Path dataDir, Optional<Path> walDir, String token) {
     }
 
     Path archive() {
-        return work().archive(token);
+        return kept.archive(token);
     }
 
     /** Returns where this restore archives the previous member. */
@@ -47,7 +66,7 @@ record RestorePaths(Path dataDir, Optional<Path> walDir, String token) {
 
     /** Returns the directory in which a rollback keeps the restored data. */
     Path rolledBack() {
-        return work().rolledBack(token);
+        return kept.rolledBack(token);
     }
 
     Path rolledBackMember() {
@@ -62,8 +81,8 @@ record RestorePaths(Path dataDir, Optional<Path> walDir, String token) {
         return work().marker(token);
     }
 
-    RestorePaths withToken(String other) {
-        return new RestorePaths(dataDir, walDir, other);
+    RestorePaths withToken(String other, Disk disk) throws IOException {
+        return find(dataDir, walDir, other, disk);
     }
 
     /** The paths in a separate WAL directory. */

@@ -46,12 +46,7 @@ public final class Rollback {
         if (!RestoreRequest.isToken(token)) {
             throw new UsageException("token: not a valid restore token: \"" + token + "\"");
         }
-        return new Rollback(
-                        new RestorePaths(target.dataDir(), target.walDir(), token),
-                        disk,
-                        progress,
-                        Restore.Options.DEFAULT)
-                .run();
+        return new Rollback(RestorePaths.find(target, token, disk), disk, progress, Restore.Options.DEFAULT).run();
     }
 
     RollbackResult run() throws RestoreException, IOException, InterruptedException {

@@ -96,6 +96,11 @@ final class StagingArea {
             steps.at(CrashPoint.DELETE_STAGING).deleteTree(work.staging(layout.token()));
             steps.at(CrashPoint.DELETE_EMPTY).deleteIfEmpty(work.archive(layout.token()));
         }
+        if (!layout.kept().equals(layout.work())
+                && steps.at(CrashPoint.DELETE_EMPTY).deleteIfEmpty(layout.archive())) {
+            // No later step syncs this directory, and an empty archive must not come back after a power cut.
+            disk.syncDirectory(layout.kept().path());
+        }
         Optional<RestorePaths.Wal> wal = layout.wal();
         if (wal.isPresent()) {
             steps.at(CrashPoint.DELETE_EMPTY).deleteIfEmpty(wal.get().work().path());

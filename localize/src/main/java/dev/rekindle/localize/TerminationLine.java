@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /**
@@ -22,7 +23,7 @@ import java.util.TreeMap;
 record TerminationLine(ExitCode exitCode, String json) {
     private static final int MAX_TEXT_LENGTH = 1000;
 
-    /** Each entry takes up to 110 bytes. */
+    /** Each entry takes about 140 bytes. */
     private static final int MAX_KEPT_ENTRIES = 16;
 
     static TerminationLine of(RestoreResult result, List<KeptData> kept, LocalizeOptions options, long elapsedMillis) {
@@ -45,8 +46,14 @@ record TerminationLine(ExitCode exitCode, String json) {
         return new TerminationLine(ExitCode.DONE, JsonWriter.write(line.build()));
     }
 
-    static TerminationLine of(RollbackResult result, List<KeptData> kept, LocalizeOptions options, long elapsedMillis) {
+    static TerminationLine of(
+            RollbackResult result,
+            OptionalLong oldRevision,
+            List<KeptData> kept,
+            LocalizeOptions options,
+            long elapsedMillis) {
         JsonObject.Builder line = start(options.restore(), options.token());
+        oldRevision.ifPresent(revision -> line.put("oldRevision", revision));
         setAside(line, kept);
         switch (result) {
             case RollbackResult.MovedBack(Path aside) ->
@@ -85,6 +92,7 @@ record TerminationLine(ExitCode exitCode, String json) {
                 .limit(MAX_KEPT_ENTRIES)
                 .<JsonValue>map(one -> JsonObject.builder()
                         .put("name", String.valueOf(one.path().getFileName()))
+                        .put("in", String.valueOf(one.path().getName(one.path().getNameCount() - 2)))
                         .put("bytes", one.bytes())
                         .build())
                 .toList();
@@ -93,6 +101,7 @@ record TerminationLine(ExitCode exitCode, String json) {
                 .put("message", Sizes.available(trial.free()) + " are free on this volume; nothing was written")
                 .put("freeBytes", trial.free())
                 .put("reservedBytes", trial.reserve())
+                .put("member", trial.hasMember() ? "Found" : "Missing")
                 .put("kept", new JsonArray(kept));
         line.put("exitCode", ExitCode.DONE.status()).put("elapsedMs", elapsedMillis);
         return new TerminationLine(ExitCode.DONE, JsonWriter.write(line.build()));

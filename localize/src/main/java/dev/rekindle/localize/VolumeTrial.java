@@ -2,6 +2,7 @@ package dev.rekindle.localize;
 
 import dev.rekindle.localize.disk.Disk;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -11,8 +12,9 @@ import java.util.List;
  * @param free usable bytes
  * @param reserve bytes that etcd needs in addition to the snapshot
  * @param kept data that earlier restores moved aside, oldest first
+ * @param hasMember whether the directory holds an etcd member
  */
-record VolumeTrial(long free, long reserve, List<KeptData> kept) {
+record VolumeTrial(long free, long reserve, List<KeptData> kept, boolean hasMember) {
     /**
      * etcd preallocates the next WAL segment at startup. If there was no space, it exits once it needs that segment
      * (file_pipeline.go).
@@ -30,6 +32,8 @@ record VolumeTrial(long free, long reserve, List<KeptData> kept) {
         return new VolumeTrial(
                 disk.usableSpace(existing),
                 MemberStaging.HEADROOM_BYTES + NEXT_SEGMENT,
-                KeptData.in(new WorkDirectory(dataDir), disk));
+                KeptData.of(dataDir, disk),
+                // A directory that cannot be read may well hold one.
+                !Files.notExists(dataDir.resolve("member")));
     }
 }

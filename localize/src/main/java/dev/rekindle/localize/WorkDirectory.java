@@ -1,17 +1,37 @@
 package dev.rekindle.localize;
 
 import java.nio.file.Path;
+import java.util.Optional;
 
-/** The {@code .rekindle} directory inside an etcd directory, and so on the same volume. Contains all working files. */
-record WorkDirectory(Path parent) {
+/**
+ * The {@code .rekindle} directory inside an etcd directory, and so on the same volume. Contains all working files.
+ *
+ * @param name {@code .rekindle}, or {@code .rekindle-data} for the one beside a directory {@code data}, which has only archives
+ */
+record WorkDirectory(Path parent, String name) {
+    private static final String NAME = ".rekindle";
     private static final String STAGING = "staging-";
     private static final String ARCHIVE = "archive-";
     private static final String JOINER = "joiner-";
     private static final String ROLLED_BACK = "rolled-back-";
     private static final String RETURNING = "returning-";
 
+    WorkDirectory(Path parent) {
+        this(parent, NAME);
+    }
+
+    /** Returns the work directory that an entrypoint does not reach if it deletes the data directory. */
+    static Optional<WorkDirectory> beside(Path dataDir) {
+        return Optional.ofNullable(dataDir.getParent())
+                .map(above -> new WorkDirectory(above, NAME + "-" + dataDir.getFileName()));
+    }
+
+    static boolean isWorkDirectory(String name) {
+        return name.equals(NAME) || name.startsWith(NAME + "-");
+    }
+
     Path path() {
-        return parent.resolve(".rekindle");
+        return parent.resolve(name);
     }
 
     Path lock() {

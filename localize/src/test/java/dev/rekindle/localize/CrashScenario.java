@@ -21,6 +21,10 @@ enum CrashScenario {
     ARCHIVE,
     /** Old data is archived on a file system without atomic exchange. */
     ARCHIVE_WITHOUT_EXCHANGE,
+    /** Old data is archived beside the data directory. */
+    ARCHIVE_BESIDE,
+    /** The same with a separate WAL directory, on a file system without atomic exchange. */
+    ARCHIVE_BESIDE_WAL_DIRECTORY_WITHOUT_EXCHANGE,
     /** A separate WAL directory, nothing there before. */
     WAL_DIRECTORY,
     /** The same on a file system without atomic exchange. */
@@ -54,9 +58,14 @@ enum CrashScenario {
         return !name().endsWith("WITHOUT_EXCHANGE");
     }
 
+    /** Returns the directory with the archives. */
+    Path kept(Path root) {
+        return root.resolve(name().contains("BESIDE") ? ".rekindle-data" : "data/.rekindle");
+    }
+
     /** Creates the old data in {@code root}. */
     void prepare(Path root) throws IOException {
-        Files.createDirectories(root);
+        Files.createDirectories(name().contains("BESIDE") ? kept(root) : root);
         if (hasOldData()) {
             write(root, "data/member/snap/db", "old database");
             write(root, "data/member/snap/0000000000000002-0000000000000009.snap", "old snap");
@@ -97,9 +106,12 @@ enum CrashScenario {
         return new RestoreRequest(token, target, isJoiner() ? new Content.Nothing() : content(snapshot));
     }
 
-    RestorePaths layout(Path root, String token) {
-        return new RestorePaths(
-                root.resolve("data"), hasWalDirectory() ? Optional.of(root.resolve("wal")) : Optional.empty(), token);
+    RestorePaths layout(Path root, String token) throws IOException {
+        return RestorePaths.find(
+                root.resolve("data"),
+                hasWalDirectory() ? Optional.of(root.resolve("wal")) : Optional.empty(),
+                token,
+                NoSyncDisk.of(this));
     }
 
     static Content.FromSnapshot content(SmallSnapshot snapshot) {
@@ -130,14 +142,15 @@ enum CrashScenario {
 
     /** Asserts that only archives and a marker remain, and that exactly one archive has the complete old data. */
     void assertCleanWithOldDataArchived(Path root, Path before) throws IOException {
-        List<String> work = names(root.resolve("data/.rekindle"));
+        List<String> work = names(kept(root));
+        assertThat(names(root.resolve("data/.rekindle"))).isSubsetOf(work);
         assertThat(work).allMatch(name -> name.startsWith("archive-") || (isJoiner() && name.startsWith("joiner-")));
         assertThat(names(root.resolve("wal/.rekindle"))).allMatch(name -> name.startsWith("archive-"));
         List<Map<String, String>> archives = new ArrayList<>();
         for (String name : work) {
             if (name.startsWith("archive-")) {
-                Map<String, String> archived = DirectoryTrees.of(
-                        root.resolve("data/.rekindle").resolve(name).resolve("member"));
+                Map<String, String> archived =
+                        DirectoryTrees.of(kept(root).resolve(name).resolve("member"));
                 if (archived.equals(DirectoryTrees.of(before.resolve("data/member")))) {
                     archives.add(archived);
                 }

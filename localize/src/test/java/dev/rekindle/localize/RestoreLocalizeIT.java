@@ -2,6 +2,7 @@ package dev.rekindle.localize;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rekindle.localize.disk.PosixDisk;
 import dev.rekindle.localize.json.JsonObject;
 import dev.rekindle.localize.json.JsonReader;
 import java.io.IOException;
@@ -89,6 +90,75 @@ class RestoreLocalizeIT {
         assertThat(run.termination().text("archived")).endsWith("data/.rekindle/archive-t1");
     }
 
+    /** The script's command is ignored. Its state files must not meet the data of another member. */
+    @Test
+    void takesSettingsFromOptionsAndGuardsAgainstTheEntrypoint(SmallSnapshot snapshot) throws Exception {
+        Path data = directory.resolve("pod_etcd-1");
+        Files.copy(
+                snapshot.file(),
+                Files.createDirectories(data.resolve("member/snap")).resolve("db"));
+        Files.writeString(data.resolve("member_id"), "old");
+        Files.writeString(directory.resolve("removal.log"), "old");
+        Files.writeString(ticket.resolve("existing-data"), "Archive");
+        Path kept = directory.resolve(".rekindle-pod_etcd-1");
+
+        JsonObject restored = behindScript("Member");
+
+        assertThat(restored.text("archived"))
+                .isEqualTo(kept.resolve("archive-t1").toString());
+        assertThat(CrashScenario.names(data)).containsExactly("member");
+        assertThat(CrashScenario.names(kept.resolve("archive-t1/member/state-t1")))
+                .containsExactly("member_id", "removal.log");
+        assertThat(new OldData(new PosixDisk()).listBelow(directory))
+                .extracting(KeptData::path)
+                .containsExactly(kept.resolve("archive-t1"));
+        assertThat(new OldData(new PosixDisk()).findAt(kept.resolve("archive-t1")))
+                .isPresent();
+        Files.writeString(data.resolve("member_id"), "new");
+        assertThat(behindScript("Member").text("reason")).isEqualTo("AlreadyDone");
+        assertThat(data.resolve("member_id")).hasContent("new");
+
+        JsonObject rolledBack = behindScript("Rollback");
+
+        assertThat(rolledBack.text("aside"))
+                .isEqualTo(kept.resolve("rolled-back-t1").toString());
+        assertThat(rolledBack.get("oldRevision")).isPresent();
+        assertThat(data.resolve("member/snap/db")).hasSameBinaryContentAs(snapshot.file());
+        assertThat(kept.resolve("rolled-back-t1/member/state-t1/member_id")).hasContent("new");
+    }
+
+    private JsonObject behindScript(String role) throws Exception {
+        Run run = start(
+                        Map.of("HOSTNAME", "etcd-1"),
+                        List.of(
+                                "--token=t1",
+                                "--role=" + role,
+                                "--members=etcd-0=http://a:2380,etcd-1=http://b:2380,etcd-10=http://c:2380",
+                                "--etcd-data-dir=" + directory + "/pod_{pod}",
+                                "--archive-place=beside",
+                                "--state-files=member_id,../removal.log"))
+                .end();
+        assertThat(run.exit()).as(run.output()).isZero();
+        return run.termination();
+    }
+
+    @Test
+    void rollsBackAnArchiveInsideAlthoughLaterOnesAreBeside() throws Exception {
+        Files.writeString(
+                Files.createDirectories(directory.resolve("data/member/snap")).resolve("db"), "old");
+        Files.writeString(ticket.resolve("existing-data"), "Archive");
+        start("--token=t1", "--role=Member").end();
+        start("--token=t2", "--role=Member", "--archive-place=beside").end();
+        start("--token=t2", "--role=Rollback").end();
+
+        Run run =
+                start("--token=t1", "--role=Rollback", "--archive-place=beside").end();
+
+        assertThat(run.termination().text("aside")).endsWith("data/.rekindle/rolled-back-t1");
+        assertThat(directory.resolve(".rekindle-data/rolled-back-t2")).isDirectory();
+        assertThat(directory.resolve("data/member/snap/db")).hasContent("old");
+    }
+
     @Test
     void readsOptionsFromEnvironment() throws Exception {
         Run run = start(Map.of("REKINDLE_TOKEN", "t1", "REKINDLE_ROLE", "Joiner"), List.of())
@@ -127,6 +197,16 @@ class RestoreLocalizeIT {
         assertThat(run.termination().text("reason")).as(run.output()).isEqualTo(reason);
         assertThat(run.exit()).isEqualTo(exit);
         assertThat(run.output()).doesNotContain("secret").doesNotContain("\tat ");
+    }
+
+    @Test
+    void refusesDataDirectoryOnNoVolume() throws Exception {
+        Run run = start("--token=t1", "--role=Member", "--volumes=/var/lib/etcd," + directory + "/dat")
+                .end();
+
+        assertThat(run.exit()).isEqualTo(40);
+        assertThat(run.termination().text("message")).contains("is on no volume");
+        assertThat(directory.resolve("data")).doesNotExist();
     }
 
     @Test

@@ -75,7 +75,7 @@ class RollbackCrashIT {
             assertThat(CrashScenario.withoutRekindleFiles(root))
                     .as("%s killed before change %s", scenario, n)
                     .isEqualTo(CrashScenario.withoutRekindleFiles(before));
-            assertThat(CrashScenario.names(root.resolve("data/.rekindle"))).isSubsetOf(ASIDE);
+            assertThat(CrashScenario.names(scenario.kept(root))).isSubsetOf(ASIDE);
             assertThat(CrashScenario.names(root.resolve("wal/.rekindle"))).isSubsetOf(ASIDE);
             DirectoryTrees.delete(root);
         }
@@ -124,7 +124,7 @@ class RollbackCrashIT {
 
             String where = scenario + " killed before change " + n;
             assertThat(CrashScenario.published(root)).as(where).isEqualTo(CrashScenario.published(golden));
-            assertThat(keptMembers(root))
+            assertThat(keptMembers(scenario, root))
                     .as(where)
                     .containsOnlyOnce(
                             DirectoryTrees.of(before.resolve("data/member")),
@@ -175,10 +175,8 @@ class RollbackCrashIT {
         assertThat(CrashScenario.withoutRekindleFiles(root))
                 .as(where)
                 .isEqualTo(CrashScenario.withoutRekindleFiles(before));
-        assertThat(CrashScenario.names(root.resolve("data/.rekindle")))
-                .as(where)
-                .containsExactly(ASIDE);
-        Path aside = root.resolve("data/.rekindle").resolve(ASIDE);
+        assertThat(CrashScenario.names(scenario.kept(root))).as(where).containsExactly(ASIDE);
+        Path aside = scenario.kept(root).resolve(ASIDE);
         assertThat(DirectoryTrees.of(aside.resolve("member")))
                 .as(where)
                 .isEqualTo(DirectoryTrees.of(served.resolve("data/member")));
@@ -198,11 +196,10 @@ class RollbackCrashIT {
     }
 
     /** Returns every member kept in the work directories. */
-    private static List<Map<String, String>> keptMembers(Path root) throws IOException {
+    private static List<Map<String, String>> keptMembers(CrashScenario scenario, Path root) throws IOException {
         List<Map<String, String>> kept = new ArrayList<>();
-        for (String name : CrashScenario.names(root.resolve("data/.rekindle"))) {
-            kept.add(DirectoryTrees.of(
-                    root.resolve("data/.rekindle").resolve(name).resolve("member")));
+        for (String name : CrashScenario.names(scenario.kept(root))) {
+            kept.add(DirectoryTrees.of(scenario.kept(root).resolve(name).resolve("member")));
         }
         return kept;
     }

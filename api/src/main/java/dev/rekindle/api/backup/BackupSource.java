@@ -38,7 +38,9 @@ public record BackupSource(
 
         @JsonPropertyDescription("TLS settings for etcd. By default they are detected from the pods.") @Nullable EtcdTls tls,
 
-        @JsonPropertyDescription("Credentials, if etcd authentication is enabled.") @Nullable EtcdAuth auth) {
+        @JsonPropertyDescription(
+                "Credentials, if etcd authentication is enabled. Defaults to the root password of the pods.")
+        @Nullable EtcdAuth auth) {
 
     /** An EtcdCluster of etcd-operator. */
     @ApiObject

@@ -62,12 +62,30 @@ public record RestoreInjectionSpec(
 
         @JsonPropertyDescription(
                 "Pods that cannot be created while this injection exists, because they would join a member whose restored data is not verified yet. Example: prod-1.")
-        @Size(max = 16) List<@Pattern(Formats.DNS_NAME) @Size(min = 1, max = 253) String> heldPods) {
+        @Size(max = 16) List<@Pattern(Formats.DNS_NAME) @Size(min = 1, max = 253) String> heldPods,
+
+        @JsonPropertyDescription("Additional options of restore-localize. Example: --etcd-data-dir=/var/lib/data.")
+        @Size(max = 8) List<@Pattern(Formats.LOCALIZE_OPTION) @Size(min = 1, max = 8192) String> options) {
     public RestoreInjectionSpec {
         podNames = Absent.list(podNames);
         roles = Absent.list(roles);
         liftedProbes = Absent.list(liftedProbes);
         heldPods = Absent.list(heldPods);
+        options = Absent.list(options);
+    }
+
+    /** Creates a spec without {@code options}. */
+    public RestoreInjectionSpec(
+            String restore,
+            String token,
+            String container,
+            List<String> podNames,
+            List<OrderedPod> roles,
+            PodOwner owner,
+            String ticketSecret,
+            List<LiftedProbe> liftedProbes,
+            List<String> heldPods) {
+        this(restore, token, container, podNames, roles, owner, ticketSecret, liftedProbes, heldPods, List.of());
     }
 
     /** Creates a spec without {@code heldPods}. */

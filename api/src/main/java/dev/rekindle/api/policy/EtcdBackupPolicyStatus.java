@@ -45,15 +45,46 @@ public record EtcdBackupPolicyStatus(
 
         @JsonPropertyDescription(
                 "Up to 16 detected clusters that no policy or schedule backs up, with next steps. They are not counted in found.")
-        @Size(max = 16) List<Trouble> unprotected) {
+        @Size(max = 16) List<Trouble> unprotected,
 
-    /** The maximum length of {@code troubles} and {@code unprotected}. */
+        @JsonPropertyDescription(
+                "Up to 16 of the clusters found that cannot be restored in place as they are, with next steps.")
+        @Size(max = 16) List<Trouble> notRestorable) {
+
+    /** The maximum length of each list of clusters. */
     public static final int MOST_TROUBLES = 16;
 
     public EtcdBackupPolicyStatus {
         conditions = Absent.list(conditions);
         troubles = Absent.list(troubles);
         unprotected = Absent.list(unprotected);
+        notRestorable = Absent.list(notRestorable);
+    }
+
+    /** Creates a status without {@code notRestorable}. */
+    public EtcdBackupPolicyStatus(
+            @Nullable Long observedGeneration,
+            List<Condition> conditions,
+            @Nullable String message,
+            @Nullable Integer found,
+            @Nullable Integer backedUp,
+            @Nullable Integer awaited,
+            @Nullable Integer optedOut,
+            @Nullable Integer troubled,
+            List<Trouble> troubles,
+            List<Trouble> unprotected) {
+        this(
+                observedGeneration,
+                conditions,
+                message,
+                found,
+                backedUp,
+                awaited,
+                optedOut,
+                troubled,
+                troubles,
+                unprotected,
+                List.of());
     }
 
     /** Creates a status without {@code unprotected}. */

@@ -50,11 +50,43 @@ public record AftermathReport(
 
         @JsonPropertyDescription("Whether a BootstrapGuard protects the cluster.") @Nullable Boolean guarded,
 
-        @JsonPropertyDescription("Components to restart because their cached state is stale.") @Size(max = 32) List<Restart> restart) {
+        @JsonPropertyDescription("Components to restart because their cached state is stale.") @Size(max = 32) List<Restart> restart,
+
+        @JsonPropertyDescription(
+                "Revision that the old etcd reported after a rollback; absent until it serves all of its data. Example: 81900.")
+        @Min(0) @Nullable Long rolledBackRevision) {
 
     public AftermathReport {
         alarms = Absent.list(alarms);
         restart = Absent.list(restart);
+    }
+
+    /** Creates a report without {@code rolledBackRevision}. */
+    public AftermathReport(
+            @Nullable String clusterId,
+            @Nullable Long lastSeenRevision,
+            @Nullable Long replacedRevision,
+            @Nullable Long lostRevisions,
+            @Nullable Instant lostSince,
+            @Nullable Long revision,
+            @Nullable Long revisionBump,
+            @Nullable Boolean authEnabled,
+            List<String> alarms,
+            @Nullable Boolean guarded,
+            List<Restart> restart) {
+        this(
+                clusterId,
+                lastSeenRevision,
+                replacedRevision,
+                lostRevisions,
+                lostSince,
+                revision,
+                revisionBump,
+                authEnabled,
+                alarms,
+                guarded,
+                restart,
+                null);
     }
 
     /** Creates a report without {@code replacedRevision}. */

@@ -72,6 +72,11 @@ import org.jspecify.annotations.Nullable;
         message = "undo requires existingData: Archive and no dryRun, because it moves the archived data back",
         reason = "FieldValueInvalid",
         fieldPath = ".undo")
+@ValidationRule(
+        value = "!has(self.backupBefore) || (has(oldSelf.backupBefore) && self.backupBefore == oldSelf.backupBefore)",
+        message = "backupBefore cannot be changed; create another EtcdRestore",
+        reason = "FieldValueForbidden",
+        fieldPath = ".backupBefore")
 public record EtcdRestoreSpec(
         @JsonPropertyDescription("The snapshot to restore. Cannot be changed.") @Required
         RestoreSource source,
@@ -127,7 +132,11 @@ public record EtcdRestoreSpec(
 
         @JsonPropertyDescription(
                 "Deletes the directories in status.archives for good, while etcd keeps running. Only for a restore that has ended. Can be set back only after the request was refused or has failed.")
-        @Nullable Boolean deleteArchives) {
+        @Nullable Boolean deleteArchives,
+
+        @JsonPropertyDescription(
+                "Whether to back up the etcd before its data is replaced; see status.backupBefore. Required and Preferred need the permission to back it up. From Kubernetes 1.36, it defaults to Preferred for an author who has that. Cannot be changed.")
+        @Nullable BackupBefore backupBefore) {
 
     public EtcdRestoreSpec {
         existingData = Absent.or(existingData, ExistingData.REFUSE);
@@ -137,6 +146,36 @@ public record EtcdRestoreSpec(
         dryRun = Absent.or(dryRun, false);
         cancel = Absent.or(cancel, false);
         timeout = Absent.or(timeout, "30m");
+    }
+
+    /** Creates a spec without {@code backupBefore}. */
+    public EtcdRestoreSpec(
+            RestoreSource source,
+            RestoreTarget target,
+            ExistingData existingData,
+            @Nullable Rollback rollback,
+            RevisionBump revisionBump,
+            ForeignCluster foreignCluster,
+            GuardChoice bootstrapGuard,
+            Boolean dryRun,
+            Boolean cancel,
+            String timeout,
+            @Nullable Boolean undo,
+            @Nullable Boolean deleteArchives) {
+        this(
+                source,
+                target,
+                existingData,
+                rollback,
+                revisionBump,
+                foreignCluster,
+                bootstrapGuard,
+                dryRun,
+                cancel,
+                timeout,
+                undo,
+                deleteArchives,
+                null);
     }
 
     /** Creates a spec without {@code undo} and {@code deleteArchives}. */

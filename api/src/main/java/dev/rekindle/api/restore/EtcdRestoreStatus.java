@@ -85,12 +85,66 @@ public record EtcdRestoreStatus(
         @JsonPropertyDescription(
                 "Time when the current rollback, cleanup or work on the archives began. Its deadline counts from here. Example: 2026-11-27T03:17:00Z.")
         @Timestamp
-        @Nullable Instant stepStartTime) {
+        @Nullable Instant stepStartTime,
+
+        @JsonPropertyDescription("The backup of the data that this restore replaces.") @Nullable BackupBeforeReport backupBefore) {
 
     public EtcdRestoreStatus {
         conditions = Absent.list(conditions);
         members = Absent.list(members);
         archives = Absent.list(archives);
+    }
+
+    /** Creates a status without {@code backupBefore}. */
+    public EtcdRestoreStatus(
+            @Nullable Long observedGeneration,
+            @Nullable RestorePhase phase,
+            @Nullable String message,
+            @Nullable Boolean terminal,
+            List<Condition> conditions,
+            @Nullable String target,
+            @Nullable String source,
+            @Nullable Integer queuePosition,
+            @Nullable PreflightReport preflight,
+            @Nullable StoredObjectReport object,
+            @Nullable SnapshotReport snapshot,
+            @Nullable String token,
+            @Nullable Integer attempts,
+            @Nullable Progress progress,
+            List<RestoredMember> members,
+            @Nullable Instant startTime,
+            @Nullable Instant completionTime,
+            @Nullable RestoreTimings timings,
+            @Nullable AftermathReport aftermath,
+            @Nullable UndoReport undo,
+            List<ArchiveReport> archives,
+            @Nullable Instant archiveDeletionTime,
+            @Nullable Instant stepStartTime) {
+        this(
+                observedGeneration,
+                phase,
+                message,
+                terminal,
+                conditions,
+                target,
+                source,
+                queuePosition,
+                preflight,
+                object,
+                snapshot,
+                token,
+                attempts,
+                progress,
+                members,
+                startTime,
+                completionTime,
+                timings,
+                aftermath,
+                undo,
+                archives,
+                archiveDeletionTime,
+                stepStartTime,
+                null);
     }
 
     /** Creates a status without {@code stepStartTime}. */

@@ -33,12 +33,29 @@ public record PreflightReport(
 
         @JsonPropertyDescription(
                 "Effect on the keys of the current etcd; absent if the restore is blocked or etcd is unreachable.")
-        @Nullable KeyDifference keys) {
+        @Nullable KeyDifference keys,
+
+        @JsonPropertyDescription(
+                "Additional options of the init container, for an etcd that a script or a wrapper starts. Example: --etcd-data-dir=/var/lib/data.")
+        @Size(max = 8) List<@Size(max = 8192) String> options) {
 
     public PreflightReport {
         obstacles = Absent.list(obstacles);
         warnings = Absent.list(warnings);
         roles = Absent.list(roles);
+        options = Absent.list(options);
+    }
+
+    /** Creates a report without {@code options}. */
+    public PreflightReport(
+            @Nullable Instant time,
+            boolean clear,
+            List<Obstacle> obstacles,
+            List<String> warnings,
+            List<PodRole> roles,
+            @Nullable InjectionWay injection,
+            @Nullable KeyDifference keys) {
+        this(time, clear, obstacles, warnings, roles, injection, keys, List.of());
     }
 
     /** Creates a report without {@code keys}. */

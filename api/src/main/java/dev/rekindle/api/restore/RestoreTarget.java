@@ -48,11 +48,25 @@ public record RestoreTarget(
                 "TLS settings for verifying the restored etcd. By default they are detected from the pods.")
         @Nullable EtcdTls tls,
 
-        @JsonPropertyDescription("Credentials for the restored etcd, if authentication is enabled in the snapshot.")
-        @Nullable EtcdAuth auth) {
+        @JsonPropertyDescription(
+                "Credentials for the restored etcd, if authentication is enabled in the snapshot. Defaults to the root password of the pods.")
+        @Nullable EtcdAuth auth,
+
+        @JsonPropertyDescription("etcd's settings that its pods do not show. Only for statefulSet and owner.") @Nullable StatedSettings settings) {
 
     public RestoreTarget {
         roles = Absent.list(roles);
+    }
+
+    /** Creates a target without {@code settings}. */
+    public RestoreTarget(
+            @Nullable EtcdClusterTarget etcdCluster,
+            @Nullable StatefulSetTarget statefulSet,
+            @Nullable OwnerTarget owner,
+            List<PodRole> roles,
+            @Nullable EtcdTls tls,
+            @Nullable EtcdAuth auth) {
+        this(etcdCluster, statefulSet, owner, roles, tls, auth, null);
     }
 
     /** An EtcdCluster of etcd-operator. */

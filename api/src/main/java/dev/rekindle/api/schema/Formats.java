@@ -104,6 +104,16 @@ public final class Formats {
     public static final String SIZE =
             "^([1-9][0-9]{0,14}(k|Ki)?|[1-9][0-9]{0,11}(M|Mi)|[1-9][0-9]{0,8}(G|Gi)|[1-9][0-9]{0,5}(T|Ti))$";
 
+    /** An absolute path. It has no dollar sign: the kubelet would expand {@code $(NAME)} to a variable that may hold a secret. */
+    public static final String DIRECTORY = "^/[^$]+$";
+
+    /** The URL of an etcd peer, likewise without a dollar sign. */
+    public static final String PEER_URL = "^https?://[^$,= /]+$";
+
+    /** An option of {@code restore-localize} that the controller may add, likewise without a dollar sign. */
+    public static final String LOCALIZE_OPTION =
+            "^--(etcd-data-dir|etcd-wal-dir|members|state-files|archive-place|volumes)=[^$]+$";
+
     /** A description of each format, which completes a message that starts with "must be". */
     public static final Map<String, String> MEANINGS = Map.ofEntries(
             Map.entry(
@@ -114,6 +124,9 @@ public final class Formats {
             Map.entry(
                     ENDPOINT,
                     "http:// or https:// and a host, with an optional port, and nothing else: no user, path or query"),
+            Map.entry(DIRECTORY, "an absolute path without '$'"),
+            Map.entry(PEER_URL, "http:// or https://, a host without '$' and a port, such as http://{pod}.etcd:2380"),
+            Map.entry(LOCALIZE_OPTION, "an option of restore-localize without '$'"),
             Map.entry(PROXY, "http://host:port without a user"),
             Map.entry(
                     OBJECT_KEY,

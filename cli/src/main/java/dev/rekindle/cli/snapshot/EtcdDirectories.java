@@ -25,7 +25,7 @@ record EtcdDirectories(List<Path> dataDirs, List<Path> walDirs, List<Path> renam
     /** Keeps the search short in a directory that has other uses. */
     private static final int MAX_ENTRIES = 20_000;
 
-    private static final Set<String> SKIPPED = Set.of(".rekindle", "member", "lost+found");
+    private static final Set<String> SKIPPED = Set.of("member", "lost+found");
     private static final Pattern SEGMENT = Pattern.compile("[0-9a-f]{16}-[0-9a-f]{16}\\.wal");
 
     static EtcdDirectories below(Path top) {
@@ -38,6 +38,7 @@ record EtcdDirectories(List<Path> dataDirs, List<Path> walDirs, List<Path> renam
                 // java.io.File accepts names that are no valid Path in this locale, and finds no such directory.
                 if (entries++ < MAX_ENTRIES
                         && !SKIPPED.contains(name)
+                        && !name.startsWith(".rekindle")
                         && new File(parent.toFile(), name).isDirectory()) {
                     Path directory = parent.resolve(name);
                     if (!found.add(directory) && directory.getNameCount() - top.getNameCount() < MAX_DEPTH) {

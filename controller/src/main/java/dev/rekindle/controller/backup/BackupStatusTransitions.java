@@ -166,7 +166,12 @@ record BackupStatusTransitions(EtcdBackup backup, Instant now) {
 
     private EtcdBackupStatusBuilder status() {
         return BackupStatuses.edit(backup)
-                .cluster(EtcdSources.name(backup.getSpec().source()));
+
+                // Every release finds the latest backup by this field.
+                .cluster(
+                        BeforeRestoreLabel.isOn(backup)
+                                ? null
+                                : EtcdSources.name(backup.getSpec().source()));
     }
 
     private Conditions conditions() {

@@ -225,6 +225,13 @@ final class BackupTask extends AttemptTask {
     }
 
     private static BackupKeys keys(EtcdBackup backup, Instant startTime, ObjectEncoding encoding) {
+        if (BeforeRestoreLabel.isOn(backup)) {
+            return BackupKeys.beforeRestore(
+                            backup.getMetadata().getNamespace(),
+                            backup.getMetadata().getName(),
+                            startTime)
+                    .encoded(encoding);
+        }
         return BackupKeys.of(
                         ObjectPrefix.ROOT,
                         backup.getMetadata().getNamespace(),

@@ -71,6 +71,7 @@ final class NewestSnapshots {
         if (BackupKeys.isManifest(key)
                 || BackupKeys.isSignature(key)
                 || BackupKeys.isOfADrill(key)
+                || BackupKeys.isBeforeRestore(key)
                 || StoreProbe.isOfAProbe(key)) {
             return;
         }

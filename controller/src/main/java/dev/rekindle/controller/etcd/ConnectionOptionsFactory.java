@@ -9,13 +9,6 @@ import dev.rekindle.controller.kube.PrivateFiles;
 import dev.rekindle.controller.kube.Secrets;
 import dev.rekindle.controller.kube.Secrets.SecretValues;
 import dev.rekindle.controller.status.ProblemException;
-import io.fabric8.kubernetes.api.model.KeyToPath;
-import io.fabric8.kubernetes.api.model.SecretVolumeSource;
-import io.fabric8.kubernetes.api.model.Volume;
-import io.fabric8.kubernetes.api.model.VolumeMount;
-import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -29,120 +22,93 @@ final class ConnectionOptionsFactory {
     private static final String KEY = "tls.key";
 
     private final Secrets secrets;
+    private final EtcdLogins logins;
+
+    /** The PEM contents of a connection. */
+    private record Pems(Optional<byte[]> ca, Optional<byte[]> certificate, Optional<byte[]> key) {
+        ConnectionOptions write(PrivateFiles files, Optional<String> serverName) {
+            return ConnectionOptions.DEFAULTS.withTls(new TlsFiles(
+                    ca.map(pem -> files.write("etcd-" + CA, pem)),
+                    certificate.map(pem -> files.write("etcd-" + CERTIFICATE, pem)),
+                    key.map(pem -> files.write("etcd-" + KEY, pem)),
+                    serverName));
+        }
+
+        boolean isOfRoot() {
+            return certificate
+                    .flatMap(EtcdLogins::certificate)
+                    .filter(found -> found.commonName().equals(EtcdLogins.ROOT))
+                    .isPresent();
+        }
+    }
 
     ConnectionOptionsFactory(Secrets secrets) {
         this.secrets = secrets;
+        this.logins = new EtcdLogins(secrets);
     }
 
     /** Returns the TLS settings and login that a spec names. */
     ConnectionOptions fromSpec(@Nullable EtcdTls tls, @Nullable EtcdAuth auth, String namespace, PrivateFiles files)
             throws ProblemException {
-        ConnectionOptions options = ConnectionOptions.DEFAULTS;
-        if (tls != null) {
-            SecretValues values = secrets.secret(namespace, tls.secret().name());
-            Optional<Path> certificate = writeIfPresent(values, CERTIFICATE, files);
-            Optional<Path> key = writeIfPresent(values, KEY, files);
-            if (certificate.isPresent() != key.isPresent()) {
-                // Throws an error that names the missing one.
-                values.bytes(certificate.isPresent() ? KEY : CERTIFICATE);
-            }
-            values.bytes(CA);
-            options = options.withTls(new TlsFiles(
-                    writeIfPresent(values, CA, files), certificate, key, Optional.ofNullable(tls.serverName())));
-        }
-        return withLogin(options, auth, namespace);
+        ConnectionOptions options = tls == null
+                ? ConnectionOptions.DEFAULTS
+                : named(tls.secret().name(), namespace, Optional.empty())
+                        .write(files, Optional.ofNullable(tls.serverName()));
+        return auth == null ? options : options.withLogin(login(auth, namespace));
     }
 
-    /**
-     * Derives TLS settings from the Secrets that an etcd pod mounts. If etcd requires client certificates, its own
-     * certificate is used: etcd-operator and many charts issue it for client use too. Files from other kinds of volumes
-     * are not found.
-     */
-    ConnectionOptions fromPod(EtcdContainer etcd, @Nullable EtcdAuth auth, PrivateFiles files) throws ProblemException {
-        String namespace = etcd.pod().getMetadata().getNamespace();
-        return withLogin(ConnectionOptions.DEFAULTS.withTls(mountedTlsFiles(etcd, namespace, files)), auth, namespace);
-    }
-
-    private ConnectionOptions withLogin(ConnectionOptions options, @Nullable EtcdAuth auth, String namespace)
+    /** Takes from a pod what the spec does not name. */
+    ConnectionOptions fromPod(EtcdContainer etcd, @Nullable EtcdTls tls, @Nullable EtcdAuth auth, PrivateFiles files)
             throws ProblemException {
-        if (auth == null) {
-            return options;
+        Optional<String> secret = tls == null
+                ? logins.certificateSecret(etcd)
+                : Optional.of(tls.secret().name());
+        Pems pems = secret.isPresent() ? named(secret.get(), etcd.namespace(), Optional.of(etcd)) : mounted(etcd);
+        ConnectionOptions options = pems.write(files, Optional.ofNullable(tls).map(EtcdTls::serverName));
+        if (auth != null) {
+            return options.withLogin(login(auth, etcd.namespace()));
         }
-        SecretValues values = secrets.secret(namespace, auth.secret().name());
-        return options.withLogin(new Login(values.text("username"), values.password("password")));
+        return pems.isOfRoot()
+                ? options
+                : logins.password(etcd)
+                        .map(found -> options.withLogin(found.login()))
+                        .orElse(options);
     }
 
-    private TlsFiles mountedTlsFiles(EtcdContainer etcd, String namespace, PrivateFiles files) throws ProblemException {
-        Optional<MountedSecret> own = at(etcd, "cert-file");
-        Optional<MountedSecret> ca = at(etcd, "trusted-ca-file");
-        boolean requiresClientCertificate =
-                etcd.setting("client-cert-auth").filter("true"::equals).isPresent() || ca.isPresent();
-        Optional<Path> trusted = ca.isPresent()
-                ? Optional.of(file(ca.get(), namespace, "etcd-" + CA, files))
-                : own.isPresent()
-                        ? writeIfPresent(secrets.secret(namespace, own.get().name()), CA, files)
-                        : Optional.empty();
-        Optional<MountedSecret> key = at(etcd, "key-file");
-        if (!requiresClientCertificate || own.isEmpty() || key.isEmpty()) {
-            return new TlsFiles(trusted, Optional.empty(), Optional.empty(), Optional.empty());
-        }
-        return new TlsFiles(
-                trusted,
-                Optional.of(file(own.get(), namespace, "etcd-" + CERTIFICATE, files)),
-                Optional.of(file(key.get(), namespace, "etcd-" + KEY, files)),
-                Optional.empty());
+    private Login login(EtcdAuth auth, String namespace) throws ProblemException {
+        return EtcdLogins.of(secrets.secret(namespace, auth.secret().name()));
     }
 
-    private static Optional<MountedSecret> at(EtcdContainer etcd, String flag) {
-        return etcd.setting(flag).flatMap(path -> MountedSecret.at(etcd, path));
+    private Pems named(String secret, String namespace, Optional<EtcdContainer> etcd) throws ProblemException {
+        SecretValues values = secrets.secret(namespace, secret);
+        Optional<byte[]> certificate = values.optional(CERTIFICATE);
+        Optional<byte[]> key = values.optional(KEY);
+        if (certificate.isPresent() != key.isPresent()) {
+            // Throws an error that names the missing one.
+            values.bytes(certificate.isPresent() ? KEY : CERTIFICATE);
+        }
+        Optional<MountedFile> mountedCa = values.optional(CA).isPresent() ? Optional.empty() : etcd.flatMap(logins::ca);
+        return new Pems(
+                mountedCa.isPresent() ? read(mountedCa, namespace) : Optional.of(values.bytes(CA)), certificate, key);
     }
 
-    private Path file(MountedSecret secret, String namespace, String name, PrivateFiles files) throws ProblemException {
-        return files.write(name, secrets.secret(namespace, secret.name()).bytes(secret.key()));
+    /** If etcd requires client certificates, its own is used: etcd-operator and many charts issue it for client use too. */
+    private Pems mounted(EtcdContainer etcd) throws ProblemException {
+        Optional<MountedFile> own = logins.file(etcd, "cert-file");
+        Optional<MountedFile> key = logins.file(etcd, "key-file");
+        boolean needsCertificate =
+                etcd.setting("client-cert-auth").filter("true"::equals).isPresent()
+                        || etcd.setting("trusted-ca-file").isPresent();
+        Optional<byte[]> ca = read(logins.ca(etcd), etcd.namespace());
+        return needsCertificate && own.isPresent() && key.isPresent()
+                ? new Pems(ca, read(own, etcd.namespace()), read(key, etcd.namespace()))
+                : new Pems(ca, Optional.empty(), Optional.empty());
     }
 
-    private static Optional<Path> writeIfPresent(SecretValues values, String key, PrivateFiles files) {
-        return values.optional(key).map(bytes -> files.write("etcd-" + key, bytes));
-    }
-
-    /** The Secret and key that are mounted at a path in a container. */
-    record MountedSecret(String name, String key) {
-
-        /** Resolves a path; empty if it is not on a Secret volume. */
-        static Optional<MountedSecret> at(EtcdContainer etcd, String path) {
-            Optional<VolumeMount> mount = etcd.container().getVolumeMounts().stream()
-                    .filter(one -> path.equals(one.getMountPath()) || path.startsWith(directory(one.getMountPath())))
-                    .max(Comparator.comparingInt(one -> one.getMountPath().length()));
-            return mount.flatMap(match -> etcd.pod().getSpec().getVolumes().stream()
-                    .filter(volume -> volume.getName().equals(match.getName()))
-                    .map(Volume::getSecret)
-                    .filter(secret -> secret != null && secret.getSecretName() != null)
-                    .findFirst()
-                    .flatMap(secret -> key(secret, within(match, path))
-                            .map(key -> new MountedSecret(secret.getSecretName(), key))));
-        }
-
-        private static String within(VolumeMount mount, String path) {
-            String below = path.equals(mount.getMountPath())
-                    ? ""
-                    : path.substring(directory(mount.getMountPath()).length());
-            String subPath = mount.getSubPath() == null ? "" : mount.getSubPath();
-            return below.isEmpty() ? subPath : subPath.isEmpty() ? below : directory(subPath) + below;
-        }
-
-        private static Optional<String> key(SecretVolumeSource secret, String file) {
-            List<KeyToPath> items = secret.getItems();
-            if (items == null || items.isEmpty()) {
-                return file.isEmpty() || file.contains("/") ? Optional.empty() : Optional.of(file);
-            }
-            return items.stream()
-                    .filter(item -> file.equals(item.getPath()))
-                    .map(KeyToPath::getKey)
-                    .findFirst();
-        }
-
-        private static String directory(String path) {
-            return path.endsWith("/") ? path : path + "/";
-        }
+    private Optional<byte[]> read(Optional<MountedFile> file, String namespace) throws ProblemException {
+        return file.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        file.get().values(namespace, secrets).bytes(file.get().key()));
     }
 }

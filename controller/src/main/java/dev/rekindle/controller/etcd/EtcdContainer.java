@@ -16,18 +16,28 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The etcd container of a pod, with its flags and variables as far as the pod spec shows them. Secrets are not read. */
 public final class EtcdContainer {
+    private static final Pattern SHELL_VARIABLE = Pattern.compile("\\$(?:\\{(\\w+)}|(\\w+))");
+    private static final Pattern ASSIGNMENT = Pattern.compile("(?<![\\w${])(\\w++)=");
+    private static final int MAX_SETTING_LENGTH = 4096;
+    private static final long MAX_EXPANDED_LENGTH = 1 << 20;
+    private static final Pattern METADATA_ENTRY = Pattern.compile("metadata\\.(labels|annotations)\\['(.+)']");
+
     private final Pod pod;
     private final Container container;
     private final Function<String, Optional<Map<String, String>>> configMaps;
     private final Map<String, String> variables = new HashMap<>();
     private final EtcdFlags flags;
+    private boolean hasUnreadSource;
+    private long expandedLength;
 
     /**
      * Resolves the container's variables and parses its command.
@@ -40,13 +50,13 @@ public final class EtcdContainer {
         this.configMaps = configMaps;
         resolveVariables();
         List<String> command = Stream.concat(container.getCommand().stream(), container.getArgs().stream())
-                .map(word -> EtcdFlags.expand(word, variables))
+                .map(this::expand)
                 .toList();
         this.flags = new EtcdFlags(command, variables);
     }
 
     /** Finds a container by name, without reading ConfigMaps. */
-    static Optional<EtcdContainer> named(Pod pod, String name) {
+    public static Optional<EtcdContainer> named(Pod pod, String name) {
         return containers(pod)
                 .filter(container -> container.getName().equals(name))
                 .findFirst()
@@ -75,24 +85,77 @@ public final class EtcdContainer {
         return pod;
     }
 
+    public String podName() {
+        return pod.getMetadata().getName();
+    }
+
+    String namespace() {
+        return pod.getMetadata().getNamespace();
+    }
+
+    /** Returns a variable that is not empty, if the pod spec shows its value. */
+    public Optional<String> variable(String name) {
+        return Optional.ofNullable(variables.get(name)).filter(value -> !value.isEmpty());
+    }
+
+    /** Returns this container as it would be in a pod of another name. */
+    public EtcdContainer inPod(String name) {
+        return new EtcdContainer(
+                pod.edit().editMetadata().withName(name).endMetadata().build(), container, configMaps);
+    }
+
+    /**
+     * Replaces {@code $NAME} and {@code ${NAME}} in a setting as a shell would. Empty if a value is unknown, or if the script assigns the variable
+     * itself.
+     */
+    public Optional<String> expandedSetting(String flag) {
+        String script = String.join(" ", container.getCommand()) + " " + String.join(" ", container.getArgs());
+        Set<String> assigned = ASSIGNMENT
+                .matcher(script)
+                .results()
+                .map(found -> found.group(1))
+                .collect(Collectors.toSet());
+        return flags.get(flag)
+                .filter(EtcdContainer::isShort)
+                .map(value -> SHELL_VARIABLE.matcher(value).replaceAll(found -> {
+                    String name = requireNonNullElse(found.group(1), found.group(2));
+                    Optional<String> known = variable(name)
+                            .or(() -> Optional.ofNullable(pod.getMetadata().getName())
+                                    .filter(_ -> name.equals("HOSTNAME")));
+                    return Matcher.quoteReplacement(known.filter(text -> isShort(text) && !assigned.contains(name))
+                            .orElse("$"));
+                }))
+                .filter(value -> isShort(value) && !value.contains("$") && !value.contains("`"));
+    }
+
+    private static boolean isShort(String setting) {
+        return setting.length() <= MAX_SETTING_LENGTH;
+    }
+
     /** Returns true if an {@code ETCD_*} variable may have a value that was not read, for example from a Secret. */
     public boolean hasUnknownVariables() {
-        return container.getEnvFrom().stream().anyMatch(source -> source.getConfigMapRef() == null)
+        return hasUnreadSource
                 || container.getEnv().stream()
                         .map(EnvVar::getName)
                         .anyMatch(name -> name.startsWith("ETCD_") && !variables.containsKey(name));
     }
 
+    /** Returns true if the data directory may be set by a variable that was not read. */
+    public boolean hasUnknownDataDir() {
+        return hasUnreadSource
+                || container.getEnv().stream()
+                        .anyMatch(
+                                one -> one.getName().equals("ETCD_DATA_DIR") && !variables.containsKey(one.getName()));
+    }
+
     /** Follows the kubelet's order: {@code envFrom} first, then each variable, which may refer to earlier ones. */
     private void resolveVariables() {
         for (EnvFromSource source : container.getEnvFrom()) {
-            if (source.getConfigMapRef() != null) {
-                String prefix = requireNonNullElse(source.getPrefix(), "");
-                configMaps
-                        .apply(source.getConfigMapRef().getName())
-                        .orElseGet(Map::of)
-                        .forEach((key, value) -> variables.put(prefix + key, value));
-            }
+            String prefix = requireNonNullElse(source.getPrefix(), "");
+            Optional<Map<String, String>> data = Optional.ofNullable(source.getConfigMapRef())
+                    .flatMap(reference -> configMaps.apply(reference.getName()));
+            data.orElseGet(Map::of).forEach((key, value) -> variables.put(prefix + key, value));
+            hasUnreadSource |= data.isEmpty();
         }
         for (EnvVar variable : container.getEnv()) {
             String name = variable.getName();
@@ -103,7 +166,7 @@ public final class EtcdContainer {
     private Optional<String> resolve(EnvVar variable) {
         EnvVarSource source = variable.getValueFrom();
         if (source == null) {
-            return Optional.of(EtcdFlags.expand(requireNonNullElse(variable.getValue(), ""), variables));
+            return Optional.of(expand(requireNonNullElse(variable.getValue(), "")));
         }
         if (source.getFieldRef() != null) {
             return switch (String.valueOf(source.getFieldRef().getFieldPath())) {
@@ -111,11 +174,30 @@ public final class EtcdContainer {
                 case "metadata.namespace" ->
                     Optional.ofNullable(pod.getMetadata().getNamespace());
                 case "status.podIP" -> Optional.ofNullable(pod.getStatus()).map(PodStatus::getPodIP);
-                default -> Optional.empty();
+                default -> metadataEntry(String.valueOf(source.getFieldRef().getFieldPath()));
             };
         }
         return Optional.ofNullable(source.getConfigMapKeyRef())
                 .flatMap(ref -> configMaps.apply(ref.getName()).map(data -> data.get(ref.getKey())));
+    }
+
+    /** Variables that repeat each other grow exponentially, and any tenant can write them. Beyond the limit they count as unknown. */
+    private String expand(String text) {
+        String expanded = expandedLength > MAX_EXPANDED_LENGTH ? text : EtcdFlags.expand(text, variables);
+        expandedLength += expanded.length();
+        return expanded;
+    }
+
+    private Optional<String> metadataEntry(String fieldPath) {
+        Matcher entry = METADATA_ENTRY.matcher(fieldPath);
+        if (!entry.matches()) {
+            return Optional.empty();
+        }
+        return Optional.ofNullable(
+                        entry.group(1).equals("labels")
+                                ? pod.getMetadata().getLabels()
+                                : pod.getMetadata().getAnnotations())
+                .map(all -> all.get(entry.group(2)));
     }
 
     private static Stream<Container> containers(Pod pod) {

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Resolves a backup source to etcd endpoints. Pods are matched by their controller reference, not by labels. */
@@ -84,7 +85,7 @@ public final class EtcdSources {
             String uid = set.getMetadata().getUid();
             Members members = new Members(
                     "StatefulSet " + name,
-                    filterSurvivor(survivor, pods(namespace, Set.of(uid))),
+                    filterSurvivor(survivor, pods(namespace, owner -> uid.equals(owner.getUid()))),
                     Optional.of(source.statefulSet().container()));
             return pods(source, namespace, uid, members, files);
         }
@@ -102,9 +103,14 @@ public final class EtcdSources {
                                     + "; install etcd-operator, or name the StatefulSet in source.statefulSet");
         }
         String uid = cluster.getMetadata().getUid();
+        Set<String> owners = ownerUids(namespace, uid, name);
         Members members = new Members(
                 EtcdClusters.KIND + " " + name,
-                filterSurvivor(survivor, pods(namespace, ownerUids(namespace, uid, name))),
+                filterSurvivor(
+                        survivor,
+                        pods(
+                                namespace,
+                                owner -> owners.contains(owner.getUid()) || EtcdClusters.isMember(owner, name))),
                 Optional.empty());
         return pods(source, namespace, uid, members, files);
     }
@@ -177,9 +183,7 @@ public final class EtcdSources {
                             + (members.pods().isEmpty() ? "no pods" : "no pods with an IP address")
                             + "; check why they do not start");
         }
-        ConnectionOptions connection = source.tls() == null
-                ? connections.fromPod(containers.getFirst(), source.auth(), files)
-                : connections.fromSpec(source.tls(), source.auth(), namespace, files);
+        ConnectionOptions connection = connections.fromPod(containers.getFirst(), source.tls(), source.auth(), files);
         var guard = new ConnectionOptions.Guard(
                 Optional.empty(), PodEndpoint.serverNames(containers, source.tls() != null), MAX_MESSAGE_BYTES);
         return new ResolvedEtcd(
@@ -197,24 +201,23 @@ public final class EtcdSources {
                 .inNamespace(namespace)
                 .withName(name)
                 .get();
-        if (set != null && isOwnedBy(set.getMetadata().getOwnerReferences(), Set.of(uid))) {
+        if (set != null && isOwnedBy(set.getMetadata().getOwnerReferences(), owner -> uid.equals(owner.getUid()))) {
             owners.add(set.getMetadata().getUid());
         }
         return owners;
     }
 
-    private List<Pod> pods(String namespace, Set<String> owners) {
+    private List<Pod> pods(String namespace, Predicate<OwnerReference> owners) {
         return PagedList.of(client.pods().inNamespace(namespace))
                 .filter(pod -> isOwnedBy(pod.getMetadata().getOwnerReferences(), owners))
                 .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
                 .toList();
     }
 
-    private static boolean isOwnedBy(@Nullable List<OwnerReference> references, Set<String> owners) {
+    private static boolean isOwnedBy(@Nullable List<OwnerReference> references, Predicate<OwnerReference> owners) {
         return references != null
                 && references.stream()
-                        .anyMatch(
-                                owner -> Boolean.TRUE.equals(owner.getController()) && owners.contains(owner.getUid()));
+                        .anyMatch(owner -> Boolean.TRUE.equals(owner.getController()) && owners.test(owner));
     }
 
     private static ProblemException notFound(String kind, String name, String namespace) {
@@ -265,14 +268,15 @@ public final class EtcdSources {
 
         private static String loginAdvice(@Nullable EtcdAuth auth) {
             return auth == null
-                    ? "name a Secret with username and password in source.auth.secret"
+                    ? "name a Secret with username and password in source.auth.secret, or one with root's client certificate in source.tls.secret"
                     : "correct the login in Secret " + auth.secret().name();
         }
 
         private static String tlsAdvice(@Nullable EtcdTls tls) {
             return tls == null
                     ? "name a Secret with ca.crt, tls.crt and tls.key in source.tls.secret"
-                    : "correct the certificates in Secret " + tls.secret().name();
+                    : "correct the certificates in Secret " + tls.secret().name()
+                            + ", or if they are for another host name, set source.tls.serverName (--etcd-server-name)";
         }
     }
 }

@@ -52,9 +52,7 @@ public final class PodMemberResolver {
                 .orElseThrow(() -> new ProblemException(
                         Reason.WAITING_FOR_PODS, "pod " + name + " has no address yet; check its events"));
 
-        ConnectionOptions options = tls == null
-                ? connections.fromPod(etcd, auth, files)
-                : connections.fromSpec(tls, auth, pod.getMetadata().getNamespace(), files);
+        ConnectionOptions options = connections.fromPod(etcd, tls, auth, files);
         return new MemberAccess(
                 endpoint,
                 options.withGuard(new ConnectionOptions.Guard(

@@ -1,10 +1,13 @@
 package dev.rekindle.controller.kube;
 
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
+import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import java.net.HttpURLConnection;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The EtcdCluster CRD of etcd-operator, which may not be installed. */
 public final class EtcdClusters {
@@ -36,5 +39,19 @@ public final class EtcdClusters {
             }
             throw e;
         }
+    }
+
+    /** Returns whether an owner is an EtcdMember of a cluster. In the operator's newest layout, these own the pods and claims. */
+    public static boolean isMember(OwnerReference owner, String cluster) {
+        return owner.getKind().equals("EtcdMember")
+                && owner.getApiVersion().startsWith("operator.etcd.io/")
+                && owner.getName().matches(Pattern.quote(cluster) + "-[0-9]+");
+    }
+
+    /** Returns whether the installed operator has EtcdMembers. API discovery needs no special permission. */
+    public static boolean areMembersServed(KubernetesClient client) {
+        return Stream.ofNullable(client.getApiResources(API_VERSION))
+                .flatMap(served -> served.getResources().stream())
+                .anyMatch(resource -> "EtcdMember".equals(resource.getKind()));
     }
 }

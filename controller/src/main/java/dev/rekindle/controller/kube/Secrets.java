@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -42,8 +43,9 @@ public final class Secrets {
     /** Reads a ConfigMap, or fails with {@code SecretNotFound}. */
     public SecretValues configMap(String namespace, String name) throws ProblemException {
         String place = "ConfigMap " + namespace + "/" + name;
-        ConfigMap found =
-                client.configMaps().inNamespace(namespace).withName(name).get();
+        ConfigMap found = NAME.matcher(name).matches()
+                ? client.configMaps().inNamespace(namespace).withName(name).get()
+                : null;
         if (found == null) {
             throw missing(place);
         }
@@ -105,6 +107,11 @@ public final class Secrets {
                 throw unusable(key, "is empty");
             }
             return text;
+        }
+
+        /** Returns the keys in order. */
+        public List<String> keys() {
+            return List.copyOf(values.keySet());
         }
 
         /** Returns an optional value. An empty value counts as missing. */

@@ -7,6 +7,8 @@ import dev.rekindle.api.backup.BackupSource.StatefulSetSource;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.controller.kube.EtcdClusters;
 import dev.rekindle.controller.kube.PagedList;
+import dev.rekindle.controller.restore.preflight.StatefulSetPreflight;
+import dev.rekindle.controller.restore.target.Targets;
 import dev.rekindle.controller.restore.target.Targets.RestoreLock;
 import dev.rekindle.controller.status.ProblemException;
 import io.fabric8.kubernetes.api.model.Container;
@@ -20,10 +22,12 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import java.net.HttpURLConnection;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  * @param labels the labels of the object and of its pod template, since many StatefulSets label only the template
  * @param created the object's creation time; an object recreated with the same name is a different etcd
  * @param runsEtcd whether a container's name or image indicates etcd
+ * @param restoreObstacles why it cannot be restored in place; empty if nothing known prevents that
  */
 record EtcdCandidate(
         Kind kind,
@@ -44,7 +49,8 @@ record EtcdCandidate(
         Map<String, String> labels,
         State state,
         Instant created,
-        boolean runsEtcd) {
+        boolean runsEtcd,
+        Optional<String> restoreObstacles) {
     /** Annotation on an EtcdCluster or StatefulSet: {@value #DISABLED} opts out of automatic backups. */
     static final String BACKUP = "rekindle.dev/backup";
 
@@ -54,6 +60,7 @@ record EtcdCandidate(
     static final String GROUP = "operator.etcd.io";
 
     private static final String ETCD = "etcd";
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(5);
 
     enum Kind {
         /** A cluster of etcd-operator. */
@@ -81,11 +88,17 @@ record EtcdCandidate(
         /** It is scaled to zero. */
         SCALED_TO_ZERO,
         /** A restore has locked it. */
-        BEING_RESTORED
+        BEING_RESTORED,
+        /** None of its pods is Ready. An entrypoint may still be setting up the login. */
+        UNREADY
     }
 
-    /** Returns empty if the cluster is being deleted. */
-    static Optional<EtcdCandidate> of(GenericKubernetesResource cluster) {
+    /**
+     * Returns empty if the cluster is being deleted.
+     *
+     * @param hasMembers whether its operator manages it through EtcdMembers
+     */
+    static Optional<EtcdCandidate> of(GenericKubernetesResource cluster, boolean hasMembers) {
         return isBeingDeleted(cluster)
                 ? Optional.empty()
                 : Optional.of(new EtcdCandidate(
@@ -96,7 +109,10 @@ record EtcdCandidate(
                         labels(cluster.getMetadata()),
                         state(cluster, State.ACTIVE),
                         created(cluster),
-                        true));
+                        true,
+                        Optional.of(Targets.whyEtcdMembersAreRefused(Kind.ETCD_CLUSTER + "/"
+                                        + cluster.getMetadata().getName()))
+                                .filter(_ -> hasMembers)));
     }
 
     /** Returns empty if the StatefulSet is being deleted or belongs to an EtcdCluster, which is listed separately. */
@@ -111,16 +127,38 @@ record EtcdCandidate(
         PodTemplateSpec template = set.getSpec().getTemplate();
         var labels = new HashMap<>(labels(template.getMetadata()));
         labels.putAll(labels(set.getMetadata()));
+        String container = container(template.getSpec().getContainers());
+        boolean runsEtcd = template.getSpec().getContainers().stream()
+                .anyMatch(one -> one.getName().equals(ETCD) || hasEtcdImage(one));
+        State state =
+                state(set, scaledToZero ? State.SCALED_TO_ZERO : hasNoReadyPod(set) ? State.UNREADY : State.ACTIVE);
+        boolean isChecked = runsEtcd && state != State.SCALED_TO_ZERO && state != State.OPTED_OUT;
         return Optional.of(new EtcdCandidate(
                 Kind.STATEFUL_SET,
                 set.getMetadata().getNamespace(),
                 set.getMetadata().getName(),
-                container(template.getSpec().getContainers()),
+                container,
                 labels,
-                state(set, scaledToZero ? State.SCALED_TO_ZERO : State.ACTIVE),
+                state,
                 created(set),
-                template.getSpec().getContainers().stream()
-                        .anyMatch(one -> one.getName().equals(ETCD) || hasEtcdImage(one))));
+                runsEtcd,
+                isChecked ? StatefulSetPreflight.obstacles(set, container) : Optional.empty()));
+    }
+
+    private static boolean hasNoReadyPod(StatefulSet set) {
+        return set.getStatus() != null
+                && set.getStatus().getObservedGeneration() != null
+                && Objects.requireNonNullElse(set.getStatus().getReadyReplicas(), 0) == 0;
+    }
+
+    /** Returns whether the first backup should wait. An etcd that never becomes Ready is backed up all the same, or reported. */
+    boolean isStarting(Instant now) {
+        return state == State.UNREADY && now.isBefore(created.plus(START_TIMEOUT));
+    }
+
+    /** Returns the namespace, kind and name, as the policy's status has them. */
+    String id() {
+        return namespace + "/" + kind + "/" + name;
     }
 
     private static Map<String, String> labels(@Nullable ObjectMeta metadata) {
@@ -244,9 +282,10 @@ record EtcdCandidate(
         /** Returns empty if the CRD is not served. */
         private Optional<List<EtcdCandidate>> clusters() {
             try {
+                boolean hasMembers = EtcdClusters.areMembersServed(client);
                 return Optional.of(PagedList.of(client.genericKubernetesResources(EtcdClusters.CONTEXT)
                                 .inAnyNamespace())
-                        .flatMap(cluster -> EtcdCandidate.of(cluster).stream())
+                        .flatMap(cluster -> EtcdCandidate.of(cluster, hasMembers).stream())
                         .toList());
             } catch (KubernetesClientException e) {
                 if (e.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {
@@ -265,6 +304,23 @@ record EtcdCandidate(
             } catch (KubernetesClientException e) {
                 if (e.getCode() == HttpURLConnection.HTTP_NOT_FOUND
                         || e.getCode() == HttpURLConnection.HTTP_FORBIDDEN) {
+                    return List.of();
+                }
+                throw e;
+            }
+        }
+
+        /** Lists the Deployments that run etcd's image, which those of operators do not. Returns none with an earlier release's role. */
+        List<ObjectMeta> deployments() {
+            try {
+                return PagedList.of(client.apps().deployments().inAnyNamespace())
+                        .filter(one -> one.getSpec().getTemplate().getSpec().getContainers().stream()
+                                .anyMatch(container ->
+                                        String.valueOf(container.getImage()).matches("(.*/)?etcd([:@][^/]*)?")))
+                        .map(HasMetadata::getMetadata)
+                        .toList();
+            } catch (KubernetesClientException e) {
+                if (e.getCode() == HttpURLConnection.HTTP_FORBIDDEN) {
                     return List.of();
                 }
                 throw e;

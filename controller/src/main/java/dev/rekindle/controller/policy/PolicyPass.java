@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.api.model.rbac.RoleBindingBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,7 +67,10 @@ final class PolicyPass {
      * Reconciles one etcd and returns its state, or empty if its namespace is terminating. An API error for one etcd,
      * such as a failing webhook, does not affect the others.
      */
-    Optional<ProtectionState> reconcile(EtcdCandidate etcd) {
+    Optional<ProtectionState> reconcile(EtcdCandidate etcd, Instant now) {
+        if (etcd.isStarting(now)) {
+            return Optional.of(new ProtectionState.Awaited());
+        }
         try {
             return Optional.of(ensureSchedule(etcd));
         } catch (KubernetesClientException e) {
@@ -142,7 +146,7 @@ final class PolicyPass {
                 Optional.of(etcd.displayName() + " has the annotation " + EtcdCandidate.BACKUP + ": "
                         + EtcdCandidate.DISABLED + "; remove it to resume");
             case SCALED_TO_ZERO -> Optional.of(etcd.displayName() + " has no replicas; scale it up to resume");
-            case ACTIVE, BEING_RESTORED ->
+            case ACTIVE, BEING_RESTORED, UNREADY ->
                 userSchedule.map(other -> "EtcdBackupSchedule "
                         + other.getMetadata().getName() + " backs up the same etcd; delete it to resume");
         };

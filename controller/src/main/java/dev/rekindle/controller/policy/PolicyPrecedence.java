@@ -26,7 +26,9 @@ final class PolicyPrecedence {
     private static final List<LabelSet> DEFAULT_SELECTORS = List.of(
             new LabelSet(Map.of("app.kubernetes.io/name", "etcd")),
             new LabelSet(Map.of("app.kubernetes.io/component", "etcd")),
-            new LabelSet(Map.of("app", "etcd")));
+            new LabelSet(Map.of("app", "etcd")),
+            new LabelSet(Map.of("app.kubernetes.io/name", "kamaji-etcd")),
+            new LabelSet(Map.of("app", "vcluster-etcd")));
 
     private static final Comparator<EtcdBackupPolicy> NARROWEST_FIRST = Comparator.comparingInt(PolicyPrecedence::width)
             .thenComparing(policy -> policy.getMetadata().getName());
@@ -99,29 +101,39 @@ final class PolicyPrecedence {
     /** Finds the etcds in a policy's namespaces that no policy selects and no schedule backs up. */
     record UnprotectedEtcds(EtcdBackupPolicy policy, PolicyPrecedence precedence, List<EtcdBackupSchedule> schedules) {
         /** Returns them sorted by name. */
-        List<Trouble> among(List<EtcdCandidate> candidates, List<ObjectMeta> cozystackClusters) {
+        List<Trouble> among(
+                List<EtcdCandidate> candidates, List<ObjectMeta> cozystackClusters, List<ObjectMeta> deployments) {
             Stream<Trouble> unlabelled = candidates.stream()
                     .filter(etcd -> etcd.runsEtcd()
-                            && etcd.state() == EtcdCandidate.State.ACTIVE
+                            && (etcd.state() == EtcdCandidate.State.ACTIVE
+                                    || etcd.state() == EtcdCandidate.State.UNREADY)
                             && !precedence.isSelected(etcd))
                     .filter(etcd -> lacksSchedule(
                             etcd.namespace(), source -> etcd.matches(source) || names(source, etcd.name())))
                     .map(etcd -> new Trouble(
-                            etcd.namespace() + "/" + etcd.kind() + "/" + etcd.name(),
+                            etcd.id(),
                             "no policy selects its labels; add them to spec.statefulSets, or annotate it with "
                                     + EtcdCandidate.BACKUP + "=" + EtcdCandidate.DISABLED));
-            Stream<Trouble> foreign = cozystackClusters.stream()
-                    .filter(cluster -> !EtcdCandidate.DISABLED.equals(
-                            cluster.getAnnotations().get(EtcdCandidate.BACKUP)))
-                    .filter(cluster ->
-                            lacksSchedule(cluster.getNamespace(), source -> names(source, cluster.getName())))
-                    .map(cluster -> new Trouble(
-                            cluster.getNamespace() + "/EtcdCluster/" + cluster.getName(),
-                            "it belongs to cozystack's operator; create an EtcdBackupSchedule whose source.endpoints has its URLs and the name "
-                                    + cluster.getName()));
+            Stream<Trouble> foreign = Stream.concat(
+                    reachedByUrls(cozystackClusters, "EtcdCluster", "it belongs to cozystack's operator"),
+                    reachedByUrls(
+                            deployments,
+                            "Deployment",
+                            "it is a Deployment, whose backups can be restored only into a StatefulSet"));
             return Stream.concat(unlabelled, foreign)
                     .sorted(Comparator.comparing(Trouble::etcd))
                     .toList();
+        }
+
+        private Stream<Trouble> reachedByUrls(List<ObjectMeta> etcds, String kind, String why) {
+            return etcds.stream()
+                    .filter(etcd ->
+                            !EtcdCandidate.DISABLED.equals(etcd.getAnnotations().get(EtcdCandidate.BACKUP)))
+                    .filter(etcd -> lacksSchedule(etcd.getNamespace(), source -> names(source, etcd.getName())))
+                    .map(etcd -> new Trouble(
+                            etcd.getNamespace() + "/" + kind + "/" + etcd.getName(),
+                            why + "; create an EtcdBackupSchedule whose source.endpoints has its URLs and the name "
+                                    + etcd.getName()));
         }
 
         private boolean lacksSchedule(String namespace, Predicate<BackupSource> matchesEtcd) {

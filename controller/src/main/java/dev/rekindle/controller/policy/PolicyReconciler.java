@@ -122,7 +122,7 @@ public final class PolicyReconciler implements Reconciler<EtcdBackupPolicy> {
             var states = new LinkedHashMap<EtcdCandidate, ProtectionState>();
             found.etcds().stream()
                     .filter(etcd -> precedence.owns(policy, etcd))
-                    .forEach(etcd -> pass.reconcile(etcd).ifPresent(state -> states.put(etcd, state)));
+                    .forEach(etcd -> pass.reconcile(etcd, clock.instant()).ifPresent(state -> states.put(etcd, state)));
             List<EtcdBackupSchedule> ours = schedules.stream()
                     .filter(schedule -> ManagedSchedule.isManagedBy(
                             schedule, policy.getMetadata().getName()))
@@ -130,7 +130,7 @@ public final class PolicyReconciler implements Reconciler<EtcdBackupPolicy> {
             suspendOrphanedSchedules(found, ours, pass);
             boolean isForSystem = states.isEmpty() && precedence.appliesTo(policy, EtcdSearch.SYSTEM_NAMESPACE);
             List<Trouble> unprotected = new UnprotectedEtcds(policy, precedence, schedules)
-                    .among(found.etcds(), search.cozystackClusters());
+                    .among(found.etcds(), search.cozystackClusters(), search.deployments());
             return transitions.reconciled(
                     states,
                     unprotected,

@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Computes a policy's status from its previous status and the result of a pass. */
 @RecordBuilder.Include(EtcdBackupPolicyStatus.class)
@@ -61,7 +62,16 @@ record PolicyStatusTransitions(EtcdBackupPolicy policy, Instant now) {
                 .troubled(troubles.size())
                 .troubles(limited(troubles))
                 .unprotected(limited(unprotected))
+                .notRestorable(limited(notRestorable(etcds.keySet())))
                 .build();
+    }
+
+    private static List<Trouble> notRestorable(Set<EtcdCandidate> etcds) {
+        return etcds.stream()
+                .flatMap(etcd -> etcd.restoreObstacles().stream()
+                        .map(why -> new Trouble(etcd.id(), StatusText.truncate(why, MAX_TROUBLE_LENGTH))))
+                .sorted(Comparator.comparing(Trouble::etcd))
+                .toList();
     }
 
     private EtcdBackupPolicyStatusBuilder status(Reason reason, String message) {
@@ -87,8 +97,7 @@ record PolicyStatusTransitions(EtcdBackupPolicy policy, Instant now) {
         return etcds.entrySet().stream()
                 .filter(one -> one.getValue() instanceof ProtectionState.Troubled)
                 .map(one -> new Trouble(
-                        one.getKey().namespace() + "/" + one.getKey().kind() + "/"
-                                + one.getKey().name(),
+                        one.getKey().id(),
                         StatusText.truncate(((ProtectionState.Troubled) one.getValue()).message(), MAX_TROUBLE_LENGTH)))
                 .sorted(Comparator.comparing(Trouble::etcd))
                 .toList();

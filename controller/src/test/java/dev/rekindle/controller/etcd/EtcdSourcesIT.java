@@ -20,11 +20,14 @@ import dev.rekindle.testing.EtcdVersion;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,6 +55,55 @@ class EtcdSourcesIT {
             assertThat(problem(client, namespace, work).reason()).isEqualTo(Reason.SOURCE_UNREACHABLE);
         } finally {
             InstalledCrds.install(client);
+        }
+    }
+
+    @Test
+    void findsPodsThatEtcdMembersOwn(KubernetesApi api, TestNamespace namespace, @TempDir Path work)
+            throws ProblemException {
+        KubernetesClient client = api.client();
+        InstalledCrds.install(client);
+        client.resource("""
+        apiVersion: operator.etcd.io/v1alpha1
+        kind: EtcdCluster
+        metadata: {name: prod, namespace: %s}
+        spec: {size: 1, version: v3.6.16}
+        """.formatted(namespace.name())).create();
+        Map.of("prod-0", "10.0.0.1", "prod-copy-0", "10.0.0.2").forEach((name, address) -> {
+            Pod pod = client.resource(new PodBuilder()
+                            .withNewMetadata()
+                            .withName(name)
+                            .withNamespace(namespace.name())
+                            .addNewOwnerReference()
+                            .withApiVersion("operator.etcd.io/v1alpha1")
+                            .withKind("EtcdMember")
+                            .withName(name)
+                            .withUid(name)
+                            .withController(true)
+                            .endOwnerReference()
+                            .endMetadata()
+                            .withNewSpec()
+                            .addNewContainer()
+                            .withName("etcd")
+                            .withImage("etcd")
+                            .endContainer()
+                            .endSpec()
+                            .build())
+                    .create();
+            client.resource(pod.edit()
+                            .editStatus()
+                            .withPodIP(address)
+                            .endStatus()
+                            .build())
+                    .updateStatus();
+        });
+
+        try (PrivateFiles files = PrivateFiles.createIn(work)) {
+            assertThat(new EtcdSources(client, List.of())
+                            .find(source("etcdCluster: {name: prod}"), namespace.name(), Optional.empty(), files)
+                            .endpoints())
+                    .extracting(Endpoint::host)
+                    .containsExactly("10.0.0.1");
         }
     }
 

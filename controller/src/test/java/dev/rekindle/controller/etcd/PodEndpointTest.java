@@ -2,7 +2,6 @@ package dev.rekindle.controller.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rekindle.controller.etcd.ConnectionOptionsFactory.MountedSecret;
 import dev.rekindle.controller.etcd.EtcdContainer.PodEndpoint;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -82,10 +81,12 @@ class PodEndpointTest {
     void findsSecretMountedAtPath() {
         EtcdContainer etcd = EtcdContainer.named(pod("", "--name=x"), "etcd").orElseThrow();
 
-        assertThat(MountedSecret.at(etcd, "/tls/tls.crt")).contains(new MountedSecret("server-tls", "tls.crt"));
-        assertThat(MountedSecret.at(etcd, "/renamed/authority.pem")).contains(new MountedSecret("store-ca", "ca.crt"));
-        assertThat(MountedSecret.at(etcd, "/tlsx/tls.crt")).isEmpty();
-        assertThat(MountedSecret.at(etcd, "/data/ca.crt")).isEmpty();
+        assertThat(MountedFile.candidates(etcd, "/tls/tls.crt"))
+                .containsExactly(new MountedFile(true, "server-tls", "tls.crt"));
+        assertThat(MountedFile.candidates(etcd, "/renamed/authority.pem"))
+                .containsExactly(new MountedFile(true, "store-ca", "ca.crt"));
+        assertThat(MountedFile.candidates(etcd, "/tlsx/tls.crt")).isEmpty();
+        assertThat(MountedFile.candidates(etcd, "/data/ca.crt")).isEmpty();
     }
 
     private static String endpoint(Pod pod) {

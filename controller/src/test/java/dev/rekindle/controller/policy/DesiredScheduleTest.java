@@ -14,6 +14,7 @@ import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -74,6 +75,14 @@ class DesiredScheduleTest {
         return new DesiredSchedule(
                 policy,
                 new EtcdCandidate(
-                        Kind.STATEFUL_SET, namespace, name, "etcd", Map.of(), State.ACTIVE, Instant.EPOCH, true));
+                        Kind.STATEFUL_SET,
+                        namespace,
+                        name,
+                        "etcd",
+                        Map.of(),
+                        State.ACTIVE,
+                        Instant.EPOCH,
+                        true,
+                        Optional.empty()));
     }
 }

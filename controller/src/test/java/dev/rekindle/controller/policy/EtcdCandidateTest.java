@@ -64,6 +64,7 @@ class EtcdCandidateTest {
                 metadata:
                   name: etcd
                   namespace: team-a
+                  uid: u
                   creationTimestamp: "2026-11-27T03:00:00Z"
                   %s
                 spec: {template: {spec: {containers: [%s]}}}

@@ -17,6 +17,8 @@ import dev.rekindle.testing.kubernetes.TestNamespace;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.rbac.RoleBinding;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,6 +47,67 @@ class PolicyReconcilerIT {
     @AfterEach
     void end() {
         fixture.close();
+    }
+
+    @Test
+    void reportsWhatCannotBeRestoredUntilTheTemplateChanges() {
+        fixture.statefulSet("etcd");
+        String policy = fixture.policy("all", fixture.destination("store"));
+
+        assertThat(fixture.reconcile(policy).notRestorable()).singleElement().satisfies(trouble -> {
+            assertThat(trouble.etcd()).endsWith("/StatefulSet/etcd");
+            assertThat(trouble.message()).contains("does not show etcd's data directory");
+        });
+
+        fixture.site.client().resource(fixture.set("etcd")).patch(PatchContext.of(PatchType.STRATEGIC_MERGE), """
+        {"spec": {"template": {"spec": {"volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "data"}}],
+          "containers": [{"name": "server", "command": ["etcd", "--data-dir=/data"], "volumeMounts": [{"name": "data", "mountPath": "/data"}]}]}}}}""");
+        assertThat(fixture.reconcile(policy).notRestorable()).isEmpty();
+    }
+
+    /** An entrypoint may first run etcd without its login. */
+    @Test
+    void waitsForAReadyPodBeforeTheFirstBackup() {
+        fixture.statefulSet("etcd");
+        String policy = fixture.policy("all", fixture.destination("store"));
+
+        readyPods(0);
+        assertThat(fixture.reconcile(policy).awaited()).isEqualTo(1);
+        assertThat(fixture.schedules()).isEmpty();
+        readyPods(1);
+        fixture.reconcile(policy);
+        assertThat(fixture.schedules()).hasSize(1);
+    }
+
+    private void readyPods(int count) {
+        fixture.site
+                .client()
+                .resource(fixture.set("etcd")
+                        .edit()
+                        .withNewStatus()
+                        .withObservedGeneration(1L)
+                        .withReplicas(1)
+                        .withReadyReplicas(count)
+                        .endStatus()
+                        .build())
+                .updateStatus();
+    }
+
+    @Test
+    void reportsEtcdInADeployment() {
+        for (String name : List.of("etcd", "etcd-operator")) {
+            fixture.site.apply("""
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata: {name: %1$s, namespace: %2$s}
+        spec: {selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, spec: {containers: [{name: main, image: "example.com/%1$s:v1"}]}}}
+        """.formatted(name, fixture.site.namespace()));
+        }
+
+        assertThat(fixture.reconcile(fixture.policy("all", fixture.destination("store")))
+                        .unprotected())
+                .singleElement()
+                .satisfies(trouble -> assertThat(trouble.etcd()).endsWith("/Deployment/etcd"));
     }
 
     @Test

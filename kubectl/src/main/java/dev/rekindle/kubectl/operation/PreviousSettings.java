@@ -2,6 +2,7 @@ package dev.rekindle.kubectl.operation;
 
 import dev.rekindle.api.backup.BackupSource;
 import dev.rekindle.api.backup.EtcdBackup;
+import dev.rekindle.api.restore.RestoreSource;
 import dev.rekindle.api.schedule.BackupTemplate;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.kubectl.cluster.EtcdRef;
@@ -15,6 +16,18 @@ public record PreviousSettings(ResourceRef origin, BackupSource source, String d
     /** Returns the settings of the etcd's schedule or of its newest completed backup. A schedule wins if it works. */
     public static Optional<PreviousSettings> find(NamespaceClient namespace, EtcdRef etcd) {
         return find(namespace, source -> EtcdAccess.etcdOf(source).equals(Optional.of(etcd)));
+    }
+
+    /** Prefers the Secrets of the backup that is restored, because its login is the one in the snapshot. */
+    public static Optional<PreviousSettings> forRestore(NamespaceClient namespace, RestoreSource source, EtcdRef etcd) {
+        return Optional.ofNullable(source.backup())
+                .flatMap(named -> namespace.visible(EtcdBackup.class).stream()
+                        .filter(backup -> backup.getMetadata().getName().equals(named.name()))
+                        .findFirst())
+                .map(PreviousSettings::of)
+                .filter(found -> found.source.auth() != null
+                        && EtcdAccess.etcdOf(found.source).equals(Optional.of(etcd)))
+                .or(() -> find(namespace, etcd));
     }
 
     /** Does the same for any source, such as one that lists URLs. */
@@ -51,9 +64,13 @@ public record PreviousSettings(ResourceRef origin, BackupSource source, String d
                 .filter(backup ->
                         OperationState.of(backup).ready() && backup.getStatus().discovered() == null)
                 .max(Comparator.comparing(backup -> backup.getMetadata().getCreationTimestamp()))
-                .map(backup -> new PreviousSettings(
-                        ResourceRef.of(backup),
-                        backup.getSpec().source(),
-                        backup.getSpec().destination().name()));
+                .map(PreviousSettings::of);
+    }
+
+    private static PreviousSettings of(EtcdBackup backup) {
+        return new PreviousSettings(
+                ResourceRef.of(backup),
+                backup.getSpec().source(),
+                backup.getSpec().destination().name());
     }
 }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.backup.StoredObjectReport;
+import dev.rekindle.api.restore.BackupBefore;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.EtcdRestoreSpec;
 import dev.rekindle.api.restore.ExistingData;
@@ -14,6 +15,7 @@ import dev.rekindle.api.restore.RestoreTarget;
 import dev.rekindle.api.restore.RevisionBump;
 import dev.rekindle.api.restore.Rollback;
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /** What to restore, and into which etcd. */
 public record RestoreRequest(
@@ -22,7 +24,19 @@ public record RestoreRequest(
         ExistingData existingData,
         Rollback rollback,
         ForeignCluster foreignCluster,
-        String timeLimit) {
+        String timeLimit,
+        @Nullable BackupBefore backupBefore) {
+    /** Creates a request that leaves the backup before the restore to the cluster's default. */
+    public RestoreRequest(
+            RestoreSource source,
+            RestoreTarget target,
+            ExistingData existingData,
+            Rollback rollback,
+            ForeignCluster foreignCluster,
+            String timeLimit) {
+        this(source, target, existingData, rollback, foreignCluster, timeLimit, null);
+    }
+
     /** Builds an EtcdRestore. With {@code dryRun} the controller runs only the preflight. */
     public EtcdRestore resource(String namespace, String name, boolean dryRun) {
         var restore = new EtcdRestore();
@@ -37,7 +51,10 @@ public record RestoreRequest(
                 GuardChoice.AUTO,
                 dryRun,
                 false,
-                timeLimit));
+                timeLimit,
+                null,
+                null,
+                backupBefore));
         return restore;
     }
 
@@ -65,6 +82,6 @@ public record RestoreRequest(
                         new RestoreSource.Latest(
                                 latest.schedule(), latest.cluster(), latest.destination(), before, latest.namespace()),
                         null));
-        return new RestoreRequest(pinned, target, existingData, rollback, foreignCluster, timeLimit);
+        return new RestoreRequest(pinned, target, existingData, rollback, foreignCluster, timeLimit, backupBefore);
     }
 }

@@ -14,7 +14,11 @@ final class EtcdFacts {
     /** Allows for clock skew and for a restart of the controller. */
     private static final Duration MAX_DELAY = Duration.ofMinutes(5);
 
+    /** Peer names that do not resolve yet cause one or two restarts. */
+    private static final int CRASHES = 3;
+
     final List<Resource> workloads = new ArrayList<>();
+    final List<Resource> pods = new ArrayList<>();
     final List<Resource> schedules = new ArrayList<>();
     final List<Resource> restores = new ArrayList<>();
     final List<BackupSummary> backups = new ArrayList<>();
@@ -37,6 +41,7 @@ final class EtcdFacts {
             troubles.addAll(failures);
         }
         troubles.addAll(policyAdvice);
+        lastRestore().filter(EtcdFacts::isUndone).map(this::describeRestore).ifPresent(troubles::add);
         return new ClusterStatus.Etcd(
                 namespace,
                 etcd,
@@ -115,12 +120,28 @@ final class EtcdFacts {
                             describe("etcdbackups", backup.name())))
                     .ifPresentOrElse(failures::add, () -> failures.addAll(policyFailures));
         }
-        restores.stream()
-                .filter(restore -> Set.of("Failed", "Completed").contains(restore.phase()))
-                .max(Comparator.comparing(Resource::created))
-                .filter(restore -> restore.phase().equals("Failed"))
+        lastRestore()
+                .filter(restore -> !restore.phase().equals("Completed") && !isUndone(restore))
                 .ifPresent(restore -> failures.addFirst(describeRestore(restore)));
+        pods.forEach(pod -> pod.each("/status/containerStatuses")
+                .filter(container -> !container.is("/ready") && container.number("/restartCount") >= CRASHES)
+                .forEach(container -> failures.add(new Trouble(
+                        "pod " + pod.name() + " crashes: container " + container.text("/name") + " has restarted "
+                                + container.number("/restartCount") + " times and is not ready",
+                        "kubectl logs " + pod.name() + " -c " + container.text("/name") + " --previous -n "
+                                + namespace))));
         return failures;
+    }
+
+    private Optional<Resource> lastRestore() {
+        return restores.stream()
+                .filter(restore -> Set.of("Failed", "Completed", "RolledBack").contains(restore.phase()))
+                .max(Comparator.comparing(Resource::created));
+    }
+
+    /** A rollback on request is worth a note. An automatic one shows that a backup did not restore. */
+    private static boolean isUndone(Resource restore) {
+        return restore.phase().equals("RolledBack") && restore.has("/status/undo/requestTime");
     }
 
     private static Optional<String> scheduleFailure(Resource schedule, Instant now) {

@@ -3,11 +3,13 @@ package dev.rekindle.kubectl.view;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -41,6 +43,15 @@ final class EtcdIndex {
                                         .equals("etcd"));
     }
 
+    /** Looks at the pods of each StatefulSet that has fewer Ready pods than it should. */
+    void addPods(Function<Resource, List<Resource>> podsOf) {
+        etcds.values()
+                .forEach(facts -> facts.workloads.stream()
+                        .filter(set -> set.has("/spec/template")
+                                && set.number("/status/readyReplicas") < set.number("/status/replicas"))
+                        .forEach(set -> facts.pods.addAll(podsOf.apply(set))));
+    }
+
     void addSchedule(Resource schedule) {
         facts(schedule.namespace(), schedule.etcd("/spec/template/source"))
                 .schedules
@@ -61,6 +72,10 @@ final class EtcdIndex {
         String next = "kubectl describe etcdbackuppolicies.rekindle.dev " + policy.name();
         policy.each("/status/troubles")
                 .forEach(entry -> facts(entry).policyFailures.add(new Trouble(entry.text("/message"), next)));
+        policy.each("/status/notRestorable")
+                .forEach(entry -> facts(entry)
+                        .policyAdvice
+                        .add(new Trouble("cannot be restored in place: " + entry.text("/message"), next)));
         policy.each("/status/unprotected")
                 .forEach(entry -> facts(entry).policyAdvice.add(new Trouble(entry.text("/message"), next)));
     }

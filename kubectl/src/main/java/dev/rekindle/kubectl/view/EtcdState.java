@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonValue;
 
 /** How well an etcd is protected, worst first. */
 public enum EtcdState {
-    FAILING("Failing", "Its latest backup or restore failed, or its schedule is blocked or overdue."),
+    FAILING("Failing", "Its latest backup or restore failed, its pods crash, or its schedule is blocked or overdue."),
     UNPROTECTED("Unprotected", "It has no verified backup, and no first one is expected."),
     RESTORING("Restoring", "A restore waits or runs."),
     UNSCHEDULED("Unscheduled", "It has a verified backup, but no schedule."),

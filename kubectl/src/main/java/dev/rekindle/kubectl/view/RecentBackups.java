@@ -21,6 +21,9 @@ final class RecentBackups {
     /** Keeps the label selector below the 8 KB that proxies allow for a URL. */
     private static final int MAX_SKIPPED_SCHEDULES = 150;
 
+    /** Leaves out the backups of data that a restore has replaced. */
+    private static final String ORDINARY = "!rekindle.dev/before-restore";
+
     private RecentBackups() {}
 
     private record History(String scheduleUid, List<BackupSummary> newest) {}
@@ -36,10 +39,10 @@ final class RecentBackups {
                 .filter(history -> history.newest().stream().anyMatch(BackupSummary::verified))
                 .toList();
         String others = skipped.isEmpty()
-                ? ""
+                ? ORDINARY
                 : skipped.stream()
                         .map(History::scheduleUid)
-                        .collect(Collectors.joining(",", "rekindle.dev/schedule-uid notin (", ")"));
+                        .collect(Collectors.joining(",", ORDINARY + ",rekindle.dev/schedule-uid notin (", ")"));
         return Stream.concat(
                         skipped.stream().flatMap(history -> history.newest().stream()),
                         scope.list(Cluster.API, "etcdbackups", others, BackupSummary::of).stream())

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Reads the {@link ClusterStatus}. It needs the right to list backups, and uses whatever else the user may read. */
 public final class StatusQuery {
@@ -43,6 +44,7 @@ public final class StatusQuery {
         List<Resource> policies = list(Scope.all(cluster), Cluster.API, "etcdbackuppolicies");
         policies.forEach(index::addPolicy);
         RecentBackups.read(scope, schedules).forEach(index::addBackup);
+        index.addPods(this::podsOf);
 
         var troubles = new ArrayList<Trouble>();
         optional(
@@ -74,6 +76,21 @@ public final class StatusQuery {
                         .filter(etcd ->
                                 scope.namespace().map(etcd.namespace()::equals).orElse(true))
                         .toList());
+    }
+
+    private List<Resource> podsOf(Resource set) {
+        String selector = set.json()
+                .at("/spec/selector/matchLabels")
+                .propertyStream()
+                .map(label -> label.getKey() + "=" + label.getValue().asText())
+                .collect(Collectors.joining(","));
+        var namespace = new Scope(scope.cluster(), Optional.of(set.namespace()));
+        return optional("pods", () -> namespace.list("/api/v1", "pods", selector, pod -> pod))
+                .orElse(List.of())
+                .stream()
+                .filter(pod -> pod.each("/metadata/ownerReferences")
+                        .anyMatch(owner -> owner.text("/uid").equals(set.text("/metadata/uid"))))
+                .toList();
     }
 
     private static Optional<Trouble> controllerTrouble(JsonNode deployment) {

@@ -2,6 +2,7 @@ package dev.rekindle.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rekindle.testing.Await;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.ApiUser;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
@@ -15,6 +16,7 @@ import io.fabric8.kubernetes.api.model.rbac.PolicyRuleBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.NonNamespaceOperation;
 import io.fabric8.kubernetes.client.dsl.Resource;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -119,6 +121,47 @@ class AccessIT {
                         rule("rekindle.dev", "restore", "etcdbackups", "other")))
                 .contains("can read it");
         assertThat(refusal(wanted, ASKS_TO_RESTORE, RESTORES_ETCD, read)).isEmpty();
+    }
+
+    /** Otherwise a restorer could have the current data saved, and restore it where it can be read. */
+    @Test
+    void backupBeforeRestoreRequiresVerbBackup() {
+        Map<String, Object> spec = Map.of(
+                "source",
+                ResourceRequests.fromBackup("before"),
+                "target",
+                ResourceRequests.named("statefulSet", "etcd"),
+                "existingData",
+                "Archive");
+        Map<String, Object> restore = ResourceRequests.with(ResourceRequests.restore("etcd", Map.of()), "spec", spec);
+        PolicyRule read = rule("rekindle.dev", "restore", "etcdbackups", "before");
+        ApiUser restorer = user(ASKS_TO_RESTORE, RESTORES_ETCD, read);
+        ApiUser both = user(ASKS_TO_RESTORE, RESTORES_ETCD, read, rule("apps", "backup", "statefulsets", "etcd"));
+
+        Await.until(
+                "the default for who may back up",
+                Duration.ofMinutes(1),
+                () -> admitted(both, restore).contains("\"backupBefore\":\"Preferred\""));
+        assertThat(admitted(restorer, restore)).doesNotContain("backupBefore");
+        assertThat(refusal(
+                        restorer,
+                        ResourceRequests.with(
+                                restore, "spec", ResourceRequests.with(spec, "backupBefore", "Preferred"))))
+                .contains("needs the verb backup on statefulsets.apps etcd");
+        assertThat(refusal(
+                        restorer,
+                        ResourceRequests.with(restore, "spec", ResourceRequests.with(spec, "backupBefore", "Never"))))
+                .isEmpty();
+        AdmissionFixture.create(policies.as(restorer), namespace.name(), restore);
+        assertThat(AdmissionFixture.rejection(() -> ResourceRequests.patch(
+                        restores(policies.admin()).withName("restore"),
+                        "{\"spec\": {\"backupBefore\": \"Required\"}}")))
+                .contains("backupBefore cannot be changed");
+    }
+
+    private String admitted(ApiUser user, Map<String, Object> object) {
+        return policies.as(user)
+                .raw(AdmissionFixture.collection(namespace.name(), object) + "?dryRun=All", "POST", object);
     }
 
     @Test

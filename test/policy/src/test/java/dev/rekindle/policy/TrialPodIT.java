@@ -98,6 +98,27 @@ class TrialPodIT {
         assertThat(refusal.isEmpty()).as(refusal).isEqualTo(why.isEmpty());
     }
 
+    @Test
+    void allowsOverrideOfFilePermissionsOnlyForRootOnAClaim() throws IOException {
+        Pod onClaim = lookingAt("{claimName: data-etcd-0, readOnly: true}", "/rekindle/data");
+        Pod withTicket = trial();
+        for (Pod pod : List.of(onClaim, withTicket)) {
+            pod.getSpec()
+                    .getContainers()
+                    .getFirst()
+                    .getSecurityContext()
+                    .getCapabilities()
+                    .setAdd(List.of("DAC_OVERRIDE"));
+        }
+        onClaim.getSpec().getContainers().getFirst().setImage(AdmissionFixture.IMAGE);
+        withTicket.getSpec().getContainers().getFirst().setImage(AdmissionFixture.ROOT_IMAGE);
+
+        assertThat(refusal(withTicket)).contains("has privileges");
+        assertThat(refusal(onClaim)).contains("has privileges");
+        onClaim.getSpec().getContainers().getFirst().setImage(AdmissionFixture.ROOT_IMAGE);
+        assertThat(refusal(onClaim)).isEmpty();
+    }
+
     private static Pod lookingAt(String claim, String mountPath) throws IOException {
         Pod pod = with("container", "args: [--restore=back, --role=Trial, --data-dir=/rekindle/data/etcd]");
         YAML.readerForUpdating(pod.getSpec().getContainers().getFirst())

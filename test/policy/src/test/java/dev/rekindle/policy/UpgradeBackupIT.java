@@ -10,6 +10,8 @@ import dev.rekindle.testing.kubernetes.TestNamespace;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -88,6 +90,53 @@ class UpgradeBackupIT {
         ResourceRequests.patch(cluster("prod"), NEW_VERSION);
         assertThat(cluster("prod").get().getMetadata().getAnnotations().get("rekindle.dev/upgrade-backup-found"))
                 .startsWith(backup + "@");
+    }
+
+    @Test
+    void guardsEtcdImageOfStatefulSet() {
+        admin.resource("""
+        apiVersion: apps/v1
+        kind: StatefulSet
+        metadata: {name: etcd, namespace: %s, annotations: {rekindle.dev/upgrade-backup: offsite}}
+        spec:
+          selector: {matchLabels: {a: b}}
+          template:
+            metadata: {labels: {a: b}}
+            spec: {containers: [{name: server, image: "bitnami/etcd:3.5.21"}, {name: proxy, image: "envoy:1"}]}
+        """.formatted(policies.namespace())).create();
+        asking("etcd");
+        backup("of-another-kind", "etcd", "Completed", Instant.now());
+        awaitAllowed("etcd");
+
+        assertThat(imageRefusal(1, "envoy:2")).isEmpty();
+        String refusal = imageRefusal(0, "mirror/etcd:3.6.4");
+        assertThat(refusal).contains("StatefulSet etcd", REFUSAL);
+
+        String command = refusal.substring(refusal.indexOf("echo '") + 6, refusal.indexOf("' | kubectl"));
+        ended(
+                admin.resource(Serialization.unmarshal(command, GenericKubernetesResource.class))
+                        .inNamespace(policies.namespace())
+                        .create()
+                        .getMetadata()
+                        .getName(),
+                "Completed",
+                Instant.now());
+        Await.until(
+                "a new image to be allowed",
+                SOON,
+                () -> imageRefusal(0, "mirror/etcd:3.6.4").isEmpty());
+    }
+
+    private String imageRefusal(int container, String image) {
+        return AdmissionFixture.rejection(() -> admin.apps()
+                .statefulSets()
+                .inNamespace(policies.namespace())
+                .withName("etcd")
+                .dryRun()
+                .patch(
+                        PatchContext.of(PatchType.JSON),
+                        "[{\"op\": \"replace\", \"path\": \"/spec/template/spec/containers/" + container
+                                + "/image\", \"value\": \"" + image + "\"}]"));
     }
 
     @Test

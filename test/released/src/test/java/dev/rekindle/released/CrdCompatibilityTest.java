@@ -19,6 +19,9 @@ class CrdCompatibilityTest {
     /** CEL rules added after a release, each with the reason why it rejects no object that the release accepted. */
     private static final Map<String, String> ALLOWED_RULES = Map.ofEntries(
             Map.entry(
+                    "!has(self.backupBefore) || (has(oldSelf.backupBefore) && self.backupBefore == oldSelf.backupBefore)",
+                    "backupBefore is new: no released object has it"),
+            Map.entry(
                     "!has(self.heldPods) || self.heldPods.all(one, one in self.podNames)",
                     "heldPods is new: no released object has it"),
             Map.entry(

@@ -3,7 +3,11 @@ package dev.rekindle.controller.restore.preflight;
 import dev.rekindle.api.EtcdAuth;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.EtcdRestore;
+import dev.rekindle.backup.etcd.Login;
+import dev.rekindle.controller.etcd.EtcdContainer;
 import dev.rekindle.controller.etcd.EtcdContainer.CertificateLogin;
+import dev.rekindle.controller.etcd.EtcdLogins;
+import dev.rekindle.controller.etcd.EtcdLogins.PodPassword;
 import dev.rekindle.controller.kube.Secrets;
 import dev.rekindle.controller.kube.Secrets.SecretValues;
 import dev.rekindle.controller.restore.preflight.LoginChecks.LoginSecrets.RestoreLogin;
@@ -16,17 +20,12 @@ import dev.rekindle.controller.restore.source.SnapshotSources.SnapshotUser;
 import dev.rekindle.controller.restore.target.ObservedTarget;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.snapshot.AuthUser;
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
-import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Optional;
-import javax.naming.InvalidNameException;
-import javax.naming.ldap.LdapName;
-import javax.naming.ldap.Rdn;
+import java.util.stream.Stream;
 
 /**
  * Checks the restore's login against the snapshot's users, which the restored etcd will have. Messages name a
@@ -55,7 +54,9 @@ final class LoginChecks {
             Instant now,
             PreflightFindings findings)
             throws ProblemException {
-        Optional<RestoreLogin> read = secrets.read(restore, findings);
+        Optional<EtcdContainer> etcd =
+                target.flatMap(facts -> EtcdContainer.named(facts.expectedPod(), facts.container()));
+        Optional<RestoreLogin> read = secrets.read(restore, etcd, findings);
         Optional<Boolean> authentication = chosen.map(found -> found.snapshot().authEnabled());
         if (read.isEmpty() || chosen.isEmpty() || authentication.isEmpty()) {
             return;
@@ -71,6 +72,22 @@ final class LoginChecks {
             return;
         }
         findings.warn("authentication is on in the snapshot: its users and passwords are restored too");
+        Optional<PodPassword> ofPods = etcd.isEmpty() ? Optional.empty() : secrets.logins.password(etcd.get());
+        boolean isLogin = ofPods.isPresent()
+                && given.password().isEmpty()
+                && given.certificate()
+                        .filter(one -> one.commonName().equals(EtcdLogins.ROOT))
+                        .isEmpty();
+        if (ofPods.isPresent()) {
+            new LoginChecks(sources.user(restore, chosen.get(), EtcdLogins.ROOT), findings)
+                    .podPassword(
+                            ofPods.get(),
+                            given.password().filter(one -> reset && one.user().equals(EtcdLogins.ROOT)),
+                            isLogin || hasScriptedProbe(etcd.orElseThrow().container()));
+        }
+        if (isLogin) {
+            return;
+        }
         if (given.password().isPresent()) {
             Password password = given.password().get();
             var checks = new LoginChecks(sources.user(restore, chosen.get(), password.user()), findings);
@@ -95,9 +112,40 @@ final class LoginChecks {
         }
     }
 
+    private static boolean hasScriptedProbe(Container etcd) {
+        return Stream.of(etcd.getReadinessProbe(), etcd.getLivenessProbe(), etcd.getStartupProbe())
+                .anyMatch(probe -> probe != null && probe.getExec() != null);
+    }
+
     /**
-     * Checks a password.
+     * Checks that root will have the password that the pods have. Each install of a chart draws a new one.
      *
+     * @param resetTo the password that the restore gives root, if any
+     * @param isNeeded whether a probe or the verification logs in with it
+     */
+    private void podPassword(PodPassword ofPods, Optional<Password> resetTo, boolean isNeeded) {
+        String password = ofPods.login().password();
+        boolean differs = resetTo.map(given -> !given.password().equals(password))
+                .orElseGet(() -> user instanceof SnapshotUser.Known(AuthUser root)
+                        && (root.passwordHash().isEmpty()
+                                || EtcdPassword.compare(password, root) == EtcdPassword.Comparison.DIFFERENT));
+        if (!differs) {
+            return;
+        }
+        String place = ofPods.secret().map(name -> "Secret/" + name).orElse("the pod spec");
+        String secret = ofPods.secret().orElse("SECRET");
+        String message = "root's password in the restored data is not the one in " + place
+                + ", so the pods' own probes and scripts cannot log in; set target.auth: {secret: {name: " + secret
+                + "}, reset: true} (--auth-secret " + secret
+                + " --reset-password), or give the pods the password from the time of the backup";
+        if (isNeeded) {
+            reject(place, message);
+        } else {
+            findings.warn(message);
+        }
+    }
+
+    /** * Checks a password. *
      * @param takenAt when the backup was taken; empty if it was not recorded
      */
     void password(Password given, Optional<Instant> takenAt) {
@@ -213,9 +261,11 @@ final class LoginChecks {
         private static final String TLS = "--from-file=ca.crt --from-file=tls.crt --from-file=tls.key";
 
         private final Secrets secrets;
+        private final EtcdLogins logins;
 
         LoginSecrets(KubernetesClient client) {
             this.secrets = new Secrets(client);
+            this.logins = new EtcdLogins(secrets);
         }
 
         private interface SecretParser<T> {
@@ -223,18 +273,19 @@ final class LoginChecks {
         }
 
         /** Reads both Secrets. If anything is missing, records an obstacle and returns empty. */
-        Optional<RestoreLogin> read(EtcdRestore restore, PreflightFindings findings) {
+        Optional<RestoreLogin> read(EtcdRestore restore, Optional<EtcdContainer> etcd, PreflightFindings findings) {
             String namespace = restore.getMetadata().getNamespace();
             Optional<String> auth = Optional.ofNullable(
                             restore.getSpec().target().auth())
                     .map(named -> named.secret().name());
             Optional<String> tls = Optional.ofNullable(
                             restore.getSpec().target().tls())
-                    .map(named -> named.secret().name());
+                    .map(named -> named.secret().name())
+                    .or(() -> etcd.flatMap(logins::certificateSecret));
             Optional<Password> password =
                     auth.flatMap(name -> read(namespace, name, LOGIN, findings, LoginSecrets::password));
-            Optional<Optional<Certificate>> certificate =
-                    tls.flatMap(name -> read(namespace, name, TLS, findings, LoginSecrets::certificate));
+            Optional<Optional<Certificate>> certificate = tls.flatMap(
+                    name -> read(namespace, name, TLS, findings, (place, values) -> certificate(place, values, etcd)));
             return auth.isPresent() == password.isPresent() && tls.isPresent() == certificate.isPresent()
                     ? Optional.of(new RestoreLogin(password, certificate.flatMap(found -> found)))
                     : Optional.empty();
@@ -255,37 +306,23 @@ final class LoginChecks {
         }
 
         private static Password password(String place, SecretValues values) throws ProblemException {
-            return new Password(place, values.text("username"), values.password("password"));
+            Login login = EtcdLogins.of(values);
+            return new Password(place, login.user(), login.password());
         }
 
         /** Returns empty if the certificate is absent or unparsable, which matters only if it is the login. */
-        private static Optional<Certificate> certificate(String place, SecretValues values) throws ProblemException {
-            values.bytes("ca.crt");
+        private Optional<Certificate> certificate(String place, SecretValues values, Optional<EtcdContainer> etcd)
+                throws ProblemException {
+            if (etcd.filter(logins::mountsCa).isEmpty()) {
+                values.bytes("ca.crt");
+            }
             if (values.optional("tls.crt").isEmpty()
                     && values.optional("tls.key").isEmpty()) {
                 return Optional.empty();
             }
             values.bytes("tls.key");
-            byte[] pem = values.bytes("tls.crt");
-            try {
-                var found = (X509Certificate)
-                        CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(pem));
-                return commonName(found)
-                        .map(name ->
-                                new Certificate(place, name, found.getNotAfter().toInstant()));
-            } catch (CertificateException | InvalidNameException e) {
-                return Optional.empty();
-            }
-        }
-
-        /** Returns the last common name, as Go does. {@link LdapName} lists names from right to left. */
-        private static Optional<String> commonName(X509Certificate certificate) throws InvalidNameException {
-            return new LdapName(certificate.getSubjectX500Principal().getName())
-                    .getRdns().stream()
-                            .filter(part -> part.getType().equalsIgnoreCase("CN"))
-                            .map(Rdn::getValue)
-                            .map(String::valueOf)
-                            .reduce((first, second) -> second);
+            return EtcdLogins.certificate(values.bytes("tls.crt"))
+                    .map(found -> new Certificate(place, found.commonName(), found.notAfter()));
         }
 
         /**

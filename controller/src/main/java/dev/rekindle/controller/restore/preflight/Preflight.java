@@ -99,6 +99,8 @@ public final class Preflight {
                             () -> RestrictedPod.usersAreAssigned(
                                     client, facts.reference().namespace()))
                     .ifPresent(assigned -> TargetChecks.run(facts, assigned, findings));
+            new EntrypointChecks(facts, findings).run(() -> replaced.isPresent() && probe.hasLeader(restore, facts));
+            findings.addOptions(new InitContainerOptions(facts, findings).choose(() -> probe.members(restore, facts)));
             DataChecks.run(restore.getSpec(), facts, keys(restore, facts), findings);
             if (whyNoMutation.isPresent()) {
                 attempt("target", findings, () -> checkTemplate(restore, facts, whyNoMutation.get(), findings));

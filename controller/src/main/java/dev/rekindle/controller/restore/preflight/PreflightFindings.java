@@ -15,7 +15,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/** Collects the obstacles and warnings of one preflight, in order and without duplicates. Not thread-safe. */
+/** Collects the obstacles, warnings and init container options of one preflight, in order and without duplicates. Not thread-safe. */
 final class PreflightFindings {
     /** The limit of the lists in {@link PreflightReport}. */
     private static final int MAX_ENTRIES = 64;
@@ -24,6 +24,7 @@ final class PreflightFindings {
 
     private final List<Blocker> found = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
+    private final List<String> options = new ArrayList<>();
 
     record Blocker(Reason reason, Obstacle obstacle) {}
 
@@ -78,6 +79,10 @@ final class PreflightFindings {
         }
     }
 
+    void addOptions(List<String> more) {
+        options.addAll(more);
+    }
+
     boolean isEmpty() {
         return found.isEmpty();
     }
@@ -118,6 +123,7 @@ final class PreflightFindings {
                 List.copyOf(warnings),
                 roles,
                 way,
-                keys.orElse(null));
+                keys.orElse(null),
+                options);
     }
 }

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.backup.etcd.EtcdConnection;
 import dev.rekindle.backup.etcd.EtcdException;
+import dev.rekindle.backup.etcd.MemberList;
 import dev.rekindle.backup.etcd.MemberStatus;
 import dev.rekindle.backup.etcd.RangeQuery;
 import dev.rekindle.controller.restore.source.ChosenSnapshot.EtcdState;
@@ -27,6 +28,8 @@ import java.util.function.Function;
 
 /** Queries the running members of a target. Read-only and thread-safe. */
 public final class RunningEtcdProbe {
+    private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(30);
+
     private final MemberConnector etcd;
 
     /** Whether a member holds data. */
@@ -120,8 +123,27 @@ public final class RunningEtcdProbe {
         return etcd.call(restore, target, pod, member -> member.maintenance().status());
     }
 
-    /**
-     * Queries the members in turn until one responds or the timeout expires.
+    /** Returns whether the first member that responds knows a leader. */
+    boolean hasLeader(EtcdRestore restore, ObservedTarget target) {
+        return queryAnyMember(
+                restore,
+                target,
+                QUERY_TIMEOUT,
+                member -> member.maintenance().status().leader() != 0,
+                _ -> false);
+    }
+
+    /** Returns the member list of the first member that responds. */
+    Optional<MemberList> members(EtcdRestore restore, ObservedTarget target) {
+        return queryAnyMember(
+                restore,
+                target,
+                QUERY_TIMEOUT,
+                member -> Optional.of(member.maintenance().members()),
+                _ -> Optional.empty());
+    }
+
+    /** * Queries the members in turn until one responds or the timeout expires.
      *
      * @param unanswered builds the result from the last member's error
      */

@@ -72,10 +72,6 @@ final class TargetChecks {
                     names);
             return;
         }
-        target.etcd()
-                .unreadable()
-                .ifPresent(why -> findings.add(
-                        where, Reason.TARGET_UNKNOWN, "container " + target.container() + " is not supported: " + why));
         checkUser(where, pod, etcd.get());
         checkDataDirectory(where, pod);
         checkInitialCluster(where);
@@ -109,8 +105,16 @@ final class TargetChecks {
     private void checkDataDirectory(String where, Pod pod) {
         Optional<String> directory = target.etcd().dataDir();
         if (directory.isEmpty()) {
-            findings.warn(
-                    "cannot determine etcd's data directory from the pod spec; restore-localize determines it inside the pod");
+            if (target.etcd().hasUnreadVariables()
+                    && target.etcd().startup().hidden().isEmpty()) {
+                findings.warn(
+                        "cannot determine etcd's data directory from the pod spec; restore-localize determines it inside the pod");
+            } else {
+                findings.add(
+                        where,
+                        Reason.TARGET_UNKNOWN,
+                        "the pod spec does not show etcd's data directory; give it as an absolute path in target.settings.dataDir (--data-dir)");
+            }
             return;
         }
         Optional<DataMount> mount = DataMount.of(pod, target.container(), directory.get());
@@ -138,7 +142,7 @@ final class TargetChecks {
         long members = target.roles().stream()
                 .filter(role -> role.role() == Role.MEMBER)
                 .count();
-        if (members < 2) {
+        if (members < 2 || target.etcd().startup().hidden().isPresent()) {
             return;
         }
         List<String> initial = target.etcd().initialMembers();

@@ -207,8 +207,17 @@ final class SourceLookup {
             throw new ProblemException(
                     Reason.BAD_REQUEST,
                     latest + " may not be the one that you mean: "
-                            + regression.get().explanation() + "; " + advice);
+                            + regression.get().explanation() + "; " + advice
+                            + olderCommand(regression.get().before()));
         }
+    }
+
+    private static String olderCommand(BackupSummary older) {
+        String kind = "EtcdBackup/";
+        return older.name().startsWith(kind)
+                ? ". For the older one: kubectl rekindle restore "
+                        + older.name().substring(kind.length()) + " --into ETCD"
+                : "";
     }
 
     /** Returns empty if the status lacks the cluster or the completion time. */

@@ -9,8 +9,10 @@ import dev.rekindle.api.restore.EtcdRestoreStatus;
 import dev.rekindle.api.restore.ExistingData;
 import dev.rekindle.api.restore.HashCheck;
 import dev.rekindle.backup.encoding.TicketValues;
+import dev.rekindle.backup.etcd.Login;
 import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.controller.destination.OpenDestination;
+import dev.rekindle.controller.etcd.EtcdLogins;
 import dev.rekindle.controller.kube.Secrets;
 import dev.rekindle.controller.kube.Secrets.SecretValues;
 import dev.rekindle.controller.restore.source.ChosenSnapshot.SnapshotReports;
@@ -127,13 +129,9 @@ final class TicketIssuer {
         if (earlier.isPresent()) {
             return earlier.get();
         }
-        SecretValues secret = secrets.secret(
-                restore.getMetadata().getNamespace(), auth.secret().name());
-        return Map.of(
-                LOGIN_USER,
-                secret.text("username"),
-                LOGIN_HASH,
-                EtcdPassword.hash(secret.password("password"), pinned.token()));
+        Login login = EtcdLogins.of(secrets.secret(
+                restore.getMetadata().getNamespace(), auth.secret().name()));
+        return Map.of(LOGIN_USER, login.user(), LOGIN_HASH, EtcdPassword.hash(login.password(), pinned.token()));
     }
 
     /**

@@ -16,12 +16,19 @@ import java.util.stream.Collectors;
  * volume, the pods are recreated without the init container and serve the old data again.
  */
 final class AbortStep implements RestoreStep {
+    private final BackupBeforeStep backup;
     private final ClusterGuard guard;
     private final InjectionDryRun dryRun;
     private final PodDeleter deleter;
     private final RestoreCleanup cleanup;
 
-    AbortStep(ClusterGuard guard, InjectionDryRun dryRun, PodDeleter deleter, RestoreCleanup cleanup) {
+    AbortStep(
+            BackupBeforeStep backup,
+            ClusterGuard guard,
+            InjectionDryRun dryRun,
+            PodDeleter deleter,
+            RestoreCleanup cleanup) {
+        this.backup = backup;
         this.guard = guard;
         this.dryRun = dryRun;
         this.deleter = deleter;
@@ -30,6 +37,7 @@ final class AbortStep implements RestoreStep {
 
     @Override
     public StepResult run(RestoreContext context) throws InterruptedException {
+        backup.abandon(context);
         MemberData.addLateResults(context);
         List<MemberPodState> podStates = context.podStates();
         if (podStates.stream().anyMatch(one -> one.getsSnapshot() && one.isDone())) {

@@ -8,6 +8,7 @@ import dev.rekindle.controller.status.StatusText;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Builds {@code status.archives} from what the init containers reported. */
@@ -18,6 +19,9 @@ final class ArchiveReports {
     static final String FAILED = "Failed";
 
     private static final String WORK_DIRECTORY = "/.rekindle/";
+
+    /** An archive of the directory {@code /a/b} is in {@code /a/b/.rekindle} or in {@code /a/.rekindle-b}. */
+    private static final Pattern PATH = Pattern.compile("(|/.*)/\\.rekindle(?:-([^/]+))?/([^/]+)");
 
     /** The data directory and a separate WAL directory. */
     private static final int MAX_PER_MEMBER = 2;
@@ -39,7 +43,15 @@ final class ArchiveReports {
                 .filter(one -> one.pod().equals(member.pod()) && isPathOf(one.path(), name))
                 .toList();
         if (!known.isEmpty()) {
-            return known;
+            boolean isLost = context.podStates().stream()
+                    .anyMatch(podState -> podState.role().pod().equals(member.pod()) && podState.hasLostArchive());
+            return isLost
+                    ? known.stream()
+                            .map(one -> one.path().equals(member.archive())
+                                    ? with(one, DELETED, "it is gone, and Rekindle did not delete it")
+                                    : one)
+                            .toList()
+                    : known;
         }
         List<ArchiveReport> measured = measured(context, member.pod(), name);
         if (!measured.isEmpty()) {
@@ -82,10 +94,10 @@ final class ArchiveReports {
 
     /** A tenant's pod reports the path, so it counts only if it names this restore's own directory. */
     private static boolean isPathOf(String path, String name) {
-        return path.startsWith("/")
-                && path.endsWith(WORK_DIRECTORY + name)
-                && !path.contains("/../")
-                && path.length() <= StatusText.MAX_LENGTH;
+        return path.length() <= StatusText.MAX_LENGTH
+                && PATH.matcher(path).matches()
+                && path.endsWith("/" + name)
+                && !(directory(path) + "/").contains("/../");
     }
 
     /** Returns the path that the archive has if it is in the given data directory. */
@@ -93,9 +105,14 @@ final class ArchiveReports {
         return directory + WORK_DIRECTORY + "archive-" + token;
     }
 
-    /** Returns the data or WAL directory that contains an archive. */
+    /** Returns the data or WAL directory that an archive belongs to. */
     static String directory(String path) {
-        return path.substring(0, path.lastIndexOf(WORK_DIRECTORY));
+        return PATH.matcher(path).replaceFirst(parts -> parts.group(2) == null ? "$1" : "$1/$2");
+    }
+
+    /** Returns where the archives of a data directory are, with a trailing slash. */
+    static String workDirectory(String directory, boolean isBeside) {
+        return isBeside ? directory.replaceFirst("/([^/]+)$", "/.rekindle-$1/") : directory + WORK_DIRECTORY;
     }
 
     static boolean has(List<ArchiveReport> archives, String state) {

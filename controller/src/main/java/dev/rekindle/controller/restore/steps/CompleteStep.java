@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
 
 /**
  * Finishes a restore whose members are verified: creates the guard, deletes the injection, waits for the cluster to
- * reach its full size, and unlocks the target. From here on, a lost volume cannot bring the old data back.
+ * reach its full size and for Ready pods, and unlocks the target. From here on, a lost volume cannot bring the old data back.
  */
 final class CompleteStep implements RestoreStep {
     private final ClusterHealthCheck health;
@@ -40,9 +40,11 @@ final class CompleteStep implements RestoreStep {
     private final PodDeleter deleter;
     private final PodRollout rollout;
     private final RestoreCleanup cleanup;
+    private final PodReadiness readiness;
 
     CompleteStep(
             MemberConnector etcd,
+            PodReadiness readiness,
             ClusterGuard guard,
             RestoreInjections injections,
             PodWatches watches,
@@ -56,6 +58,7 @@ final class CompleteStep implements RestoreStep {
         this.deleter = deleter;
         this.rollout = rollout;
         this.cleanup = cleanup;
+        this.readiness = readiness;
     }
 
     /**
@@ -78,12 +81,13 @@ final class CompleteStep implements RestoreStep {
     }
 
     /**
-     * Skips the hashes during a rollout. They are compared before the first pod is deleted and after the last one is
-     * back.
+     * Skips the hashes while it waits for pods. They are compared before the first pod is deleted and after the last one is
+     * Ready.
      */
     private ClusterHealthCheck.ClusterHealth checkHealth(RestoreContext context) throws ProblemException {
         ClusterHealthCheck.ClusterHealth found = health.members(context);
-        boolean inRollout = !PodRollout.outdated(context).isEmpty()
+        boolean inRollout = !(PodRollout.outdated(context).isEmpty()
+                        && PodReadiness.unready(context).isEmpty())
                 && injections.find(context.restore()).isEmpty();
         return found instanceof ClusterHealthCheck.ClusterHealth.Healthy whole && !inRollout
                 ? health.hashes(context, whole)
@@ -123,14 +127,36 @@ final class CompleteStep implements RestoreStep {
             return new StepResult.Wait(
                     Reason.RUNNING, "the restored members are verified; " + rollout.recreateNext(context, outdated));
         }
+        List<Pod> unready = PodReadiness.unready(context);
+        if (!unready.isEmpty() && !context.draft().isStepOlderThan(PodReadiness.timeout(unready.getFirst()))) {
+            context.draft().startStep();
+            return new StepResult.Wait(
+                    Reason.RUNNING, "the restored members are verified; " + readiness.describe(unready));
+        }
         cleanup.unlock(context.restore(), context.target().reference());
         updateJoiners(context, member -> joined(latest(context, member)));
         context.status().aftermath(AftermathReports.completed(context.status().aftermath(), guarded));
         String message = "restored " + context.target().reference().text() + " at revision "
                 + context.snapshot().revision()
                 + (context.revisionBump() > 0 ? " raised by " + context.revisionBump() : "")
-                + "; see status.aftermath for the next steps";
-        context.draft().finish(RestorePhase.COMPLETED, Reason.COMPLETED, message);
+                + BackupBeforeStep.describe(context.draft())
+                        .map(kept -> "; " + kept)
+                        .orElse("");
+        if (unready.isEmpty()) {
+            context.draft()
+                    .finish(
+                            RestorePhase.COMPLETED,
+                            Reason.COMPLETED,
+                            message + "; see status.aftermath for the next steps");
+        } else {
+            context.draft()
+                    .finish(
+                            RestorePhase.FAILED,
+                            Reason.BOOT_FAILED,
+                            message + ". The data is verified and was not rolled back, but clients may not reach it; "
+                                    + readiness.describe(unready)
+                                    + ". Fix what the probe reports, or undo the restore");
+        }
         return new StepResult.Done();
     }
 

@@ -21,11 +21,13 @@ import java.util.function.UnaryOperator;
  */
 final class DeleteArchivesStep {
     private final ArchivePods pods;
+    private final BackupBeforeStep backup;
     private final OldClusterCheck cluster;
     private final Clock clock;
 
-    DeleteArchivesStep(ArchivePods pods, MemberConnector etcd, Clock clock) {
+    DeleteArchivesStep(ArchivePods pods, BackupBeforeStep backup, MemberConnector etcd, Clock clock) {
         this.pods = pods;
+        this.backup = backup;
         this.cluster = new OldClusterCheck(etcd);
         this.clock = clock;
     }
@@ -46,6 +48,10 @@ final class DeleteArchivesStep {
                     archive -> archive.state().equals(ArchiveReports.DELETING) ? delete(context, archive) : archive);
             if (!ArchiveReports.has(context.status().archives(), ArchiveReports.DELETING)) {
                 pods.remove(context.restore());
+            }
+            if (context.status().archives().stream()
+                    .allMatch(archive -> archive.state().equals(ArchiveReports.DELETED))) {
+                backup.deleteWithArchives(context);
             }
         }
         return ArchiveReports.has(context.status().archives(), ArchiveReports.DELETING);

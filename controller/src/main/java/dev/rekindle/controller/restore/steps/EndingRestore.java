@@ -38,7 +38,11 @@ record EndingRestore(EtcdRestore restore, RestoreStatusDraft draft) {
 
     /** Ends the restore with its cause and a sentence about the target. */
     void finish(RestorePhase phase, String sentence) {
-        draft.finish(phase, draft.reason(), withCause(". " + sentence));
+        String backup = isRollback() && phase == RestorePhase.FAILED
+                ? BackupBeforeStep.describe(draft).map(kept -> "; " + kept).orElse("")
+                : "";
+        // The sentence may end with a command.
+        draft.finish(phase, draft.reason(), withCause(backup + ". " + sentence));
     }
 
     boolean isRollback() {

@@ -28,17 +28,18 @@ final class InjectedPod {
 
     /** Returns whether the pod has the init container of the restore with this token. */
     static boolean hasToken(Pod pod, String token) {
+        return hasArguments(pod, List.of("--token=" + token));
+    }
+
+    static boolean hasArguments(Pod pod, List<String> arguments) {
         return localize(pod)
-                .filter(container -> container.getArgs().contains("--token=" + token))
+                .filter(container -> container.getArgs().containsAll(arguments))
                 .isPresent();
     }
 
     /** Returns whether the pod has this restore's init container in the rollback role. */
     static boolean isRollbackPod(Pod pod, String token) {
-        return hasToken(pod, token)
-                && localize(pod)
-                        .filter(container -> container.getArgs().contains(ROLLBACK_ARGUMENT))
-                        .isPresent();
+        return hasArguments(pod, List.of("--token=" + token, ROLLBACK_ARGUMENT));
     }
 
     /** Returns whether the init container of another restore has replaced the pod's data. */
@@ -65,6 +66,12 @@ final class InjectedPod {
                 .flatMap(status -> Optional.ofNullable(status.getState())
                         .map(ContainerState::getTerminated)
                         .or(() -> Optional.ofNullable(status.getLastState()).map(ContainerState::getTerminated)));
+    }
+
+    /** Returns the init container's last result, or a missing node. */
+    static JsonNode lastLine(Pod pod) {
+        return InitContainerResult.line(
+                lastTermination(pod).map(ContainerStateTerminated::getMessage).orElse(""));
     }
 
     static boolean isRunning(Pod pod) {

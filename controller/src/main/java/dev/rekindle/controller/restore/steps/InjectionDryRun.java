@@ -53,9 +53,11 @@ final class InjectionDryRun {
      */
     Optional<String> check(RestoreContext context, RestoreInjection injection, OrderedRole role)
             throws InterruptedException {
-        Predicate<Pod> injected = role == OrderedRole.ROLLBACK
-                ? pod -> InjectedPod.isRollbackPod(pod, context.token())
-                : pod -> InjectedPod.hasToken(pod, context.token());
+        // The policy of an older release drops the options.
+        Predicate<Pod> injected = pod -> InjectedPod.hasArguments(pod, context.options())
+                && (role == OrderedRole.ROLLBACK
+                        ? InjectedPod.isRollbackPod(pod, context.token())
+                        : InjectedPod.hasToken(pod, context.token()));
         String probe = RestoreInjections.probePodName(context.target());
         return switch (context.injectionMethod()) {
             case ADMISSION -> check(context.target().expectedPod(), probe, injected);

@@ -71,12 +71,14 @@ public record LocalizeContainer(Container container, Volume ticket) {
             case JOINER -> "Joiner";
             case ROLLBACK -> "Rollback";
         };
-        return List.of(
+        List<String> fixed = List.of(
                 "--restore=" + injection.restore(),
                 "--token=" + injection.token(),
                 "--role=" + name,
-                "--ticket-dir=" + TICKET_DIRECTORY,
-                "--");
+                "--ticket-dir=" + TICKET_DIRECTORY);
+        return Stream.of(fixed, injection.options(), List.of("--"))
+                .flatMap(List::stream)
+                .toList();
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.rekindle.controller.restore.steps;
 
 import dev.rekindle.api.Reason;
+import dev.rekindle.api.restore.AftermathReport;
 import dev.rekindle.api.restore.RestoredMember;
 import dev.rekindle.controller.restore.steps.InjectedPod.InitContainerResult;
 import dev.rekindle.controller.restore.steps.MemberPodState.MemberState;
@@ -71,7 +72,7 @@ final class MemberData {
             return NEW;
         }
         if (is(member, MemberState.ROLLED_BACK)) {
-            return OLD;
+            return ofRolledBack(context, member);
         }
         Optional<MemberPodState> injected = context.podStates().stream()
                 .filter(podState -> podState.role().pod().equals(member.pod())
@@ -80,9 +81,20 @@ final class MemberData {
         return injected.isPresent() ? ofInjected(context, member, injected.get()) : ofUninjected(context, member);
     }
 
+    /** An entrypoint may replace the data after the init container, so only etcd can confirm it. */
+    private static @Nullable String ofRolledBack(RestoreContext context, RestoredMember member) {
+        boolean isConfirmed = Optional.ofNullable(context.status().aftermath())
+                .map(AftermathReport::rolledBackRevision)
+                .isPresent();
+        return isConfirmed || OLD.equals(member.data()) ? OLD : null;
+    }
+
     private static @Nullable String ofInjected(RestoreContext context, RestoredMember member, MemberPodState podState) {
         if (podState.isRolledBack(context.token())) {
-            return OLD;
+            return ofRolledBack(context, member);
+        }
+        if (podState.hasLostArchive()) {
+            return null;
         }
         if (podState.isDone()) {
             boolean hasJoined = NEW.equals(member.data())

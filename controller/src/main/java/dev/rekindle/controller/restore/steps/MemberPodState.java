@@ -10,6 +10,7 @@ import dev.rekindle.controller.status.StatusText;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * The current state of one member's pod.
@@ -27,6 +28,8 @@ record MemberPodState(
     /** After this many restarts the data counts as unbootable. Peer names that do not resolve yet cause one or two. */
     private static final int MAX_RESTARTS = 3;
 
+    private static final String LOST = "the old data is gone";
+
     static MemberPodState of(PodRole role, Optional<Pod> found, String token) {
         Optional<Pod> pod = found.filter(one -> InjectedPod.hasToken(one, token));
         Optional<InitContainerResult> result =
@@ -37,6 +40,32 @@ record MemberPodState(
                 pod.map(MemberPodState::state).orElse(MemberState.AWAITED),
                 result,
                 pod.flatMap(one -> PodStartProblem.of(one, InjectedPod.LOCALIZE)));
+    }
+
+    /**
+     * Fails a rollback that finds no archive although the restore has reported one. The init container alone cannot tell that from a volume
+     * that the restore never changed.
+     */
+    MemberPodState given(Optional<String> archive, String token) {
+        boolean isLost = archive.isPresent()
+                && pod.filter(one -> InjectedPod.isRollbackPod(one, token))
+                        .map(InjectedPod::lastLine)
+                        .filter(line -> (line.path("reason").asText().equals(Reason.ALREADY_DONE.toString())
+                                        && !line.has("aside"))
+                                || line.path("found").asText().equals("no archive of this restore"))
+                        .isPresent();
+        if (!isLost) {
+            return this;
+        }
+        String message = LOST + ": " + archive.get()
+                + " no longer exists; an entrypoint may have cleared it, or the volume was replaced";
+        var lost = new InitContainerResult(
+                -1, Reason.TARGET_CHANGED, message, Optional.empty(), Optional.empty(), archive, OptionalLong.empty());
+        return new MemberPodState(role, pod, MemberState.FAILED, Optional.of(lost), Optional.empty());
+    }
+
+    boolean hasLostArchive() {
+        return permanentFailure().filter(end -> end.message().startsWith(LOST)).isPresent();
     }
 
     private static MemberState state(Pod pod) {

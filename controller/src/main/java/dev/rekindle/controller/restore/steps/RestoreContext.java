@@ -66,6 +66,13 @@ record RestoreContext(EtcdRestore restore, ObservedTarget target, RestoreStatusD
                 .orElse(List.of());
     }
 
+    /** Returns the additional options of the init container that the preflight chose. */
+    List<String> options() {
+        return Optional.ofNullable(stored().preflight())
+                .map(PreflightReport::options)
+                .orElse(List.of());
+    }
+
     List<PodRole> joiners() {
         return roles().stream().filter(role -> role.role() == Role.JOINER).toList();
     }
@@ -149,17 +156,18 @@ record RestoreContext(EtcdRestore restore, ObservedTarget target, RestoreStatusD
     }
 
     List<MemberPodState> podStates() {
-        return roles().stream()
-                .map(role -> MemberPodState.of(role, pod(role.pod()), token()))
-                .toList();
+        return roles().stream().map(role -> podState(role, pod(role.pod()))).toList();
     }
 
     /** Returns the members' states, counting only rollback pods. */
     List<MemberPodState> rollbackPodStates() {
         return roles().stream()
-                .map(role -> MemberPodState.of(
-                        role, pod(role.pod()).filter(pod -> InjectedPod.isRollbackPod(pod, token())), token()))
+                .map(role -> podState(role, pod(role.pod()).filter(pod -> InjectedPod.isRollbackPod(pod, token()))))
                 .toList();
+    }
+
+    private MemberPodState podState(PodRole role, Optional<Pod> pod) {
+        return MemberPodState.of(role, pod, token()).given(member(role.pod()).map(RestoredMember::archive), token());
     }
 
     private EtcdRestoreStatus stored() {

@@ -119,7 +119,8 @@ final class RestoreInjections {
                 target.podOwner(),
                 TicketSecret.nameOf(restore),
                 deadlock.stream().map(QuorumProbe::probe).toList(),
-                held));
+                held,
+                context.options()));
         return injection;
     }
 

@@ -10,7 +10,6 @@ import dev.rekindle.api.schema.DurationText;
 import dev.rekindle.controller.restore.steps.AwaitInitContainersStep.PodLogs;
 import dev.rekindle.controller.restore.steps.LocalizeContainer.LocalizeImages;
 import dev.rekindle.controller.restore.steps.RestoreStep.StepResult;
-import dev.rekindle.controller.restore.steps.RollbackProgress.OldClusterCheck;
 import dev.rekindle.controller.restore.steps.RollbackStep.RollbackInjection;
 import dev.rekindle.controller.restore.steps.TicketSecret.TicketProvider;
 import dev.rekindle.controller.restore.steps.TrialStep.TrialPods;
@@ -78,22 +77,28 @@ public final class RestoreStateMachine {
         var rollout = new PodRollout(dryRun, pods);
         this.cleanup = new RestoreCleanup(injections, trials, tickets, template, locks, watches);
 
+        var backup = new BackupBeforeStep(client, etcd, injections, clock);
         this.steps = List.of(
                 new Stage(RESTORING, locks::lockTarget),
                 new Stage(RESTORING, tickets::issueTicket),
                 new Stage(RESTORING, new TrialStep(etcd, trials, injections, images, limits, clock)),
+                new Stage(RESTORING, backup),
                 new Stage(RESTORING, new CreateInjectionStep(injections, guard)),
                 new Stage(RESTORING, new RecreatePodsStep(client, injections, template, dryRun, watches, pods)),
                 new Stage(RESTORING, new AwaitInitContainersStep(new PodLogs(client, clock), clock)),
                 new Stage(RESTORING, new VerifyMembersStep(etcd)),
-                new Stage(PROVING, new CompleteStep(etcd, guard, injections, watches, pods, rollout, cleanup)));
+                new Stage(
+                        PROVING,
+                        new CompleteStep(
+                                etcd, new PodReadiness(client), guard, injections, watches, pods, rollout, cleanup)));
 
         var rollbackInjection = new RollbackInjection(injections, tickets, template, dryRun, pods);
-        this.rollback = new RollbackStep(locks, rollbackInjection, new OldClusterCheck(etcd), rollout, cleanup, clock);
-        this.abort = new AbortStep(guard, dryRun, pods, cleanup);
+        this.rollback = new RollbackStep(locks, rollbackInjection, etcd, rollout, cleanup, clock);
+        this.abort = new AbortStep(backup, guard, dryRun, pods, cleanup);
         var archives = new ArchivePods(trials, images, limits, clock);
         this.undo = new UndoStep(locks, archives, etcd, clock);
-        this.ended = new EndedRestores(client, archives, observer, undo, new DeleteArchivesStep(archives, etcd, clock));
+        this.ended = new EndedRestores(
+                client, archives, observer, undo, new DeleteArchivesStep(archives, backup, etcd, clock));
         this.observer = observer;
         this.statuses = new RestoreStatusStore(client);
         this.clock = clock;

@@ -27,9 +27,11 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The next status of a restore. It starts as a copy of the stored one and is written as a whole. Not thread-safe. */
@@ -44,6 +46,11 @@ public final class RestoreStatusDraft {
     /** The phases that have a deadline of their own. */
     private static final Set<RestorePhase> ENDING =
             Set.of(RestorePhase.ROLLING_BACK, RestorePhase.FAILED, RestorePhase.CANCELLED);
+
+    /** The CRD's limits on the number and length of warnings. */
+    private static final int MAX_WARNINGS = 64;
+
+    private static final int MAX_WARNING_LENGTH = 1024;
 
     private final EtcdRestoreStatusBuilder status;
     private final long generation;
@@ -124,6 +131,17 @@ public final class RestoreStatusDraft {
     /** Pins the snapshot and the token, which is null in a dry run. */
     public void pin(StoredObjectReport object, SnapshotReport snapshot, @Nullable String token) {
         status.object(object).snapshot(snapshot).token(token);
+    }
+
+    /** Puts a warning before those of the preflight. */
+    void warn(String warning) {
+        PreflightReport report = Objects.requireNonNull(status.preflight());
+        List<String> warnings = Stream.concat(
+                        Stream.of(StatusText.truncate(warning, MAX_WARNING_LENGTH)), report.warnings().stream())
+                .limit(MAX_WARNINGS)
+                .toList();
+        status.preflight(
+                PreflightReportBuilder.builder(report).warnings(warnings).build());
     }
 
     /** Returns whether the restore started more than {@code timeout} ago. */
@@ -223,6 +241,12 @@ public final class RestoreStatusDraft {
             return report.clusterId(Long.toHexString(verified.clusterId()))
                     .revision(verified.revision())
                     .build();
+        }
+
+        /** Sets the revision at which the old etcd serves again, or removes it. */
+        static AftermathReport withRolledBackRevision(@Nullable AftermathReport before, @Nullable Long revision) {
+            var report = before == null ? AftermathReportBuilder.builder() : AftermathReportBuilder.builder(before);
+            return report.rolledBackRevision(revision).build();
         }
 
         /** Replaces the clients to restart with those of an undo, which cannot raise the old data's revision. */

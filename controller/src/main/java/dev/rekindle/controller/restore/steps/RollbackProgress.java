@@ -107,7 +107,9 @@ record RollbackProgress(RestoreContext context, List<MemberPodState> all) {
     String describeFailures() {
         List<String> refusals = all.stream()
                 .flatMap(podState -> podState.permanentFailure().stream()
-                        .map(end -> podState.role().pod() + " refused: " + end.message()))
+                        .map(end -> podState.role().pod()
+                                + (podState.hasLostArchive() ? ": " : " refused: ")
+                                + end.message()))
                 .toList();
         return refusals.isEmpty() ? "" : "; " + StatusText.grouped(refusals);
     }
@@ -243,8 +245,8 @@ record RollbackProgress(RestoreContext context, List<MemberPodState> all) {
     }
 
     /**
-     * Checks that the rolled-back members serve as one cluster again. The old data is unknown, so it is not compared. It is
-     * enough that a majority follows one leader under a cluster ID other than the restored one.
+     * Checks that the rolled-back members serve as one cluster again. A majority must follow one leader
+     * under a cluster ID other than the restored one. {@link OldRevisionCheck} then looks at the data.
      */
     static final class OldClusterCheck {
         private final MemberConnector etcd;

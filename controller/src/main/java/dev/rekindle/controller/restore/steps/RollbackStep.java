@@ -10,6 +10,7 @@ import dev.rekindle.api.restore.RestoredMember;
 import dev.rekindle.api.schema.DurationText;
 import dev.rekindle.controller.restore.steps.MemberPodState.MemberState;
 import dev.rekindle.controller.restore.steps.PodDeleter.GracePeriod;
+import dev.rekindle.controller.restore.steps.RestoreStatusDraft.AftermathReports;
 import dev.rekindle.controller.restore.steps.RestoreStep.StepResult;
 import dev.rekindle.controller.restore.steps.RollbackProgress.OldClusterCheck;
 import dev.rekindle.controller.restore.steps.TargetLock.LockOutcome;
@@ -36,6 +37,7 @@ final class RollbackStep implements RestoreStep {
     private final TargetLock locks;
     private final RollbackInjection injection;
     private final OldClusterCheck cluster;
+    private final OldRevisionCheck revision;
     private final PodRollout rollout;
     private final RestoreCleanup cleanup;
     private final Clock clock;
@@ -43,13 +45,14 @@ final class RollbackStep implements RestoreStep {
     RollbackStep(
             TargetLock locks,
             RollbackInjection injection,
-            OldClusterCheck cluster,
+            MemberConnector etcd,
             PodRollout rollout,
             RestoreCleanup cleanup,
             Clock clock) {
         this.locks = locks;
         this.injection = injection;
-        this.cluster = cluster;
+        this.cluster = new OldClusterCheck(etcd);
+        this.revision = new OldRevisionCheck(etcd);
         this.rollout = rollout;
         this.cleanup = cleanup;
         this.clock = clock;
@@ -90,10 +93,38 @@ final class RollbackStep implements RestoreStep {
         return switch (checkQuorum(context, members)) {
             case OldClusterCheck.QuorumState.NotYet(String message) -> notInService(context, members, message);
             case OldClusterCheck.QuorumState.Serving(String id, List<String> silent) ->
-                PodRollout.outdated(context).isEmpty()
-                                || members.rolledBack().size() < context.roles().size()
-                        ? succeeded(context, id, silent, members.describeFailures() + members.describePending())
-                        : startRollout(context);
+                requireOldRevision(context, members.rolledBack(), silent)
+                        .orElseGet(() -> PodRollout.outdated(context).isEmpty()
+                                        || members.rolledBack().size()
+                                                < context.roles().size()
+                                ? succeeded(context, id, silent, members.describeFailures() + members.describePending())
+                                : startRollout(context));
+        };
+    }
+
+    /** Returns how to go on if etcd does not serve the old revision; empty if it does. */
+    private Optional<StepResult> requireOldRevision(RestoreContext context, List<Pod> pods, List<String> silent)
+            throws ProblemException {
+        Pod serving = pods.stream()
+                .filter(pod -> !silent.contains(pod.getMetadata().getName()))
+                .findFirst()
+                .orElseThrow();
+        return switch (revision.check(context, serving)) {
+            case OldRevisionCheck.Verdict.Reached(long found) -> {
+                context.status()
+                        .aftermath(AftermathReports.withRolledBackRevision(
+                                context.status().aftermath(), found));
+                yield Optional.empty();
+            }
+            case OldRevisionCheck.Verdict.Lost(String message) -> {
+                context.status()
+                        .aftermath(AftermathReports.withRolledBackRevision(
+                                context.status().aftermath(), null));
+                MemberData.clear(context);
+                yield Optional.of(failed(context, message));
+            }
+            case OldRevisionCheck.Verdict.NotYet(String message) ->
+                Optional.of(waitOrTimeOut(context.restore(), context.draft(), message));
         };
     }
 

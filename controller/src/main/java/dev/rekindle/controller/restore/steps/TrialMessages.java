@@ -83,7 +83,8 @@ final class TrialMessages {
                         .sum()) + " of old data archived by earlier restores, if it is no longer needed ("
                 + shell(trial) + " rm -r"
                 + kept.stream()
-                        .map(one -> " /proc/1/root" + directory + "/.rekindle/" + one.name())
+                        .map(one ->
+                                " /proc/1/root" + ArchiveReports.workDirectory(directory, one.isBeside()) + one.name())
                         .collect(Collectors.joining())
                 + ")";
     }

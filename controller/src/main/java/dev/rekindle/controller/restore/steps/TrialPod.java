@@ -174,7 +174,8 @@ record TrialPod(
                 .withRequests(Map.of("cpu", new Quantity("10m"), "memory", new Quantity("64Mi")))
                 .withLimits(Map.of("cpu", new Quantity("1"), "memory", new Quantity("512Mi")))
                 .endResources()
-                .withSecurityContext(restricted(spec, etcd))
+                .withSecurityContext(
+                        restricted(spec, etcd, volume.isPresent() && LocalizeContainer.mayBeRoot(spec, etcd)))
                 .withTerminationMessagePolicy("FallbackToLogsOnError")
                 .addNewVolumeMount()
                 .withName(volume.isPresent() ? DATA : LocalizeContainer.TICKET)
@@ -187,8 +188,10 @@ record TrialPod(
     /**
      * Meets the restricted Pod Security level and runs as etcd's user. If etcd sets no user, neither does this: a
      * platform may assign one and reject any other.
+     *
+     * @param readsAsRoot whether root must enter directories of the user that only etcd's image names
      */
-    private static SecurityContext restricted(PodSpec spec, Container etcd) {
+    private static SecurityContext restricted(PodSpec spec, Container etcd, boolean readsAsRoot) {
         return new SecurityContextBuilder()
                 .withRunAsUser(effective(spec, etcd, SecurityContext::getRunAsUser, PodSecurityContext::getRunAsUser))
                 .withRunAsGroup(
@@ -199,11 +202,20 @@ record TrialPod(
                 .withReadOnlyRootFilesystem(true)
                 .withNewCapabilities()
                 .withDrop("ALL")
+                .withAdd(readsAsRoot && keepsCapabilities(etcd) ? List.of("DAC_OVERRIDE") : List.of())
                 .endCapabilities()
                 .withNewSeccompProfile()
                 .withType("RuntimeDefault")
                 .endSeccompProfile()
                 .build();
+    }
+
+    /** A policy that makes etcd drop its capabilities would reject a trial pod that has one. */
+    private static boolean keepsCapabilities(Container etcd) {
+        return Optional.ofNullable(etcd.getSecurityContext())
+                .map(SecurityContext::getCapabilities)
+                .filter(some -> !some.getDrop().isEmpty())
+                .isEmpty();
     }
 
     /** Returns the container's setting, or else the pod's. */
@@ -226,7 +238,9 @@ record TrialPod(
 
         /** Returns empty if the data is not on a claim, or if the pod spec does not show where it is. */
         static Optional<MemberVolume> of(ObservedTarget target, Pod member) {
-            return target.etcd().dataDir().flatMap(directory -> of(target, member, directory));
+            return target.etcd()
+                    .dataDirOf(member.getMetadata().getName())
+                    .flatMap(directory -> of(target, member, directory));
         }
 
         /** Returns the claim of a directory in the etcd container. */
@@ -268,8 +282,8 @@ record TrialPod(
         /** Anyone who can write to the volume chooses these names, and they end up in a command that the user pastes. */
         private static final Pattern NAME = Pattern.compile("(archive|rolled-back)-[A-Za-z0-9._-]+");
 
-        /** A directory that an earlier restore left in {@code .rekindle} below etcd's data directory. */
-        record ArchiveSize(String name, long bytes) {}
+        /** A directory that an earlier restore left in {@code .rekindle} below etcd's data directory, or else beside that. */
+        record ArchiveSize(String name, long bytes, boolean isBeside) {}
 
         TrialVolumeSpace {
             kept = List.copyOf(kept);
@@ -285,7 +299,10 @@ record TrialPod(
             for (JsonNode one : line.path("kept")) {
                 String name = one.path("name").asText();
                 if (NAME.matcher(name).matches()) {
-                    kept.add(new ArchiveSize(name, one.path("bytes").asLong()));
+                    kept.add(new ArchiveSize(
+                            name,
+                            one.path("bytes").asLong(),
+                            one.path("in").asText().startsWith(".rekindle-")));
                 }
             }
             return Optional.of(new TrialVolumeSpace(

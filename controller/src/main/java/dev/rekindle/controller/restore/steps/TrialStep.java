@@ -4,6 +4,7 @@ import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.PreflightReport;
 import dev.rekindle.controller.kube.PodStartProblem;
+import dev.rekindle.controller.restore.steps.InjectedPod.InitContainerResult;
 import dev.rekindle.controller.restore.steps.LocalizeContainer.LocalizeImages;
 import dev.rekindle.controller.restore.steps.PodDeleter.GracePeriod;
 import dev.rekindle.controller.restore.steps.RestoreContext.RestoreOwnership;
@@ -11,8 +12,8 @@ import dev.rekindle.controller.restore.steps.RestoreStep.StepResult;
 import dev.rekindle.controller.restore.steps.RunningMembers.Responders;
 import dev.rekindle.controller.restore.steps.TrialPod.MemberVolume;
 import dev.rekindle.controller.restore.steps.TrialPod.TrialVolumeSpace;
+import dev.rekindle.controller.restore.target.DataVolume.DataMount;
 import dev.rekindle.controller.status.Problems.ApiRejection;
-import dev.rekindle.controller.status.StatusText;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -26,11 +27,9 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Runs trial pods before any old pod is deleted. They read the snapshot on each node with a running member, then check
@@ -67,6 +66,7 @@ public final class TrialStep implements RestoreStep {
     @Override
     public StepResult run(RestoreContext context) throws InterruptedException {
         if (context.attempts() > 0
+                || context.status().backupBefore() != null
                 || TrialWarning.isIn(context.draft())
                 || injections.find(context.restore()).isPresent()) {
             return new StepResult.Done();
@@ -159,16 +159,36 @@ public final class TrialStep implements RestoreStep {
     }
 
     private static TrialState checkSpace(RestoreContext context, TrialPod trial, Pod pod) {
-        Optional<TrialVolumeSpace> space = PodStartProblem.terminated(pod, InjectedPod.LOCALIZE)
+        String result = PodStartProblem.terminated(pod, InjectedPod.LOCALIZE)
                 .map(ContainerStateTerminated::getMessage)
-                .flatMap(TrialVolumeSpace::of);
+                .orElse("");
+        Optional<TrialVolumeSpace> space = TrialVolumeSpace.of(result);
         if (space.isEmpty()) {
             return new TrialState.Unmeasured("its pod did not report the free space");
+        }
+        if (hasWrongDirectory(context, trial, result)) {
+            return new TrialState.Failed(
+                    Reason.TARGET_UNKNOWN,
+                    "the running etcd of " + trial.member().getMetadata().getName() + " has no data in "
+                            + trial.volume().orElseThrow().directory()
+                            + "; set target.settings.dataDir (--data-dir) to the directory that it uses");
         }
         long snapshot = context.snapshot().size();
         return space.get().needed(snapshot) <= space.get().free()
                 ? new TrialState.Passed()
                 : new TrialState.Failed(Reason.NO_SPACE, TrialMessages.noSpace(trial, space.get(), snapshot));
+    }
+
+    /** Checks a directory that was stated or read from a script. A path with an expression was not looked at. */
+    private static boolean hasWrongDirectory(RestoreContext context, TrialPod trial, String result) {
+        return context.target().etcd().startup().hidden().isPresent()
+                && InitContainerResult.line(result).path("member").asText().equals("Missing")
+                && DataMount.of(
+                                trial.member(),
+                                trial.container(),
+                                trial.volume().orElseThrow().directory())
+                        .filter(found -> found.mount().getSubPathExpr() == null)
+                        .isPresent();
     }
 
     private StepResult evaluate(RestoreContext context, Responders running, Map<TrialPod, TrialState> states)
@@ -227,7 +247,7 @@ public final class TrialStep implements RestoreStep {
      */
     private StepResult continueWithWarning(RestoreContext context, String why) {
         pods.remove(context.restore());
-        TrialWarning.add(context.draft(), why);
+        context.draft().warn(TrialWarning.PREFIX + why);
         return new StepResult.Again();
     }
 
@@ -251,29 +271,12 @@ public final class TrialStep implements RestoreStep {
     static final class TrialWarning {
         private static final String PREFIX = "the restore went on without a successful trial: ";
 
-        /** The CRD's limits on the number and length of warnings. */
-        private static final int MAX_WARNINGS = 64;
-
-        private static final int MAX_LENGTH = 1024;
-
         private TrialWarning() {}
 
         static boolean isIn(RestoreStatusDraft draft) {
             return Optional.ofNullable(draft.status().preflight()).map(PreflightReport::warnings).stream()
                     .flatMap(List::stream)
                     .anyMatch(warning -> warning.startsWith(PREFIX));
-        }
-
-        static void add(RestoreStatusDraft draft, String why) {
-            PreflightReport report = Objects.requireNonNull(draft.status().preflight());
-            List<String> warnings = Stream.concat(
-                            Stream.of(StatusText.truncate(PREFIX + why, MAX_LENGTH)), report.warnings().stream())
-                    .limit(MAX_WARNINGS)
-                    .toList();
-            draft.status()
-                    .preflight(PreflightReportBuilder.builder(report)
-                            .warnings(warnings)
-                            .build());
         }
     }
 

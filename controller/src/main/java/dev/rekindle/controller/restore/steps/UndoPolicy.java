@@ -108,7 +108,7 @@ final class UndoPolicy {
                 .map(AftermathReport::replacedRevision)
                 .isPresent();
         return "an undo stops all members and starts them on their old data. What was written since the restore then exists"
-                + " only in .rekindle/rolled-back-" + context.token()
+                + " only in rolled-back-" + context.token() + ", next to the archive"
                 + ". The revision goes back: restart every client that watches"
                 + (oldAnswered ? "" : ". The old etcd did not respond before the restore, so it may not start")
                 + (needsManualPods(context)

@@ -112,7 +112,7 @@ final class UndoStep {
         if (outcomes.isEmpty()) {
             return context.target()
                     .etcd()
-                    .dataDir()
+                    .dataDirOf(pod)
                     .map(directory -> pods.check(context, pod, ArchiveReports.path(directory, context.token())))
                     .orElseGet(() -> new Outcome.Unavailable("its pod does not show the data directory"));
         }

@@ -3,6 +3,7 @@ package dev.rekindle.controller.restore.target;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.internal.PodOwner;
 import dev.rekindle.api.restore.PodRole;
+import dev.rekindle.api.restore.StatedSettings;
 import dev.rekindle.controller.restore.target.DataVolume.DataMount;
 import dev.rekindle.controller.restore.target.ObservedTarget.LayoutSource;
 import dev.rekindle.controller.restore.target.ObservedTarget.OwnerLayout;
@@ -23,7 +24,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Observes a {@code target.owner} of any kind, using only the restore's spec and the owner's pods. */
-record CustomOwnerTarget(TargetReader reader, TargetReference reference, String container) {
+record CustomOwnerTarget(TargetReader reader, TargetReference reference, String container, StatedSettings stated) {
     private static final String STATEFUL_SET = "StatefulSet";
 
     ObservedTarget observe(List<PodRole> roles) throws ProblemException {
@@ -48,7 +49,9 @@ record CustomOwnerTarget(TargetReader reader, TargetReference reference, String 
                         "etcd:awaited"));
         Optional<Container> etcd =
                 pods.isEmpty() && set.isEmpty() ? Optional.empty() : DataMount.container(expectedPod, container);
-        EtcdSettings settings = etcd.isPresent() ? resources.settings(expectedPod, container) : EtcdSettings.UNKNOWN;
+        EtcdSettings settings = etcd.isPresent() || !stated.equals(StatedSettings.NONE)
+                ? resources.settings(expectedPod, container, stated)
+                : EtcdSettings.UNKNOWN;
         List<DataVolume> volumes = DataVolume.of(
                 names, pod -> claim(resources, settings, pod), resources.claims(), OptionalLong.empty(), _ -> false);
         return new ObservedTarget(

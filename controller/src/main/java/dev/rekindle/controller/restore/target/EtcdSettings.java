@@ -1,5 +1,6 @@
 package dev.rekindle.controller.restore.target;
 
+import dev.rekindle.api.restore.StatedSettings;
 import dev.rekindle.controller.etcd.EtcdContainer;
 import dev.rekindle.controller.restore.target.DataVolume.DataMount;
 import dev.rekindle.snapshot.EtcdFlags;
@@ -16,26 +17,49 @@ import java.util.OptionalLong;
  * @param dataDir absolute
  * @param initialCluster with variables expanded
  * @param quota the maximum database size in bytes; empty if unknown or unlimited
- * @param unreadable why {@code restore-localize} would reject these settings, and what to do
+ * @param hasUnreadVariables whether the data directory may be set by a variable that only the pod sees
  */
 public record EtcdSettings(
-        Optional<String> dataDir, Optional<String> initialCluster, OptionalLong quota, Optional<String> unreadable) {
+        Optional<String> dataDir,
+        Optional<String> initialCluster,
+        OptionalLong quota,
+        boolean hasUnreadVariables,
+        EtcdStartup startup) {
 
     /** Applies if the flag is absent or 0 (etcd server/storage/quota.go, {@code DefaultQuotaBytes}). */
     private static final long DEFAULT_QUOTA = 2L << 30;
 
     /** Nothing is known. */
     public static final EtcdSettings UNKNOWN =
-            new EtcdSettings(Optional.empty(), Optional.empty(), OptionalLong.empty(), Optional.empty());
+            new EtcdSettings(Optional.empty(), Optional.empty(), OptionalLong.empty(), true, EtcdStartup.DIRECT);
 
-    static EtcdSettings of(EtcdContainer etcd) {
+    static EtcdSettings of(EtcdContainer etcd, StatedSettings stated) {
         Container container = etcd.container();
         EtcdFlags flags = etcd.flags();
+        EtcdStartup startup = EtcdStartup.of(etcd, stated);
+        Optional<String> dataDir = startup.hidden().isPresent()
+                ? startup.hidden()
+                        .get()
+                        .dataDir()
+                        .map(directory -> directory.replace(StatedSettings.POD, etcd.podName()))
+                : dataDir(etcd).flatMap(directory -> absolute(directory, container));
         return new EtcdSettings(
-                dataDir(etcd).flatMap(directory -> absolute(directory, container)),
-                flags.get("initial-cluster").filter(EtcdSettings::isResolved),
+                dataDir,
+                etcd.expandedSetting("initial-cluster"),
                 flags.whyUnreliable().isPresent() ? OptionalLong.empty() : quota(etcd),
-                flags.whyUnreliable());
+                etcd.hasUnknownDataDir()
+                        || flags.get("data-dir")
+                                .filter(path -> !isResolved(path))
+                                .isPresent(),
+                startup);
+    }
+
+    /** Returns the data directory of one member. */
+    public Optional<String> dataDirOf(String pod) {
+        return startup.hidden()
+                .flatMap(EtcdStartup.HiddenSettings::dataDir)
+                .map(directory -> directory.replace(StatedSettings.POD, pod))
+                .or(() -> dataDir);
     }
 
     /** Returns the mount of the data directory in a pod. */
@@ -80,7 +104,7 @@ public record EtcdSettings(
         String whole = path.startsWith("/") || directory == null ? path : directory + "/" + path;
         return Optional.of(whole)
                 .filter(text -> text.startsWith("/") && isResolved(text))
-                .map(text -> text.replaceAll("/+", "/"));
+                .map(EtcdStartup::normalized);
     }
 
     /** Returns false if the text refers to a variable that is known only inside the pod. */

@@ -5,7 +5,9 @@ import dev.rekindle.api.internal.PodOwner;
 import dev.rekindle.api.restore.EtcdClusterTemplate;
 import dev.rekindle.api.restore.PodRole;
 import dev.rekindle.api.restore.RestoreTarget.EtcdClusterTarget;
+import dev.rekindle.api.restore.StatedSettings;
 import dev.rekindle.api.restore.TargetMode;
+import dev.rekindle.controller.kube.EtcdClusters;
 import dev.rekindle.controller.restore.target.DataVolume.DataMount;
 import dev.rekindle.controller.restore.target.ObservedTarget.LayoutSource;
 import dev.rekindle.controller.restore.target.ObservedTarget.OwnerLayout;
@@ -27,7 +29,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -251,24 +252,21 @@ record OperatorTarget(TargetReader reader, TargetReference reference, EtcdCluste
 
         /** Fails for a cluster without pods if the EtcdMember CRD is installed. The cluster would start empty. */
         static void rejectIfServed(TargetReference target, TargetReader reads) throws ProblemException {
-            if (reads.servesOperatorKind(KIND)) {
+            if (reads.servesEtcdMembers()) {
                 throw unsupported(target);
             }
         }
 
         private static boolean isMemberOf(TargetReference target, OwnerReference owner) {
-            return owner.getKind().equals(KIND)
-                    && owner.getApiVersion().startsWith("operator.etcd.io/")
-                    && owner.getName().matches(Pattern.quote(target.name()) + "(-[0-9]+)?");
+            return EtcdClusters.isMember(owner, target.name())
+                    || (target.kind().equals(KIND)
+                            && owner.getKind().equals(KIND)
+                            && owner.getName().equals(target.name())
+                            && owner.getApiVersion().startsWith("operator.etcd.io/"));
         }
 
         private static ProblemException unsupported(TargetReference target) {
-            return new ProblemException(
-                    Reason.TARGET_UNKNOWN,
-                    "this etcd-operator manages " + target.text()
-                            + " through EtcdMembers and may delete the volume of a member that is being restored;"
-                            + " restore into a new cluster: create an empty etcd as a plain StatefulSet, name it in target.statefulSet,"
-                            + " and set foreignCluster: Allow (docs/how-to/distributions.md)");
+            return new ProblemException(Reason.TARGET_UNKNOWN, Targets.whyEtcdMembersAreRefused(target.text()));
         }
     }
 
@@ -345,7 +343,7 @@ record OperatorTarget(TargetReader reader, TargetReference reference, EtcdCluste
         static EtcdSettings settings(Pod expectedPod, String container, NamespaceResources resources) {
             Optional<Container> etcd = DataMount.container(expectedPod, container);
             if (etcd.isPresent() && !ExpectedPod.isPlaceholder(etcd.get())) {
-                return resources.settings(expectedPod, container);
+                return resources.settings(expectedPod, container, StatedSettings.NONE);
             }
             return EtcdSettings.UNKNOWN;
         }

@@ -1,5 +1,6 @@
 package dev.rekindle.controller.restore.target;
 
+import dev.rekindle.api.restore.StatedSettings;
 import dev.rekindle.controller.etcd.EtcdContainer;
 import dev.rekindle.controller.kube.EtcdClusters;
 import dev.rekindle.controller.restore.target.DataVolume.DataMount;
@@ -22,7 +23,6 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Reads a target and its related objects. It bypasses caches, because restore decisions need the current state. */
 final class TargetReader {
@@ -49,11 +49,8 @@ final class TargetReader {
         return EtcdClusters.areServed(client, namespace);
     }
 
-    /** Returns true if etcd-operator has installed a kind. API discovery needs no special permission. */
-    boolean servesOperatorKind(String kind) {
-        return Stream.ofNullable(client.getApiResources(OPERATOR_VERSION))
-                .flatMap(served -> served.getResources().stream())
-                .anyMatch(resource -> kind.equals(resource.getKind()));
+    boolean servesEtcdMembers() {
+        return EtcdClusters.areMembersServed(client);
     }
 
     /** Returns a few EtcdClusters of this namespace only; none if the CRD is missing. */
@@ -146,9 +143,9 @@ final class TargetReader {
         }
 
         /** Reads the settings of a pod's etcd container, including those from ConfigMaps. */
-        EtcdSettings settings(Pod pod, String container) {
+        EtcdSettings settings(Pod pod, String container, StatedSettings stated) {
             return DataMount.container(pod, container)
-                    .map(etcd -> EtcdSettings.of(new EtcdContainer(pod, etcd, configMaps)))
+                    .map(etcd -> EtcdSettings.of(new EtcdContainer(pod, etcd, configMaps), stated))
                     .orElse(EtcdSettings.UNKNOWN);
         }
 

@@ -4,10 +4,14 @@ import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.PodRole;
 import dev.rekindle.api.restore.RestoreTarget;
 import dev.rekindle.api.restore.Role;
+import dev.rekindle.api.restore.StatedSettings;
 import dev.rekindle.controller.status.ProblemException;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -31,16 +35,40 @@ public final class Targets {
     public ObservedTarget observe(EtcdRestore restore) throws ProblemException {
         RestoreTarget target = restore.getSpec().target();
         TargetReference reference = reference(restore);
+        StatedSettings stated = Objects.requireNonNullElse(target.settings(), StatedSettings.NONE);
         if (target.etcdCluster() != null) {
             return new OperatorTarget(reads, reference, target.etcdCluster()).observe(target.roles());
         }
         if (target.statefulSet() != null) {
-            return new UnownedStatefulSet(reads, reference, target.statefulSet().container()).observe(target.roles());
+            return new UnownedStatefulSet(reference, target.statefulSet().container(), stated)
+                    .observe(reads, target.roles());
         }
         if (target.owner() != null) {
-            return new CustomOwnerTarget(reads, reference, target.owner().container()).observe(target.roles());
+            return new CustomOwnerTarget(reads, reference, target.owner().container(), stated).observe(target.roles());
         }
         throw new IllegalArgumentException("target must set etcdCluster, statefulSet or owner");
+    }
+
+    /** Returns a StatefulSet as a target, without reading its pods, claims or ConfigMaps. */
+    public static ObservedTarget declared(StatefulSet set, String container) throws ProblemException {
+        var reference = new TargetReference(
+                "apps/v1",
+                "StatefulSet",
+                set.getMetadata().getNamespace(),
+                set.getMetadata().getName());
+        return new UnownedStatefulSet(reference, container, StatedSettings.NONE)
+                .observe(
+                        set,
+                        new TargetReader.NamespaceResources(List.of(), Map.of(), _ -> Optional.empty()),
+                        List.of());
+    }
+
+    /** Explains why a cluster of etcd-operator's newest layout is not restored in place, and what works. */
+    public static String whyEtcdMembersAreRefused(String cluster) {
+        return "this etcd-operator manages " + cluster
+                + " through EtcdMembers and may delete the volume of a member that is being restored;"
+                + " restore into a new cluster: create an empty etcd as a plain StatefulSet, name it in target.statefulSet,"
+                + " and set foreignCluster: Allow (docs/how-to/charts.md)";
     }
 
     /** Returns the target that the spec names, without reading it. */

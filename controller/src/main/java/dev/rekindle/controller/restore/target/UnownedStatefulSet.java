@@ -3,6 +3,7 @@ package dev.rekindle.controller.restore.target;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.internal.PodOwner;
 import dev.rekindle.api.restore.PodRole;
+import dev.rekindle.api.restore.StatedSettings;
 import dev.rekindle.controller.restore.target.DataVolume.DataMount;
 import dev.rekindle.controller.restore.target.ObservedTarget.LayoutSource;
 import dev.rekindle.controller.restore.target.ObservedTarget.OwnerLayout;
@@ -21,18 +22,22 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Observes a StatefulSet without an owner, whose members all start from one initial cluster. */
-record UnownedStatefulSet(TargetReader reader, TargetReference reference, String container) {
+record UnownedStatefulSet(TargetReference reference, String container, StatedSettings stated) {
 
-    ObservedTarget observe(List<PodRole> chosen) throws ProblemException {
+    ObservedTarget observe(TargetReader reader, List<PodRole> chosen) throws ProblemException {
         StatefulSet set = reader.statefulSet(reference.namespace(), reference.name())
                 .orElseThrow(() -> new ProblemException(
                         Reason.TARGET_NOT_FOUND,
                         "there is no " + reference.text() + " in namespace " + reference.namespace()
                                 + "; create it with an empty etcd before the restore"));
+        return observe(set, NamespaceResources.of(reader, reference.namespace()), chosen);
+    }
+
+    ObservedTarget observe(StatefulSet set, NamespaceResources resources, List<PodRole> chosen)
+            throws ProblemException {
         rejectIfOwned(set);
-        NamespaceResources resources = NamespaceResources.of(reader, reference.namespace());
         Pod expectedPod = ExpectedPod.of(set, firstOrdinal(set));
-        EtcdSettings etcd = resources.settings(expectedPod, container);
+        EtcdSettings etcd = resources.settings(expectedPod, container, stated);
         List<String> names = chosen.isEmpty()
                 ? names(set)
                 : chosen.stream().map(PodRole::pod).toList();

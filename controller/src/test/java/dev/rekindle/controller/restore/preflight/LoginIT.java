@@ -21,6 +21,8 @@ import dev.rekindle.testing.store.S3Bucket;
 import dev.rekindle.testing.store.StoreServer;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -132,6 +134,40 @@ class LoginIT {
         assertThat(only(fixture.runPreflight(restore)).reason()).isEqualTo(Reason.LOGIN_NEEDED.toString());
         login("etcd-root", "root", OLD_PASSWORD);
         assertThat(fixture.runPreflight(restore)).isInstanceOf(PreflightResult.Clear.class);
+    }
+
+    /** A new install of a chart has drawn another password, with which its probe logs in. */
+    @Test
+    void requiresRootToHaveThePasswordOfThePods() {
+        backup();
+        secret("chart", Map.of("etcd-root-password", NEW_PASSWORD));
+        login("old-root", "root", OLD_PASSWORD);
+        fixture.create(TargetManifests.statefulSet());
+        fixture.admin()
+                .apps()
+                .statefulSets()
+                .inNamespace(fixture.namespace())
+                .withName("etcd")
+                .patch(PatchContext.of(PatchType.STRATEGIC_MERGE), """
+        {"spec": {"template": {"spec": {"containers": [{"name": "etcd", "livenessProbe": {"exec": {"command": ["healthcheck.sh"]}},
+          "env": [{"name": "ETCD_ROOT_PASSWORD", "valueFrom": {"secretKeyRef": {"name": "chart", "key": "etcd-root-password"}}}]}]}}}}""");
+
+        assertThat(only(preflightOnce("")).message())
+                .contains("Secret/chart", "--auth-secret chart --reset-password")
+                .doesNotContain(NEW_PASSWORD);
+        assertThat(only(preflightOnce(", auth: {secret: {name: old-root}}")).message())
+                .contains("probes and scripts cannot log in");
+        assertThat(preflightOnce(", auth: {secret: {name: chart}, reset: true}"))
+                .isInstanceOf(PreflightResult.Clear.class);
+        secret("chart", Map.of("etcd-root-password", OLD_PASSWORD));
+        assertThat(preflightOnce("")).isInstanceOf(PreflightResult.Clear.class);
+    }
+
+    private PreflightResult preflightOnce(String login) {
+        EtcdRestore restore = restore("back", login);
+        PreflightResult result = fixture.runPreflight(restore);
+        fixture.admin().resource(restore).delete();
+        return result;
     }
 
     @Test

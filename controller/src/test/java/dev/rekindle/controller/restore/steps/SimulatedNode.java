@@ -66,4 +66,21 @@ public record SimulatedNode(KubernetesClient admin, String namespace) {
                 .list()
                 .getItems();
     }
+
+    /** Records the output of a probe as a kubelet does. */
+    public static void reportFailedProbe(KubernetesClient admin, Pod pod, String output) {
+        admin.resource("""
+        apiVersion: v1
+        kind: Event
+        metadata: {name: probe-%1$s, namespace: %2$s}
+        involvedObject: {kind: Pod, uid: "%1$s", namespace: %2$s, name: %3$s}
+        reason: Unhealthy
+        message: "%4$s"
+        """.formatted(
+                                pod.getMetadata().getUid(),
+                                pod.getMetadata().getNamespace(),
+                                pod.getMetadata().getName(),
+                                output))
+                .create();
+    }
 }

@@ -30,6 +30,7 @@ import dev.rekindle.controller.restore.steps.LocalizeContainer.LocalizeImages;
 import dev.rekindle.controller.restore.steps.TrialStep.TrialTimeouts;
 import dev.rekindle.controller.restore.target.DataVolume;
 import dev.rekindle.controller.restore.target.EtcdSettings;
+import dev.rekindle.controller.restore.target.EtcdStartup;
 import dev.rekindle.controller.restore.target.ObservedTarget;
 import dev.rekindle.controller.restore.target.ObservedTarget.LayoutSource;
 import dev.rekindle.controller.restore.target.ObservedTarget.OwnerLayout;
@@ -70,7 +71,7 @@ final class SingleMemberFixture {
     static final String TOKEN = "7f3k2m9q-etcd";
     private static final int KEYS = 7;
     private static final EtcdSettings SETTINGS = new EtcdSettings(
-            Optional.of("/var/lib/etcd/data"), Optional.empty(), OptionalLong.empty(), Optional.empty());
+            Optional.of("/var/lib/etcd/data"), Optional.empty(), OptionalLong.empty(), false, EtcdStartup.DIRECT);
 
     private static final Duration SOON = Duration.ofMinutes(1);
 
@@ -78,6 +79,7 @@ final class SingleMemberFixture {
     private final EtcdProcess etcd;
     private final SnapshotReport snapshot;
     private boolean rolls = true;
+    private boolean isReady = true;
     private Optional<LocalizeImages> images = InstalledApi.IMAGES;
     private List<DataVolume> volumes = List.of();
 
@@ -162,6 +164,11 @@ final class SingleMemberFixture {
 
     SimulatedNode node() {
         return new SimulatedNode(installed.admin(), installed.namespace());
+    }
+
+    /** Lets the probe of restored pods fail. */
+    void neverReady() {
+        isReady = false;
     }
 
     /** Sets whether the StatefulSet controller replaces outdated pods. */
@@ -340,6 +347,10 @@ final class SingleMemberFixture {
                         .withNewStatus()
                         .withPhase("Running")
                         .withPodIP("127.0.0.1")
+                        .addNewCondition()
+                        .withType("Ready")
+                        .withStatus(isReady ? "True" : "False")
+                        .endCondition()
                         .addNewInitContainerStatus()
                         .withName("restore-localize")
                         .withImage("any")

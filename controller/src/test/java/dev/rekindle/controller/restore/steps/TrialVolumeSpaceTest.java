@@ -15,7 +15,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Locating a member's volume and interpreting its space report. */
 class TrialVolumeSpaceTest {
     private static final List<ArchiveSize> KEPT = List.of(
-            new ArchiveSize("archive-c", 40), new ArchiveSize("rolled-back-b", 40), new ArchiveSize("archive-a", 40));
+            new ArchiveSize("archive-c", 40, false),
+            new ArchiveSize("rolled-back-b", 40, false),
+            new ArchiveSize("archive-a", 40, false));
 
     @ParameterizedTest
     @CsvSource({"100, 0", "90, 1", "60, 1", "59, 2", "1, 3"})
@@ -39,7 +41,7 @@ class TrialVolumeSpaceTest {
                 {"freeBytes": 1, "kept": [{"name": "archive-a;reboot", "bytes": 1}, {"name": "archive-$(reboot)", "bytes": 1},\
                  {"name": "archive-a b", "bytes": 1}, {"name": "archive-/../..", "bytes": 1}, {"name": "archive-7f3k-etcd", "bytes": 1}]}""");
 
-        assertThat(room.orElseThrow().kept()).containsExactly(new ArchiveSize("archive-7f3k-etcd", 1));
+        assertThat(room.orElseThrow().kept()).containsExactly(new ArchiveSize("archive-7f3k-etcd", 1, false));
     }
 
     @Test

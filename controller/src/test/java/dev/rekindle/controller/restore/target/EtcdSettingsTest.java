@@ -2,6 +2,7 @@ package dev.rekindle.controller.restore.target;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rekindle.api.restore.StatedSettings;
 import dev.rekindle.controller.etcd.EtcdContainer;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
@@ -19,8 +20,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Flags and variables of etcd are read as etcd, the kubelet and restore-localize read them. */
 class EtcdSettingsTest {
-    private static final ObjectMeta POD =
-            new ObjectMetaBuilder().withName("prod-1").withNamespace("team-a").build();
+    private static final ObjectMeta POD = new ObjectMetaBuilder()
+            .withName("prod-1")
+            .withNamespace("team-a")
+            .addToLabels("tier", "gold")
+            .addToAnnotations("serviceName", "peers")
+            .build();
     private static final Map<String, Map<String, String>> CONFIG_MAPS = Map.of(
             "prod-state",
             Map.of(
@@ -104,17 +109,63 @@ class EtcdSettingsTest {
     }
 
     @Test
-    void reportsWhySettingsAreUnreliable() {
-        Container shell = new ContainerBuilder()
-                .withName("etcd")
-                .withCommand("/bin/sh", "-c", "exec etcd --data-dir=/x")
+    void expandsShellVariablesUnlessTheScriptAssignsThem() {
+        assertThat(read(shell("exec etcd --data-dir \"/run/pod_${HOSTNAME}/\"")).dataDirOf("prod-2"))
+                .contains("/run/pod_prod-2");
+        assertThat(read(shell("HOSTNAME=x; exec etcd --data-dir=/run/$HOSTNAME"))
+                        .dataDir())
+                .isEmpty();
+        assertThat(read(shell("exec etcd --data-dir=/run/$(hostname)")).dataDir())
+                .isEmpty();
+        assertThat(read(etcd("--config-file=/etc/etcd.yaml", "--data-dir=/ignored")
+                                .build())
+                        .dataDir())
+                .isEmpty();
+        assertThat(read(etcd("--data-dir=/x").build()).startup()).isEqualTo(EtcdStartup.DIRECT);
+    }
+
+    @Test
+    void givesUpOnVariablesThatDoubleEachOther() {
+        ContainerBuilder etcd = etcd("--data-dir=/$(V64)")
+                .addNewEnv()
+                .withName("V0")
+                .withValue("x")
+                .endEnv();
+        for (int i = 1; i <= 64; i++) {
+            etcd.addNewEnv()
+                    .withName("V" + i)
+                    .withValue("$(V%1$d)$(V%1$d)".formatted(i - 1))
+                    .endEnv();
+        }
+
+        assertThat(read(etcd.build()).dataDir()).isEmpty();
+    }
+
+    @Test
+    void resolvesLabelsAndAnnotations() {
+        Container etcd = etcd("--data-dir=/$(A)/$(B)")
+                .addNewEnv()
+                .withName("A")
+                .withNewValueFrom()
+                .withNewFieldRef(null, "metadata.labels['tier']")
+                .endValueFrom()
+                .endEnv()
+                .addNewEnv()
+                .withName("B")
+                .withNewValueFrom()
+                .withNewFieldRef(null, "metadata.annotations['serviceName']")
+                .endValueFrom()
+                .endEnv()
                 .build();
 
-        assertThat(read(shell).unreadable())
-                .hasValueSatisfying(why -> assertThat(why).contains("starts sh"));
-        assertThat(read(etcd("--config-file=/etc/etcd.yaml").build()).unreadable())
-                .hasValueSatisfying(why -> assertThat(why).contains("--config-file is set"));
-        assertThat(read(etcd("--data-dir=/x").build()).unreadable()).isEmpty();
+        assertThat(read(etcd).dataDir()).contains("/gold/peers");
+    }
+
+    private static Container shell(String script) {
+        return new ContainerBuilder()
+                .withName("etcd")
+                .withCommand("/bin/sh", "-c", script)
+                .build();
     }
 
     /** Follows etcd's server/storage/quota.go. */
@@ -160,9 +211,11 @@ class EtcdSettingsTest {
     }
 
     private static EtcdSettings read(Container container) {
-        return EtcdSettings.of(new EtcdContainer(
-                new PodBuilder().withMetadata(POD).build(),
-                container,
-                name -> Optional.ofNullable(CONFIG_MAPS.get(name))));
+        return EtcdSettings.of(
+                new EtcdContainer(
+                        new PodBuilder().withMetadata(POD).build(),
+                        container,
+                        name -> Optional.ofNullable(CONFIG_MAPS.get(name))),
+                StatedSettings.NONE);
     }
 }

@@ -2,6 +2,7 @@ package dev.rekindle.kubectl.operation.cli;
 
 import static java.util.Objects.requireNonNullElse;
 
+import dev.rekindle.api.restore.BackupBefore;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.ExistingData;
 import dev.rekindle.api.restore.ForeignCluster;
@@ -66,6 +67,16 @@ public final class RestoreCommand implements Subcommand {
 
     @Option(names = "--no-rollback", description = "Leave a failed restore in place for inspection.")
     private boolean noRollback;
+
+    @Option(
+            names = "--backup-before",
+            paramLabel = "WHEN",
+            description =
+                    "Back up the data that is replaced: required, preferred or never. Default: preferred, if you may back up.")
+    private @Nullable BackupBefore backupBefore;
+
+    @Mixin
+    private SettingsOptions settings;
 
     @Mixin
     private AccessOptions accessOptions;
@@ -144,7 +155,7 @@ public final class RestoreCommand implements Subcommand {
         }
         RestoreSource source = sources.source(context, etcd);
         EtcdAccess access = accessOptions.resolve(
-                context, accessOptions.previous(() -> PreviousSettings.find(context.namespace(), etcd)));
+                context, accessOptions.previous(() -> PreviousSettings.forRestore(context.namespace(), source, etcd)));
         // A printed resource may be piped into kubectl apply, which asks nobody.
         boolean printedWithoutConsent = dryRun.isClient() && !replace;
         if (printedWithoutConsent && !ifEmpty) {
@@ -153,11 +164,12 @@ public final class RestoreCommand implements Subcommand {
         }
         return new RestoreRequest(
                 source,
-                (resetPassword ? access.withPasswordReset() : access).target(etcd),
+                settings.addTo((resetPassword ? access.withPasswordReset() : access).target(etcd)),
                 ifEmpty || printedWithoutConsent ? ExistingData.REFUSE : ExistingData.ARCHIVE,
                 noRollback ? Rollback.NEVER : Rollback.AUTOMATIC,
                 allowForeign ? ForeignCluster.ALLOW : ForeignCluster.REFUSE,
-                timeLimit);
+                timeLimit,
+                backupBefore);
     }
 
     /** Runs the controller's preflight. Only a dry run that did not pass stays in the cluster, for inspection. */
