@@ -24,6 +24,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -69,8 +70,9 @@ class TwoControllersIT {
                 var history = History.begin(installation)) {
             String store = installation.store(bucket);
             EtcdBackup backup = job.backUp("nightly", "{statefulSet: {name: etcd}}", store);
-            installation.restore("back", Workflows.inPlace("{backup: {name: nightly}}", set, ""));
-            job.awaitRestore("back");
+            installation.restore(
+                    "back", Workflows.inPlace("{backup: {name: nightly}}", set, "") + "backupBefore: Required\n");
+            EtcdRestore restore = job.awaitRestore("back");
 
             List<BackupAttempt> attempts = requireNonNull(backup.getStatus()).attempts();
             assertThat(attempts.getLast().reason()).isNull();
@@ -78,15 +80,20 @@ class TwoControllersIT {
             assertThat(attempts.subList(0, attempts.size() - 1))
                     .hasSizeLessThanOrEqualTo(MISTAKEN)
                     .allSatisfy(attempt -> assertThat(attempt.reason()).isIn("Interrupted", "CutOff"));
+            String beforeName =
+                    requireNonNull(restore.getStatus()).backupBefore().name();
+            var before = keys(installation.await(EtcdBackup.class, beforeName, "to exist", _ -> true));
+            var both = new HashSet<>(before);
+            both.addAll(keys(backup));
             Await.until(
-                    "the backup's own two to be there alone",
+                    "the objects of the backup and of the one before the restore to be there alone",
                     SOON,
-                    () -> Set.copyOf(keys(bucket)).equals(Set.copyOf(keys(backup))),
+                    () -> Set.copyOf(keys(bucket)).equals(both),
                     () -> "; there are " + keys(bucket));
             history.assertOneRestore();
             installation.delete(EtcdRestore.class, "back");
             installation.delete(EtcdBackup.class, "nightly");
-            assertThat(keys(bucket)).isEmpty();
+            assertThat(keys(bucket)).containsExactlyInAnyOrderElementsOf(before);
         }
     }
 
