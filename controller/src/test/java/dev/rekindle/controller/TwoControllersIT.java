@@ -80,8 +80,8 @@ class TwoControllersIT {
             assertThat(attempts.subList(0, attempts.size() - 1))
                     .hasSizeLessThanOrEqualTo(MISTAKEN)
                     .allSatisfy(attempt -> assertThat(attempt.reason()).isIn("Interrupted", "CutOff"));
-            String beforeName =
-                    requireNonNull(restore.getStatus()).backupBefore().name();
+            var report = requireNonNull(requireNonNull(restore.getStatus()).backupBefore());
+            String beforeName = requireNonNull(report.name());
             var before = keys(installation.await(EtcdBackup.class, beforeName, "to exist", _ -> true));
             var both = new HashSet<>(before);
             both.addAll(keys(backup));
