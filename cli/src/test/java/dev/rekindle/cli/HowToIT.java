@@ -144,7 +144,8 @@ class HowToIT {
         String save;
         String restore;
         try (EtcdCluster cluster = EtcdCluster.start(EtcdVersion.V3_6, 3, directory.resolve("lost"))) {
-            cluster.member(0).api().put("greeting", "hello");
+            // Only the member that answers a write is sure to have applied it.
+            cluster.member(2).api().put("greeting", "hello");
             cluster.member(0).kill();
             cluster.member(1).kill();
             substitutions.put("http://10\\.0\\.0\\.3:2379", cluster.member(2).clientUrl());
