@@ -76,7 +76,8 @@ spec:
   policyName: final-backup-access.rekindle.dev
   validationActions: [Deny]
 ---
-# Foreground deletion removes the members first, and leaves nothing to back up.
+# Foreground deletion removes the members first, and leaves nothing to back up. So does an operator with EtcdMembers, which has this finalizer. There the
+# controller keeps the name of a backup of the last ten minutes in an annotation.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -99,6 +100,13 @@ spec:
   - expression: "!has(request.options.propagationPolicy) || request.options.propagationPolicy != 'Foreground'"
     messageExpression: >-
       'EtcdCluster ' + request.name + ' needs a final backup, and --cascade=foreground deletes its members first; delete it without that'
+    reason: Invalid
+  - expression: >-
+      !('operator.etcd.io/cluster-cleanup' in oldObject.metadata.?finalizers.orValue([]))
+      || has(oldObject.metadata.deletionTimestamp) || 'rekindle.dev/final-backup-found' in oldObject.metadata.annotations
+    messageExpression: >-
+      'EtcdCluster ' + oldObject.metadata.name + ' needs a final backup, and its operator deletes the volumes at once; take one, and delete the cluster within ten minutes: '
+      + 'kubectl rekindle backup etcdcluster/' + oldObject.metadata.name + ' --wait -n ' + request.namespace
     reason: Invalid
 ---
 apiVersion: admissionregistration.k8s.io/v1

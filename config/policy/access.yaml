@@ -18,14 +18,26 @@ spec:
   # URLs are not an object. The virtual resource etcdendpoints represents them by name.
   - name: group
     expression: >-
-      has(variables.source.etcdCluster) ? 'operator.etcd.io' : has(variables.source.statefulSet) ? 'apps' : 'rekindle.dev'
+      has(variables.source.etcdCluster) ? 'operator.etcd.io'
+      : has(variables.source.statefulSet) ? 'apps'
+      : !has(variables.source.owner) ? 'rekindle.dev'
+      : variables.source.owner.apiVersion.contains('/') ? variables.source.owner.apiVersion.split('/')[0]
+      : ''
+  - name: kind
+    expression: variables.source.?owner.?kind.orValue('').lowerAscii()
   - name: resource
     expression: >-
-      has(variables.source.etcdCluster) ? 'etcdclusters' : has(variables.source.statefulSet) ? 'statefulsets' : 'etcdendpoints'
+      has(variables.source.etcdCluster) ? 'etcdclusters'
+      : has(variables.source.statefulSet) ? 'statefulsets'
+      : !has(variables.source.owner) ? 'etcdendpoints'
+      : variables.kind.endsWith('s') ? variables.kind + 'es'
+      : variables.kind.endsWith('y') ? variables.kind.substring(0, variables.kind.size() - 1) + 'ies'
+      : variables.kind + 's'
   - name: name
     expression: >-
       has(variables.source.etcdCluster) ? variables.source.etcdCluster.name
       : has(variables.source.statefulSet) ? variables.source.statefulSet.name
+      : has(variables.source.owner) ? variables.source.owner.name
       : variables.source.endpoints.name
   - name: secrets
     expression: >-
@@ -145,6 +157,12 @@ spec:
       'backupBefore takes a snapshot of what this etcd holds: ' + request.userInfo.username + ' needs the verb backup on '
       + variables.resource + '.' + variables.group + ' ' + variables.name + ' in namespace ' + request.namespace + '; or set backupBefore: Never'
     reason: Forbidden
+  # Whoever follows the restore with the plugin creates this pod.
+  - expression: >-
+      !variables.target.?etcdCluster.?memberPod.hasValue() || authorizer.group('').resource('pods').namespace(request.namespace).check('create').allowed()
+    messageExpression: >-
+      'etcd-operator does not create the pods of this etcd again: ' + request.userInfo.username + ' needs the verb create on pods in namespace ' + request.namespace
+    reason: Forbidden
   - expression: variables.mayRead
     messageExpression: >-
       'whoever restores a snapshot can read it: ' + request.userInfo.username + ' needs the verb restore on ' + variables.read
@@ -163,6 +181,67 @@ metadata:
   name: restore-access.rekindle.dev
 spec:
   policyName: restore-access.rekindle.dev
+  validationActions: [Deny]
+---
+# The controller scales and pauses for whoever starts or undoes a restore, who therefore needs the same rights. The cost limit of an expression allows two checks.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: client-access.rekindle.dev
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+    - apiGroups: [rekindle.dev]
+      apiVersions: ["*"]
+      operations: [CREATE, UPDATE]
+      resources: [etcdrestores]
+  matchConditions:
+  - name: starts-or-undoes
+    expression: oldObject == null || (object.spec.?undo.orValue(false) && !oldObject.spec.?undo.orValue(false))
+  variables:
+  - name: clients
+    expression: object.spec.?clients.orValue([])
+  - name: pause
+    expression: object.spec.?pause.orValue([])
+  - name: refusal
+    expression: >-
+      request.userInfo.username + ' needs the verb patch on the subresource scale of the clients that this stops: ' + variables.clients.map(c, c.kind + ' ' + c.name).join(', ')
+  validations:
+  - expression: >-
+      variables.clients.transformList(i, c, i / 2 == 0, c).all(c,
+        authorizer.group('apps').resource(c.kind.lowerAscii() + 's').subresource('scale').namespace(request.namespace).name(c.name).check('patch').allowed())
+    messageExpression: variables.refusal
+    reason: Forbidden
+  - expression: >-
+      variables.clients.transformList(i, c, i / 2 == 1, c).all(c,
+        authorizer.group('apps').resource(c.kind.lowerAscii() + 's').subresource('scale').namespace(request.namespace).name(c.name).check('patch').allowed())
+    messageExpression: variables.refusal
+    reason: Forbidden
+  - expression: >-
+      variables.clients.transformList(i, c, i / 2 == 2, c).all(c,
+        authorizer.group('apps').resource(c.kind.lowerAscii() + 's').subresource('scale').namespace(request.namespace).name(c.name).check('patch').allowed())
+    messageExpression: variables.refusal
+    reason: Forbidden
+  - expression: >-
+      variables.clients.transformList(i, c, i / 2 == 3, c).all(c,
+        authorizer.group('apps').resource(c.kind.lowerAscii() + 's').subresource('scale').namespace(request.namespace).name(c.name).check('patch').allowed())
+    messageExpression: variables.refusal
+    reason: Forbidden
+  - expression: >-
+      variables.pause.all(p,
+        authorizer.group(p.kind == 'Cluster' ? 'kubermatic.k8c.io' : 'hypershift.openshift.io').resource(p.kind.lowerAscii() + 's')
+          .namespace(p.?namespace.orValue('')).name(p.name).check('patch').allowed())
+    messageExpression: >-
+      request.userInfo.username + ' needs the verb patch on the owners that this pauses: ' + variables.pause.map(p, p.kind + ' ' + p.name).join(', ')
+    reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: client-access.rekindle.dev
+spec:
+  policyName: client-access.rekindle.dev
   validationActions: [Deny]
 ---
 # The controller does not know a restore's author, so only admission can tell whether the backup before it is allowed.
@@ -186,8 +265,11 @@ spec:
     expression: >-
       has(object.spec.target.statefulSet)
       ? authorizer.group('apps').resource('statefulsets').namespace(request.namespace).name(object.spec.target.statefulSet.name).check('backup').allowed()
-      : has(object.spec.target.etcdCluster)
-        && authorizer.group('operator.etcd.io').resource('etcdclusters').namespace(request.namespace).name(object.spec.target.etcdCluster.name)
+      : has(object.spec.target.owner)
+      ? object.spec.target.owner.apiVersion.contains('/')
+        && authorizer.group(object.spec.target.owner.apiVersion.split('/')[0]).resource(object.spec.target.owner.kind.lowerAscii() + 's')
+          .namespace(request.namespace).name(object.spec.target.owner.name).check('backup').allowed()
+      : authorizer.group('operator.etcd.io').resource('etcdclusters').namespace(request.namespace).name(object.spec.target.etcdCluster.name)
           .check('backup').allowed()
   mutations:
   - patchType: JSONPatch

@@ -49,8 +49,10 @@ spec:
     - apiGroups: [apps]
       apiVersions: ["*"]
       operations: [UPDATE]
-      resources: [statefulsets]
+      resources: [statefulsets, deployments]
   matchConditions:
+  - name: not-a-volume-server
+    expression: request.resource.resource != 'deployments' || !request.userInfo.username.startsWith('system:serviceaccount:' + request.namespace + ':')
   # Set by kustomization.yaml.
   - name: the-controller
     expression: request.userInfo.username == 'system:serviceaccount:unset:unset'
@@ -114,7 +116,7 @@ spec:
   failurePolicy: Fail
   matchConstraints:
     resourceRules:
-    - apiGroups: [operator.etcd.io]
+    - apiGroups: [operator.etcd.io, etcd-operator.cozystack.io]
       apiVersions: ["*"]
       operations: [CREATE, UPDATE]
       resources: [etcdclusters]
@@ -131,8 +133,10 @@ spec:
     reason: Forbidden
   - expression: >-
       oldObject == null
-      || (object.?spec == oldObject.?spec && ['labels', 'ownerReferences'].all(field, dyn(object.metadata)[?field] == dyn(oldObject.metadata)[?field]))
-    message: "Rekindle's controller changes only annotations and finalizers of an EtcdCluster; if a webhook changes more, let it do so first: annotate the object with anything"
+      || ([dyn(object.spec), dyn(oldObject.spec)].all(spec, spec.all(field, field == 'paused' || dyn(object.spec)[?field] == dyn(oldObject.spec)[?field]))
+        && (variables.restoresEnabled || !dyn(object.spec).?paused.orValue(false) || dyn(oldObject.spec).?paused.orValue(false) || request.?dryRun.orValue(false))
+        && ['labels', 'ownerReferences'].all(field, dyn(object.metadata)[?field] == dyn(oldObject.metadata)[?field]))
+    message: "Rekindle's controller changes only annotations and finalizers of an EtcdCluster, and pauses it during a restore; if a webhook changes more, let it do so first: annotate the object with anything"
     reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -141,6 +145,85 @@ metadata:
   name: controller-etcdclusters.rekindle.dev
 spec:
   policyName: controller-etcdclusters.rekindle.dev
+  validationActions: [Deny]
+---
+# With config/clients the controller stops the clients of a restored etcd.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: controller-scale.rekindle.dev
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+    - apiGroups: [apps]
+      apiVersions: ["*"]
+      operations: [UPDATE]
+      resources: [deployments/scale, statefulsets/scale]
+  matchConditions:
+  # Set by kustomization.yaml.
+  - name: the-controller
+    expression: request.userInfo.username == 'system:serviceaccount:unset:unset'
+  variables:
+  - name: replicas
+    expression: "[dyn(object), dyn(oldObject)].map(scale, scale.?spec.?replicas.orValue(0))"
+  validations:
+  - expression: namespaceObject.metadata.?labels[?'rekindle.dev/restore'].orValue('') == 'enabled' && 0 in variables.replicas
+    message: Rekindle's controller scales only to zero and back, and only in namespaces with the label rekindle.dev/restore=enabled
+    reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: controller-scale.rekindle.dev
+spec:
+  policyName: controller-scale.rekindle.dev
+  validationActions: [Deny]
+---
+# One field of each owner: the pause of those that manage clients, and the member ID that a restore makes stale.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: controller-owners.rekindle.dev
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+    - apiGroups: [kubermatic.k8c.io]
+      apiVersions: ["*"]
+      operations: [UPDATE]
+      resources: [clusters]
+    - apiGroups: [hypershift.openshift.io]
+      apiVersions: ["*"]
+      operations: [UPDATE]
+      resources: [hostedclusters]
+    - apiGroups: [etcd-operator.cozystack.io]
+      apiVersions: ["*"]
+      operations: [UPDATE]
+      resources: [etcdmembers/status]
+  matchConditions:
+  # Set by kustomization.yaml.
+  - name: the-controller
+    expression: request.userInfo.username == 'system:serviceaccount:unset:unset'
+  variables:
+  - name: allowed
+    expression: "{'clusters': ['spec', 'pause'], 'hostedclusters': ['spec', 'pausedUntil'], 'etcdmembers': ['status', 'memberID']}[request.resource.resource]"
+  - name: sections
+    expression: "[dyn(object), dyn(oldObject)].map(owner, owner[?variables.allowed[0]].orValue({}))"
+  validations:
+  - expression: >-
+      variables.sections.all(section, section.all(field, field == variables.allowed[1] || variables.sections[0][?field] == variables.sections[1][?field]))
+      && ['labels', 'annotations', 'ownerReferences', 'finalizers'].all(field, dyn(object.metadata)[?field] == dyn(oldObject.metadata)[?field])
+    messageExpression: >-
+      "Rekindle's controller changes only " + variables.allowed.join('.') + ' of ' + request.resource.resource
+    reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: controller-owners.rekindle.dev
+spec:
+  policyName: controller-owners.rekindle.dev
   validationActions: [Deny]
 ---
 # Without the label the controller only cleans up after a restore that had begun.

@@ -49,6 +49,7 @@ spec:
   validationActions: [Deny]
 ---
 # Protects the annotation that locks a target for one restore. For other owners of pods, add their kind to resourceRules.
+# Deployments are left out: their ReplicaSets keep a copy of the annotation, which kubectl rollout undo writes back.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -62,7 +63,7 @@ spec:
       apiVersions: ["*"]
       operations: [CREATE, UPDATE]
       resources: [statefulsets, statefulsets/status]
-    - apiGroups: [operator.etcd.io]
+    - apiGroups: [operator.etcd.io, etcd-operator.cozystack.io]
       apiVersions: ["*"]
       operations: [CREATE, UPDATE]
       resources: [etcdclusters, etcdclusters/status]

@@ -30,7 +30,7 @@ replacements:
       index: 1
   - select:
       kind: ValidatingAdmissionPolicy
-      name: controller-(dry-run|secrets|statefulsets|etcdclusters|pod-deletion|bindings|services).rekindle.dev
+      name: controller-(dry-run|secrets|statefulsets|etcdclusters|scale|owners|pod-deletion|bindings|services).rekindle.dev
     fieldPaths:
     - spec.matchConditions.[name=the-controller].expression
     options:

@@ -22,7 +22,11 @@ spec:
   matchConditions:
   # Matches any owner, since a StatefulSet adopts a pod with the right name and labels.
   - name: pod-has-a-name-of-the-target
-    expression: object.metadata.?name.orValue('') in params.spec.podNames
+    expression: >-
+      params.spec.owner.kind == 'Deployment'
+      ? object.metadata.?ownerReferences.orValue([]).exists(o,
+          o.kind == 'ReplicaSet' && o.name == params.spec.owner.name + '-' + object.metadata.?labels[?'pod-template-hash'].orValue(''))
+      : object.metadata.?name.orValue('') in params.spec.podNames
   variables:
   # Set by kustomization.yaml; never read from an object.
   - name: image
@@ -33,9 +37,11 @@ spec:
     expression: object.spec.containers.filter(c, c.name == params.spec.container)
   - name: localize
     expression: object.spec.?initContainers.orValue([]).filter(c, c.name == 'restore-localize')
+  - name: member
+    expression: "params.spec.owner.kind == 'Deployment' ? params.spec.owner.name : object.metadata.name"
   - name: role
     expression: >-
-      (params.spec.?roles.orValue([]).filter(r, r.pod == object.metadata.name).map(r, r.role) + ['Member'])[0]
+      (params.spec.?roles.orValue([]).filter(r, r.pod == variables.member).map(r, r.role) + ['Member'])[0]
   - name: order
     expression: >-
       ['--restore=' + params.spec.restore, '--token=' + params.spec.token, '--role=' + string(variables.role), '--ticket-dir=/rekindle/ticket']
@@ -46,10 +52,11 @@ spec:
     expression: "'pod ' + object.metadata.name + ' is reserved by EtcdRestore ' + params.spec.restore"
   validations:
   - expression: >-
-      object.metadata.?ownerReferences.orValue([]).exists(o,
+      params.spec.owner.kind == 'Deployment'
+      || object.metadata.?ownerReferences.orValue([]).exists(o,
         o.?controller.orValue(false)
         && o.kind == params.spec.owner.kind
-        && o.name == params.spec.owner.name
+        && (o.name == params.spec.owner.name || (o.kind == 'EtcdMember' && o.name in params.spec.podNames))
         && o.uid == params.spec.owner.?uid.orValue(o.uid))
     messageExpression: >-
       variables.who + ' as one of ' + params.spec.owner.kind + ' ' + params.spec.owner.name

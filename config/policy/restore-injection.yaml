@@ -22,14 +22,17 @@ spec:
       scope: Namespaced
   # Evaluated once for each RestoreInjection in the pod's namespace.
   matchConditions:
+  # A Deployment's pod has no name yet, and a ReplicaSet as its owner. An EtcdMember has the name of its pod.
   - name: pod-is-of-the-target
     expression: >-
-      object.metadata.?name.orValue('') in params.spec.podNames
+      (params.spec.owner.kind == 'Deployment' || object.metadata.?name.orValue('') in params.spec.podNames)
       && object.metadata.?ownerReferences.orValue([]).exists(o,
            o.?controller.orValue(false)
-           && o.kind == params.spec.owner.kind
-           && o.name == params.spec.owner.name
-           && o.uid == params.spec.owner.?uid.orValue(o.uid))
+           && (params.spec.owner.kind == 'Deployment'
+             ? o.kind == 'ReplicaSet' && o.name == params.spec.owner.name + '-' + object.metadata.?labels[?'pod-template-hash'].orValue('')
+             : o.kind == params.spec.owner.kind
+               && (o.name == params.spec.owner.name || (o.kind == 'EtcdMember' && o.name in params.spec.podNames))
+               && o.uid == params.spec.owner.?uid.orValue(o.uid)))
   # A pod without the container is left to restore-gate, which says what is wrong.
   - name: pod-has-the-etcd-container
     expression: object.spec.containers.exists(c, c.name == params.spec.container)
@@ -44,9 +47,11 @@ spec:
     expression: "'rekindle/localize:unset-root'"
   - name: etcd
     expression: object.spec.containers.filter(c, c.name == params.spec.container)[0]
+  - name: member
+    expression: "params.spec.owner.kind == 'Deployment' ? params.spec.owner.name : object.metadata.name"
   - name: role
     expression: >-
-      (params.spec.?roles.orValue([]).filter(r, r.pod == object.metadata.name).map(r, r.role) + ['Member'])[0]
+      (params.spec.?roles.orValue([]).filter(r, r.pod == variables.member).map(r, r.role) + ['Member'])[0]
   # With OrderedReady, a probe that needs a quorum blocks the first pod forever. The pods are recreated with their probes later (docs/decisions/0013).
   - name: lifted
     expression: params.spec.?liftedProbes.orValue([])

@@ -21,14 +21,26 @@ spec:
   # URLs are not an object. The virtual resource etcdendpoints represents them by name.
   - name: group
     expression: >-
-      has(variables.source.etcdCluster) ? 'operator.etcd.io' : has(variables.source.statefulSet) ? 'apps' : 'rekindle.dev'
+      has(variables.source.etcdCluster) ? 'operator.etcd.io'
+      : has(variables.source.statefulSet) ? 'apps'
+      : !has(variables.source.owner) ? 'rekindle.dev'
+      : variables.source.owner.apiVersion.contains('/') ? variables.source.owner.apiVersion.split('/')[0]
+      : ''
+  - name: kind
+    expression: variables.source.?owner.?kind.orValue('').lowerAscii()
   - name: resource
     expression: >-
-      has(variables.source.etcdCluster) ? 'etcdclusters' : has(variables.source.statefulSet) ? 'statefulsets' : 'etcdendpoints'
+      has(variables.source.etcdCluster) ? 'etcdclusters'
+      : has(variables.source.statefulSet) ? 'statefulsets'
+      : !has(variables.source.owner) ? 'etcdendpoints'
+      : variables.kind.endsWith('s') ? variables.kind + 'es'
+      : variables.kind.endsWith('y') ? variables.kind.substring(0, variables.kind.size() - 1) + 'ies'
+      : variables.kind + 's'
   - name: name
     expression: >-
       has(variables.source.etcdCluster) ? variables.source.etcdCluster.name
       : has(variables.source.statefulSet) ? variables.source.statefulSet.name
+      : has(variables.source.owner) ? variables.source.owner.name
       : variables.source.endpoints.name
   - name: secrets
     expression: >-

@@ -1,4 +1,4 @@
-# Every hour, for every EtcdCluster and every StatefulSet that is labelled as etcd. At most 24 snapshots of each etcd stay: of the last twelve hours, seven days and four weeks.
+# Every hour, for every EtcdCluster and every StatefulSet or Deployment that is labelled as etcd. At most 24 snapshots of each etcd stay: of the last twelve hours, seven days and four weeks.
 apiVersion: rekindle.dev/v1alpha1
 kind: EtcdBackupPolicy
 metadata:

@@ -7,11 +7,11 @@ metadata:
       Lets the controller find etcds and bind rekindle-enabled-namespace to itself in any namespace, kube-system too. So whoever has its
       account can read every Secret of the cluster by name, and use the credentials in it.
 rules:
-# To find etcds. Those in Deployments are only reported as unprotected.
+# To find etcds.
 - apiGroups: [apps]
   resources: [statefulsets, deployments]
   verbs: [list]
-# To find EtcdClusters. Those of cozystack are only reported as unprotected.
+# To find EtcdClusters.
 - apiGroups: [operator.etcd.io, etcd-operator.cozystack.io]
   resources: [etcdclusters]
   verbs: [list]

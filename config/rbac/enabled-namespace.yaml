@@ -11,11 +11,11 @@ rules:
 - apiGroups: [rekindle.dev]
   resources: [etcdendpoints]
   verbs: [backup]
-- apiGroups: [operator.etcd.io]
+- apiGroups: [operator.etcd.io, etcd-operator.cozystack.io]
   resources: [etcdclusters]
   verbs: [backup]
 - apiGroups: [apps]
-  resources: [statefulsets]
+  resources: [statefulsets, deployments]
   verbs: [backup]
 # To find and restart members, and to create trial pods.
 - apiGroups: [""]
@@ -44,12 +44,24 @@ rules:
   verbs: [create, patch]
 # To lock a target with an annotation, and before Kubernetes 1.36 to put the init container into its template.
 - apiGroups: [apps]
-  resources: [statefulsets]
+  resources: [statefulsets, deployments]
   verbs: [get, patch]
-# To lock an EtcdCluster, and to create one for mode: Created.
+# To lock and pause an EtcdCluster, and to create one for mode: Created.
 - apiGroups: [operator.etcd.io]
   resources: [etcdclusters]
   verbs: [get, list, create, patch]
+# To lock an EtcdCluster of cozystack.
+- apiGroups: [etcd-operator.cozystack.io]
+  resources: [etcdclusters]
+  verbs: [get, patch]
+# To find the members of either kind of EtcdCluster.
+- apiGroups: [operator.etcd.io, etcd-operator.cozystack.io]
+  resources: [etcdmembers]
+  verbs: [list]
+# To clear the member IDs that a restore has changed.
+- apiGroups: [etcd-operator.cozystack.io]
+  resources: [etcdmembers/status]
+  verbs: [patch]
 # To read etcd's certificates and logins by name, and to write the tickets of restores.
 - apiGroups: [""]
   resources: [secrets]

@@ -22,7 +22,7 @@ metadata:
   name: rekindle-backup-creator
   annotations:
     kubernetes.io/description: >-
-      Takes backups of the namespace's EtcdClusters and StatefulSets. Changes and deletes nothing. For pipelines.
+      Takes backups of the namespace's EtcdClusters, StatefulSets and Deployments. Changes and deletes nothing. For pipelines.
 rules:
 # To see which destinations the namespace may use.
 - apiGroups: [""]
@@ -34,11 +34,11 @@ rules:
   resources: [etcdbackups]
   verbs: [get, list, watch, create]
 # To name them as a source.
-- apiGroups: [operator.etcd.io]
+- apiGroups: [operator.etcd.io, etcd-operator.cozystack.io]
   resources: [etcdclusters]
   verbs: [backup]
 - apiGroups: [apps]
-  resources: [statefulsets]
+  resources: [statefulsets, deployments]
   verbs: [backup]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -47,7 +47,7 @@ metadata:
   name: rekindle-backup-manager
   annotations:
     kubernetes.io/description: >-
-      Takes backups of the namespace's EtcdClusters and StatefulSets, writes schedules, and deletes every backup of the namespace.
+      Takes backups of the namespace's EtcdClusters, StatefulSets and Deployments, writes schedules, and deletes every backup of the namespace.
 rules:
 # To see which destinations the namespace may use.
 - apiGroups: [""]
@@ -59,11 +59,11 @@ rules:
   resources: [etcdbackups, etcdbackupschedules]
   verbs: [get, list, watch, create, update, patch, delete]
 # To name them as a source.
-- apiGroups: [operator.etcd.io]
+- apiGroups: [operator.etcd.io, etcd-operator.cozystack.io]
   resources: [etcdclusters]
   verbs: [backup]
 - apiGroups: [apps]
-  resources: [statefulsets]
+  resources: [statefulsets, deployments]
   verbs: [backup]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -101,11 +101,11 @@ rules:
   resources: [etcdbackups]
   verbs: [get, list, watch, restore]
 # To name them as a target.
-- apiGroups: [operator.etcd.io]
+- apiGroups: [operator.etcd.io, etcd-operator.cozystack.io]
   resources: [etcdclusters]
   verbs: [restore-existing]
 - apiGroups: [apps]
-  resources: [statefulsets]
+  resources: [statefulsets, deployments]
   verbs: [restore-existing]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -175,11 +175,11 @@ rules:
   resources: [etcdendpoints]
   verbs: [backup]
 # To name them as a source.
-- apiGroups: [operator.etcd.io]
+- apiGroups: [operator.etcd.io, etcd-operator.cozystack.io]
   resources: [etcdclusters]
   verbs: [backup]
 - apiGroups: [apps]
-  resources: [statefulsets]
+  resources: [statefulsets, deployments]
   verbs: [backup]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -204,11 +204,11 @@ rules:
   resources: [etcdbackups]
   verbs: [get, list, watch, restore]
 # To name them as a target, also one that the restore creates.
-- apiGroups: [operator.etcd.io]
+- apiGroups: [operator.etcd.io, etcd-operator.cozystack.io]
   resources: [etcdclusters]
   verbs: [restore]
 - apiGroups: [apps]
-  resources: [statefulsets]
+  resources: [statefulsets, deployments]
   verbs: [restore]
 ---
 apiVersion: rbac.authorization.k8s.io/v1

@@ -2,7 +2,7 @@
 # Images that only tests run: programs without libraries, from hack/tools, laid out as their makers lay them out. Sourced by hack/images.
 
 # shellcheck disable=SC2034 # for hack/images
-TESTS='etcd-3.5 etcd-3.6 etcd-3.7 minio writer'
+TESTS='etcd-3.5 etcd-3.6 etcd-3.7 minio writer kube-api kube-node'
 
 # Copies programs of this machine into /bin, with their libraries.
 add_programs() { # ROOT PROGRAM...

@@ -36,6 +36,10 @@
           @endif
           <dt>Restarts</dt>
           <dd>${restore.pods()}; etcd is down meanwhile</dd>
+          @if(resource.has("/spec/clients"))
+            <dt>Stops</dt>
+            <dd>${restore.stoppedObjects()}, until the restore ends</dd>
+          @endif
           @if(resource.text("/spec/existingData").equals("Archive"))
             <dt>Old data</dt>
             <dd>Moved aside on its volumes${resource.text("/spec/rollback").equals("Never") ? "" : ", and moved back if the restore fails"}</dd>

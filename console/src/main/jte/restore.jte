@@ -59,6 +59,23 @@
       </table>
     </section>
   @endif
+  @if(resource.has("/status/stopped"))
+    <section id="stopped">
+      <h2>Clients and owners</h2>
+      <table>
+        <thead><tr><th>Object</th><th>State</th><th>Details</th></tr></thead>
+        <tbody>
+        @for(var stopped : restore.list("/status/stopped"))
+          <tr>
+            <th scope="row">${stopped.text("/object")}</th>
+            <td>@template.part.badge(stopped.text("/state"))</td>
+            <td>${stopped.text("/message")}</td>
+          </tr>
+        @endfor
+        </tbody>
+      </table>
+    </section>
+  @endif
   <section id="facts">
     <h2>${resource.phase().equals("Completed") ? "The proof" : "Facts"}</h2>
     <dl>

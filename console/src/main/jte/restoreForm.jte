@@ -41,7 +41,7 @@
         @endif
         <div class="option">
           @template.part.choice("target", "other", page.target(), "Another etcd in this namespace")
-          <div class="fields">@template.part.field(form = form, name = "other", label = "Target", hint = "statefulset/NAME or etcdcluster/NAME. It must exist, and may be empty.")</div>
+          <div class="fields">@template.part.field(form = form, name = "other", label = "Target", hint = "statefulset/NAME, deployment/NAME, etcdcluster/NAME or cozystack/NAME. It must exist, and may be empty.")</div>
         </div>
         @if(page.mayCreate())
           <div class="option">
@@ -55,6 +55,7 @@
           </div>
         @endif
       </fieldset>
+      @template.part.field(form = form, name = "clients", label = "Clients to stop", hint = "Such as deployment/kube-apiserver, statefulset/web. They are scaled to zero before etcd stops, and back when the restore ends.")
       <details open="${page.backups().isEmpty() || page.problem().isPresent()}">
         <summary>Store, login and time limit</summary>
         @template.part.otherDestination(page.defaults(), form, "from", "Read from", "Where the backup's record says")

@@ -25,6 +25,7 @@ spec:
             properties:
               size: {type: integer, minimum: 1}
               version: {type: string}
+              paused: {type: boolean}
               imageRegistry: {type: string}
               storageSpec:
                 type: object

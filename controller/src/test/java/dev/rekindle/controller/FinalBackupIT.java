@@ -94,6 +94,62 @@ class FinalBackupIT {
         }
     }
 
+    /** That operator's finalizer marks its clusters. It deletes their volumes as soon as the deletion is requested. */
+    @Test
+    void deniesDeletionOfEtcdMembersUntilRecentBackupExists(@ObjectStore(StoreServer.MINIO) S3Bucket bucket) {
+        String namespace = installation.namespace();
+        String destination = installation.store(bucket);
+        try (EtcdProcess etcd = EtcdProcess.of(EtcdVersion.V3_6).start()) {
+            etcd.api().put("name", "rekindle");
+            installation.apply(cluster("members", namespace, destination)
+                    .replace("annotations:", "finalizers: [operator.etcd.io/cluster-cleanup], annotations:"));
+            Pod pod = (Pod) installation
+                    .apply("""
+                    apiVersion: v1
+                    kind: Pod
+                    metadata: {name: members-0, namespace: %s, ownerReferences: [{apiVersion: operator.etcd.io/v1alpha1, kind: EtcdMember, name: members-0, uid: u, controller: true}]}
+                    spec: {containers: [{name: etcd, image: any, args: ["--advertise-client-urls=%s"]}]}
+                    """.formatted(namespace, etcd.clientUrl()))
+                    .getFirst();
+            installation
+                    .admin()
+                    .resource(pod.edit()
+                            .withNewStatus()
+                            .withPodIP("127.0.0.1")
+                            .endStatus()
+                            .build())
+                    .updateStatus();
+            assertThatThrownBy(() -> delete("members", namespace))
+                    .hasMessageContaining("kubectl rekindle backup etcdcluster/members");
+
+            installation.backup(
+                    "last", "source: {etcdCluster: {name: members}}\ndestination: {name: " + destination + "}\n");
+
+            Await.pollSlowly(
+                    "the backup to be found",
+                    SOON,
+                    () -> found("members", namespace)
+                            .orElseThrow()
+                            .getMetadata()
+                            .getAnnotations()
+                            .containsValue("last"));
+            delete("members", namespace);
+            Await.pollSlowly(
+                    "an Event",
+                    SOON,
+                    () -> events("members", namespace).contains("EtcdBackup/last is its final backup"));
+            installation.kubectl(
+                    "-n",
+                    namespace,
+                    "patch",
+                    "etcdcluster",
+                    "members",
+                    "--type=merge",
+                    "-p",
+                    "{\"metadata\": {\"finalizers\": null}}");
+        }
+    }
+
     @Test
     void failedBackupBlocksDeletionUntilAnnotationIsRemoved() {
         asking("held", installation.namespace(), "Not_A_Name");

@@ -1,7 +1,6 @@
 package dev.rekindle.controller;
 
 import dev.rekindle.testing.Await;
-import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.ByteArrayInputStream;
@@ -12,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -104,31 +102,5 @@ public final class InstalledCrds {
         return admin.raw(version + "/" + plural + "?limit=1") != null
                 // Clients that know a kind by its name alone look for it there.
                 && String.valueOf(admin.raw(version)).contains("\"" + plural + "\"");
-    }
-
-    /** Installs a kind of another product, without a schema, until the result is closed. */
-    public static AutoCloseable foreign(KubernetesClient admin, String group, String version, String kind) {
-        String plural = kind.toLowerCase(Locale.ROOT) + "s";
-        HasMetadata definition =
-                admin.resource("""
-                apiVersion: apiextensions.k8s.io/v1
-                kind: CustomResourceDefinition
-                metadata: {name: %4$s.%1$s}
-                spec:
-                  group: %1$s
-                  scope: Namespaced
-                  names: {kind: %3$s, plural: %4$s}
-                  versions: [{name: %2$s, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]
-                """.formatted(group, version, kind, plural)).create();
-        awaitServed(admin);
-        return () -> {
-            admin.resource(definition).delete();
-            Await.pollSlowly(
-                    kind + " to be gone",
-                    PATIENCE,
-                    () -> admin.resource(definition).get() == null
-                            && !String.valueOf(admin.raw("/apis/" + group + "/" + version))
-                                    .contains(plural));
-        };
     }
 }

@@ -42,7 +42,17 @@ class RightsIT {
             "create deployments.apps in rekindle-system",
             "backup etcdendpoints.rekindle.dev in an enabled namespace",
             "backup etcdclusters.operator.etcd.io in an enabled namespace",
-            "backup statefulsets.apps in an enabled namespace");
+            "backup etcdclusters.etcd-operator.cozystack.io in an enabled namespace",
+            "backup deployments.apps in an enabled namespace",
+            "backup statefulsets.apps in an enabled namespace",
+            // OtherOwnersIT uses these with the installed controller, since they need owners that create pods.
+            "get deployments.apps in an enabled namespace",
+            "patch deployments.apps in an enabled namespace",
+            "get etcdclusters.etcd-operator.cozystack.io in an enabled namespace",
+            "patch etcdclusters.etcd-operator.cozystack.io in an enabled namespace",
+            "list etcdmembers.operator.etcd.io in an enabled namespace",
+            "list etcdmembers.etcd-operator.cozystack.io in an enabled namespace",
+            "patch etcdmembers/status.etcd-operator.cozystack.io in an enabled namespace");
 
     @Test
     void grantsWhatIsUsedAndNothingElse(

@@ -17,11 +17,12 @@ import io.fabric8.generator.annotation.ValidationRule;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The etcd to back up: exactly one of {@code etcdCluster}, {@code statefulSet} and {@code endpoints}. */
+/** The etcd to back up: exactly one of {@code etcdCluster}, {@code statefulSet}, {@code owner} and {@code endpoints}. */
 @ApiObject
 @ValidationRule(
-        value = "[has(self.etcdCluster), has(self.statefulSet), has(self.endpoints)].filter(given, given).size() == 1",
-        message = "set exactly one of etcdCluster, statefulSet and endpoints",
+        value =
+                "[has(self.etcdCluster), has(self.statefulSet), has(self.owner), has(self.endpoints)].filter(given, given).size() == 1",
+        message = "set exactly one of etcdCluster, statefulSet, owner and endpoints",
         reason = "FieldValueInvalid")
 @ValidationRule(
         value = "!has(self.endpoints) || !has(self.tls) || !self.endpoints.urls.exists(url, url.startsWith('http://'))",
@@ -40,7 +41,21 @@ public record BackupSource(
 
         @JsonPropertyDescription(
                 "Credentials, if etcd authentication is enabled. Defaults to the root password of the pods.")
-        @Nullable EtcdAuth auth) {
+        @Nullable EtcdAuth auth,
+
+        @JsonPropertyDescription(
+                "A Deployment with one replica, an EtcdCluster of cozystack's operator, or any other object that owns the pods directly.")
+        @Nullable OwnerSource owner) {
+
+    /** Creates a source without {@code owner}. */
+    public BackupSource(
+            @Nullable EtcdClusterSource etcdCluster,
+            @Nullable StatefulSetSource statefulSet,
+            @Nullable EndpointsSource endpoints,
+            @Nullable EtcdTls tls,
+            @Nullable EtcdAuth auth) {
+        this(etcdCluster, statefulSet, endpoints, tls, auth, null);
+    }
 
     /** An EtcdCluster of etcd-operator. */
     @ApiObject
@@ -57,6 +72,27 @@ public record BackupSource(
             @JsonPropertyDescription("Name of the etcd container. Example: etcd.") @Default("etcd") @DnsLabel
             String container) {
         public StatefulSetSource {
+            container = Absent.or(container, "etcd");
+        }
+    }
+
+    /** Any other owner of pods. */
+    @ApiObject
+    public record OwnerSource(
+            @JsonPropertyDescription("Group and version of the owner. Example: apps/v1.")
+            @Required
+            @Pattern(Formats.API_VERSION) @Size(min = 2, max = 253) String apiVersion,
+
+            @JsonPropertyDescription("Kind of the owner. Example: Deployment.")
+            @Required
+            @Pattern(Formats.KIND) @Size(min = 1, max = 63) String kind,
+
+            @JsonPropertyDescription("Name of the object in this namespace. Example: etcd.") @Required @DnsName
+            String name,
+
+            @JsonPropertyDescription("Name of the etcd container. Example: etcd.") @Default("etcd") @DnsLabel
+            String container) {
+        public OwnerSource {
             container = Absent.or(container, "etcd");
         }
     }

@@ -24,7 +24,7 @@ public record EtcdBackupPolicySpec(
         NamespaceAccess namespaces,
 
         @JsonPropertyDescription(
-                "Selects StatefulSets that have, themselves or in their pod template, all labels of any entry. Defaults to app.kubernetes.io/name: etcd or kamaji-etcd, app.kubernetes.io/component: etcd, and app: etcd or vcluster-etcd. EtcdClusters are always selected.")
+                "Selects StatefulSets, and Deployments of one etcd with a claim, that have, themselves or in their pod template, all labels of any entry. Defaults to app.kubernetes.io/name: etcd or kamaji-etcd, app.kubernetes.io/component: etcd, app.kubernetes.io/managed-by: etcd-druid, and app: etcd or vcluster-etcd. EtcdClusters are always selected.")
         @Size(max = 16) @Nullable List<LabelSet> statefulSets,
 
         @JsonPropertyDescription(

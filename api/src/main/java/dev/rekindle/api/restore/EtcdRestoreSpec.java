@@ -7,6 +7,7 @@ import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,6 +78,12 @@ import org.jspecify.annotations.Nullable;
         message = "backupBefore cannot be changed; create another EtcdRestore",
         reason = "FieldValueForbidden",
         fieldPath = ".backupBefore")
+@ValidationRule(
+        value =
+                "has(self.clients) == has(oldSelf.clients) && (!has(self.clients) || self.clients == oldSelf.clients) && has(self.pause) == has(oldSelf.pause) && (!has(self.pause) || self.pause == oldSelf.pause)",
+        message = "clients and pause cannot be changed; create another EtcdRestore",
+        reason = "FieldValueForbidden",
+        fieldPath = ".clients")
 public record EtcdRestoreSpec(
         @JsonPropertyDescription("The snapshot to restore. Cannot be changed.") @Required
         RestoreSource source,
@@ -136,9 +143,19 @@ public record EtcdRestoreSpec(
 
         @JsonPropertyDescription(
                 "Whether to back up the etcd before its data is replaced; see status.backupBefore. Required and Preferred need the permission to back it up. From Kubernetes 1.36, it defaults to Preferred for an author who has that. Cannot be changed.")
-        @Nullable BackupBefore backupBefore) {
+        @Nullable BackupBefore backupBefore,
+
+        @JsonPropertyDescription(
+                "Workloads that are scaled to zero before etcd stops, and scaled back when the restore ends; see status.stopped. Needs config/clients, and the permission to scale them. Cannot be changed.")
+        @Size(max = 8) List<RestoreClient> clients,
+
+        @JsonPropertyDescription(
+                "Owners that are paused meanwhile, because they would scale the clients up again. Needs config/clients, and the permission to patch them. Cannot be changed.")
+        @Size(max = 2) List<PausedOwner> pause) {
 
     public EtcdRestoreSpec {
+        clients = Absent.list(clients);
+        pause = Absent.list(pause);
         existingData = Absent.or(existingData, ExistingData.REFUSE);
         revisionBump = Absent.or(revisionBump, new RevisionBump(RevisionBump.Mode.AUTO, null));
         foreignCluster = Absent.or(foreignCluster, ForeignCluster.REFUSE);
@@ -148,7 +165,7 @@ public record EtcdRestoreSpec(
         timeout = Absent.or(timeout, "30m");
     }
 
-    /** Creates a spec without {@code backupBefore}. */
+    /** Creates a spec without {@code backupBefore}, {@code clients} and {@code pause}. */
     public EtcdRestoreSpec(
             RestoreSource source,
             RestoreTarget target,
@@ -175,7 +192,9 @@ public record EtcdRestoreSpec(
                 timeout,
                 undo,
                 deleteArchives,
-                null);
+                null,
+                List.of(),
+                List.of());
     }
 
     /** Creates a spec without {@code undo} and {@code deleteArchives}. */

@@ -87,15 +87,20 @@ public record EtcdRestoreStatus(
         @Timestamp
         @Nullable Instant stepStartTime,
 
-        @JsonPropertyDescription("The backup of the data that this restore replaces.") @Nullable BackupBeforeReport backupBefore) {
+        @JsonPropertyDescription("The backup of the data that this restore replaces.") @Nullable BackupBeforeReport backupBefore,
+
+        @JsonPropertyDescription("The owners and clients that this restore stops, in that order.") @Size(max = 32) List<StopReport> stopped,
+
+        @JsonPropertyDescription("Set while the restore waits for kubectl rekindle to create pods.") @Nullable PodRequest podRequest) {
 
     public EtcdRestoreStatus {
         conditions = Absent.list(conditions);
         members = Absent.list(members);
         archives = Absent.list(archives);
+        stopped = Absent.list(stopped);
     }
 
-    /** Creates a status without {@code backupBefore}. */
+    /** Creates a status without {@code backupBefore}, {@code stopped} and {@code podRequest}. */
     public EtcdRestoreStatus(
             @Nullable Long observedGeneration,
             @Nullable RestorePhase phase,
@@ -144,6 +149,8 @@ public record EtcdRestoreStatus(
                 archives,
                 archiveDeletionTime,
                 stepStartTime,
+                null,
+                List.of(),
                 null);
     }
 

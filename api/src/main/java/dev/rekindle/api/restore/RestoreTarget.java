@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
         message = "set exactly one of etcdCluster, statefulSet and owner",
         reason = "FieldValueInvalid")
 @ValidationRule(
-        value = "!has(self.owner) || has(self.roles)",
+        value =
+                "!has(self.owner) || has(self.roles) || self.owner.kind == 'Deployment' || self.owner.apiVersion.startsWith('etcd-operator.cozystack.io/')",
         message = "a custom owner needs roles, to define which pods restore and which join",
         reason = "FieldValueRequired",
         fieldPath = ".roles")
@@ -39,7 +40,9 @@ public record RestoreTarget(
 
         @JsonPropertyDescription("A StatefulSet whose pods are the members.") @Nullable StatefulSetTarget statefulSet,
 
-        @JsonPropertyDescription("Pods of any other owner.") @Nullable OwnerTarget owner,
+        @JsonPropertyDescription(
+                "A Deployment with one replica, an EtcdCluster of cozystack's operator, or with roles any other owner of pods.")
+        @Nullable OwnerTarget owner,
 
         @JsonPropertyDescription("Role of each pod. By default, roles follow from how the owner scales its clusters.")
         @Size(min = 1, max = 15) List<PodRole> roles,
@@ -85,9 +88,18 @@ public record RestoreTarget(
             @Default("Existing")
             TargetMode mode,
 
-            @JsonPropertyDescription("The EtcdCluster to create.") @Nullable EtcdClusterTemplate template) {
+            @JsonPropertyDescription("The EtcdCluster to create.") @Nullable EtcdClusterTemplate template,
+
+            @JsonPropertyDescription(
+                    "A member's pod as JSON, if the operator has EtcdMembers. kubectl rekindle sets it, and creates the pods from it. Needs the permission to create pods. Example: {\"kind\": \"Pod\"}.")
+            @Size(min = 2, max = 65536) @Nullable String memberPod) {
         public EtcdClusterTarget {
             mode = Absent.or(mode, TargetMode.EXISTING);
+        }
+
+        /** Creates a target without {@code memberPod}. */
+        public EtcdClusterTarget(String name, TargetMode mode, @Nullable EtcdClusterTemplate template) {
+            this(name, mode, template, null);
         }
     }
 
@@ -104,7 +116,7 @@ public record RestoreTarget(
         }
     }
 
-    /** Any other owner of pods. {@code roles} lists the pods. */
+    /** Any other owner of pods. Unless it is a {@link dev.rekindle.api.KnownOwner}, {@code roles} lists the pods. */
     @ApiObject
     public record OwnerTarget(
             @JsonPropertyDescription("Group and version of the owner. Example: etcd.example.com/v1.")

@@ -79,11 +79,11 @@ class DefinitionsPageTest {
 
     /** Each such field needs a check in config/policy/access.yaml. */
     @Test
-    void onlyLatestSourceReferencesAnotherNamespace() {
+    void onlyFieldsThatAdmissionChecksReferenceAnotherNamespace() {
         assertThat(fields())
                 .filteredOn(field -> field.name().matches("namespace|.*Namespace"))
                 .extracting(Field::path)
-                .containsExactly("EtcdRestore.spec.source.latest.namespace");
+                .containsExactly("EtcdRestore.spec.pause[].namespace", "EtcdRestore.spec.source.latest.namespace");
     }
 
     @Test

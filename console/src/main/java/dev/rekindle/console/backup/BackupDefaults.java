@@ -48,7 +48,7 @@ public record BackupDefaults(EtcdId etcd, Optional<PreviousSettings> previous, L
     private static boolean isOf(BackupSource source, EtcdId etcd) {
         return source.endpoints() != null
                 ? etcd.workload().isEmpty() && source.endpoints().name().equals(etcd.name())
-                : EtcdAccess.etcdOf(source).equals(etcd.workload());
+                : etcd.workload().isPresent() && EtcdAccess.etcdOf(source).equals(etcd.workload());
     }
 
     /** Returns the destination that the etcd already uses, or the only one, or the one named {@code default}. */

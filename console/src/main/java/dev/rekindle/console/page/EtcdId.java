@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * An etcd in a namespace. As in a store, its name identifies it; the kind says what runs it.
  *
- * @param kind {@code statefulset}, {@code etcdcluster}, {@code endpoints}, or another owner's kind in lower case
+ * @param kind an {@link EtcdRef.Kind}, {@code endpoints}, or another owner's kind in lower case
  */
 public record EtcdId(String namespace, String kind, String name) {
 
@@ -22,13 +22,9 @@ public record EtcdId(String namespace, String kind, String name) {
         return new EtcdId(visit.parameter("namespace"), visit.parameter("kind"), visit.parameter("name"));
     }
 
-    /** Returns the StatefulSet or EtcdCluster; empty for other kinds. */
+    /** Returns the object that runs the etcd; empty for URLs and unknown owners. */
     public Optional<EtcdRef> workload() {
-        return switch (kind) {
-            case "statefulset" -> Optional.of(new EtcdRef(EtcdRef.Kind.STATEFUL_SET, name));
-            case "etcdcluster" -> Optional.of(new EtcdRef(EtcdRef.Kind.ETCD_CLUSTER, name));
-            default -> Optional.empty();
-        };
+        return EtcdRef.Kind.of(kind).map(known -> new EtcdRef(known, name));
     }
 
     public boolean isSameAs(String etcd) {
@@ -49,11 +45,9 @@ public record EtcdId(String namespace, String kind, String name) {
 
     /** Returns a verb that admission checks on the etcd itself, such as {@code backup}. */
     public Permission permission(String verb) {
-        return switch (kind) {
-            case "statefulset" -> new Permission(verb, "apps", "statefulsets", namespace, name);
-            case "etcdcluster" -> new Permission(verb, "operator.etcd.io", "etcdclusters", namespace, name);
-            default -> Permission.of(verb, "etcdendpoints", namespace, name);
-        };
+        return EtcdRef.Kind.of(kind)
+                .map(known -> new Permission(verb, known.group(), known.plural(), namespace, name))
+                .orElseGet(() -> Permission.of(verb, "etcdendpoints", namespace, name));
     }
 
     /** Returns the path of its page. */

@@ -15,6 +15,7 @@ import dev.rekindle.kubectl.failure.PluginException;
 import dev.rekindle.kubectl.operation.NamespaceClient;
 import dev.rekindle.kubectl.operation.ResourceNames;
 import dev.rekindle.kubectl.operation.RestoreRequest;
+import dev.rekindle.kubectl.operation.StoppedClients;
 import dev.rekindle.kubectl.view.Scope;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,7 +34,10 @@ public final class DryRuns {
                 visit,
                 () -> {
                     var draft = new RestoreDraft(visit.request(), BackupDefaults.readNow(visit, EtcdId.inPath(visit)));
-                    return start(visit, draft.request(), draft.target().name());
+                    return start(
+                            visit,
+                            draft.request(visit.namespace()),
+                            draft.target().name());
                 },
                 problem -> RestoreForm.show(visit, Optional.of(problem)));
     }
@@ -66,7 +70,9 @@ public final class DryRuns {
                 spec.existingData(),
                 Rollback.AUTOMATIC,
                 spec.foreignCluster(),
-                spec.timeout());
+                spec.timeout(),
+                null,
+                new StoppedClients(spec.clients(), spec.pause()));
     }
 
     private static Response start(Visit visit, RestoreRequest request, String target) {

@@ -13,8 +13,10 @@ import dev.rekindle.console.http.Request;
 import dev.rekindle.kubectl.cluster.EtcdRef;
 import dev.rekindle.kubectl.failure.PluginException;
 import dev.rekindle.kubectl.operation.EtcdAccess;
+import dev.rekindle.kubectl.operation.NamespaceClient;
 import dev.rekindle.kubectl.operation.ResourceNames;
 import dev.rekindle.kubectl.operation.RestoreRequest;
+import dev.rekindle.kubectl.operation.StoppedClients;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
@@ -28,7 +30,7 @@ import java.util.Optional;
 record RestoreDraft(Request form, BackupDefaults defaults) {
     private static final String TIME_LIMIT = "30m";
 
-    RestoreRequest request() {
+    RestoreRequest request(NamespaceClient namespace) {
         EtcdAccess named = defaults.access(form);
         if (isChecked("resetPassword") && named.auth() == null) {
             throw invalid("a password reset needs a Secret with the user and the new password");
@@ -46,7 +48,13 @@ record RestoreDraft(Request form, BackupDefaults defaults) {
                                 || !target.name().equals(defaults.etcd().name())
                         ? ForeignCluster.ALLOW
                         : ForeignCluster.REFUSE,
-                form.optionalField("timeLimit").orElse(TIME_LIMIT));
+                form.optionalField("timeLimit").orElse(TIME_LIMIT),
+                null,
+                StoppedClients.of(
+                        namespace,
+                        form.optionalField("clients")
+                                .map(names -> List.of(names.strip().split("[,\\s]+")))
+                                .orElse(List.of())));
     }
 
     EtcdRef target() {

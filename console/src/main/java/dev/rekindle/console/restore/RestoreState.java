@@ -6,6 +6,7 @@ import dev.rekindle.console.page.Links;
 import dev.rekindle.kubectl.view.Resource;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What an EtcdRestore says, in the terms that the pages need. */
 public record RestoreState(Resource resource) {
@@ -89,5 +90,12 @@ public record RestoreState(Resource resource) {
 
     public static String stateOf(Resource member) {
         return member.text("/state").equals("Proved") ? "Verified" : member.text("/state");
+    }
+
+    /** Lists the owners and clients that the restore stops. */
+    public String stoppedObjects() {
+        return Stream.concat(resource.each("/spec/pause"), resource.each("/spec/clients"))
+                .map(one -> one.text("/kind") + "/" + one.text("/name"))
+                .collect(Collectors.joining(", "));
     }
 }

@@ -70,7 +70,11 @@ public final class EtcdContainer {
 
     /** Returns a setting by its flag name, without surrounding white space. */
     Optional<String> setting(String flag) {
-        return flags.get(flag).map(String::strip).filter(value -> !value.isEmpty());
+        return flags.get(flag)
+                .or(() -> Optional.ofNullable(
+                        ImageProfile.clientSettings(container).get(flag)))
+                .map(String::strip)
+                .filter(value -> !value.isEmpty());
     }
 
     public EtcdFlags flags() {

@@ -109,6 +109,10 @@ public final class EtcdLogins {
     /** Returns the CA that etcd trusts, or else the one beside its certificate. */
     Optional<MountedFile> ca(EtcdContainer etcd) {
         return file(etcd, "trusted-ca-file")
+                .or(() -> ImageProfile.caFiles(etcd.container()).stream()
+                        .flatMap(path -> MountedFile.at(etcd, path, secrets).stream())
+                        .filter(file -> file.exists(etcd.namespace(), secrets))
+                        .findFirst())
                 .or(() -> file(etcd, "cert-file")
                         .map(own -> new MountedFile(own.isSecret(), own.name(), "ca.crt"))
                         .filter(beside -> beside.exists(etcd.namespace(), secrets)));

@@ -12,6 +12,7 @@ import dev.rekindle.backup.member.MemberDiscovery;
 import dev.rekindle.controller.etcd.EtcdContainer.PodEndpoint;
 import dev.rekindle.controller.kube.EtcdClusters;
 import dev.rekindle.controller.kube.PagedList;
+import dev.rekindle.controller.kube.PodOwners;
 import dev.rekindle.controller.kube.PrivateFiles;
 import dev.rekindle.controller.kube.Secrets;
 import dev.rekindle.controller.status.ProblemException;
@@ -19,6 +20,7 @@ import dev.rekindle.controller.status.Problems;
 import dev.rekindle.objectstore.net.AddressPolicy;
 import dev.rekindle.objectstore.net.Cidr;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -56,6 +58,9 @@ public final class EtcdSources {
         if (source.statefulSet() != null) {
             return source.statefulSet().name();
         }
+        if (source.owner() != null) {
+            return source.owner().name();
+        }
         return source.endpoints() == null ? "" : source.endpoints().name();
     }
 
@@ -72,6 +77,14 @@ public final class EtcdSources {
         if (source.endpoints() != null) {
             return endpoints(source, source.endpoints(), namespace, survivor, files);
         }
+        if (source.owner() != null) {
+            GenericKubernetesResource owner = owner(source.owner(), namespace);
+            Members members = new Members(
+                    owner.getKind() + " " + name(source),
+                    filterSurvivor(survivor, pods(namespace, pod -> PodOwners.belongsTo(pod, owner))),
+                    Optional.of(source.owner().container()));
+            return pods(source, namespace, owner.getMetadata().getUid(), members, files);
+        }
         if (source.statefulSet() != null) {
             String name = source.statefulSet().name();
             StatefulSet set = client.apps()
@@ -85,7 +98,7 @@ public final class EtcdSources {
             String uid = set.getMetadata().getUid();
             Members members = new Members(
                     "StatefulSet " + name,
-                    filterSurvivor(survivor, pods(namespace, owner -> uid.equals(owner.getUid()))),
+                    filterSurvivor(survivor, pods(namespace, pod -> PodOwners.belongsTo(pod, set))),
                     Optional.of(source.statefulSet().container()));
             return pods(source, namespace, uid, members, files);
         }
@@ -110,7 +123,10 @@ public final class EtcdSources {
                         survivor,
                         pods(
                                 namespace,
-                                owner -> owners.contains(owner.getUid()) || EtcdClusters.isMember(owner, name))),
+                                pod -> isOwnedBy(
+                                        pod,
+                                        owner -> owners.contains(owner.getUid())
+                                                || EtcdClusters.isMember(owner, name)))),
                 Optional.empty());
         return pods(source, namespace, uid, members, files);
     }
@@ -171,7 +187,8 @@ public final class EtcdSources {
                     Reason.BAD_REQUEST,
                     "the pods of " + members.owner() + " have no container "
                             + members.container().orElse("")
-                            + "; set source.statefulSet.container to the container that runs etcd");
+                            + "; set source." + (source.owner() == null ? "statefulSet" : "owner")
+                            + ".container to the container that runs etcd");
         }
         List<Endpoint> endpoints = containers.stream()
                 .flatMap(etcd -> PodEndpoint.of(etcd, source.tls() != null).stream())
@@ -201,23 +218,26 @@ public final class EtcdSources {
                 .inNamespace(namespace)
                 .withName(name)
                 .get();
-        if (set != null && isOwnedBy(set.getMetadata().getOwnerReferences(), owner -> uid.equals(owner.getUid()))) {
+        if (set != null && isOwnedBy(set, owner -> uid.equals(owner.getUid()))) {
             owners.add(set.getMetadata().getUid());
         }
         return owners;
     }
 
-    private List<Pod> pods(String namespace, Predicate<OwnerReference> owners) {
+    private List<Pod> pods(String namespace, Predicate<Pod> isMember) {
         return PagedList.of(client.pods().inNamespace(namespace))
-                .filter(pod -> isOwnedBy(pod.getMetadata().getOwnerReferences(), owners))
+                .filter(isMember)
                 .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
                 .toList();
     }
 
-    private static boolean isOwnedBy(@Nullable List<OwnerReference> references, Predicate<OwnerReference> owners) {
-        return references != null
-                && references.stream()
-                        .anyMatch(owner -> Boolean.TRUE.equals(owner.getController()) && owners.test(owner));
+    private static boolean isOwnedBy(HasMetadata object, Predicate<OwnerReference> owners) {
+        return PodOwners.controller(object).filter(owners).isPresent();
+    }
+
+    private GenericKubernetesResource owner(BackupSource.OwnerSource owner, String namespace) throws ProblemException {
+        return PodOwners.read(client, owner.apiVersion(), owner.kind(), namespace, owner.name())
+                .orElseThrow(() -> notFound(owner.kind(), owner.name(), namespace));
     }
 
     private static ProblemException notFound(String kind, String name, String namespace) {
@@ -230,7 +250,7 @@ public final class EtcdSources {
      * A resolved backup source.
      *
      * @param cluster the name under which its backups are stored
-     * @param uid of the EtcdCluster or StatefulSet; empty for plain endpoints
+     * @param uid of the object that runs the etcd; empty for plain endpoints
      * @param discovery whether members may be contacted at their advertised URLs
      */
     public record ResolvedEtcd(

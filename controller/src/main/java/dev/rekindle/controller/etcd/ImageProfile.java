@@ -2,12 +2,15 @@ package dev.rekindle.controller.etcd;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
  * What the entrypoint of an image does with etcd's data. All knowledge of particular images and charts is in this file. The facts are
- * from {@code libetcd.sh} and {@code prestop.sh} in bitnami/containers and milvus-io/bitnami-docker-etcd, and from clastix/kamaji-etcd.
+ * from {@code libetcd.sh} and {@code prestop.sh} in bitnami/containers and milvus-io/bitnami-docker-etcd, from clastix/kamaji-etcd,
+ * and from the StatefulSet that gardener/etcd-druid builds.
  *
  * @param hasScript whether anything runs before etcd
  * @param dataDir the data directory if the pod sets none
@@ -42,6 +45,10 @@ public record ImageProfile(
     private static final ImageProfile MILVUS =
             new ImageProfile(true, BITNAMI.dataDir, BITNAMI.stateFiles, BITNAMI.ownRecovery, Optional.empty());
 
+    /** etcd-druid's wrapper gets etcd's configuration from a sidecar. */
+    private static final ImageProfile DRUID = new ImageProfile(
+            true, Optional.of("/var/etcd/data/new.etcd"), List.of(), Optional.empty(), Optional.empty());
+
     /**
      * A feature of a chart that can undo a restore.
      *
@@ -55,6 +62,9 @@ public record ImageProfile(
         String image = String.valueOf(etcd.getImage());
         if (startsEtcdItself(etcd.getCommand())) {
             return PLAIN;
+        }
+        if (isDruid(etcd)) {
+            return DRUID;
         }
         if (image.matches(".*milvus.*/etcd([:@].*)?")) {
             return MILVUS;
@@ -80,5 +90,41 @@ public record ImageProfile(
         return Optional.ofNullable(pod.getMetadata().getLabels())
                 .filter(labels -> "kamaji-etcd".equals(labels.get("app.kubernetes.io/name")))
                 .map(_ -> pod.getMetadata().getName().replaceFirst("-[0-9]+$", "") + "-root-client-certs");
+    }
+
+    private static boolean isDruid(Container etcd) {
+        return etcd.getArgs().contains("start-etcd")
+                && argument(etcd, "backup-restore-host-port").isPresent();
+    }
+
+    /** Returns how clients reach an etcd whose wrapper has flags of its own, under the names of etcd's flags. */
+    static Map<String, String> clientSettings(Container etcd) {
+        if (!isDruid(etcd)) {
+            return Map.of();
+        }
+        var settings = new HashMap<String, String>();
+        argument(etcd, "etcd-client-cert-path").ifPresent(path -> settings.put("cert-file", path));
+        argument(etcd, "etcd-client-key-path").ifPresent(path -> settings.put("key-file", path));
+        boolean hasTls = !settings.isEmpty();
+        settings.put("client-cert-auth", String.valueOf(hasTls));
+        settings.put(
+                "advertise-client-urls",
+                (hasTls ? "https://" : "http://")
+                        + argument(etcd, "etcd-server-name").orElse("localhost") + ":"
+                        + argument(etcd, "etcd-client-port").orElse("2379"));
+        return settings;
+    }
+
+    /** Returns where the CA may be, if no flag names it. */
+    static List<String> caFiles(Container etcd) {
+        return isDruid(etcd) ? List.of("/var/etcd/ssl/ca/bundle.crt", "/var/etcd/ssl/ca/ca.crt") : List.of();
+    }
+
+    private static Optional<String> argument(Container etcd, String flag) {
+        String prefix = "--" + flag + "=";
+        return etcd.getArgs().stream()
+                .filter(one -> one.startsWith(prefix))
+                .map(one -> one.substring(prefix.length()))
+                .findFirst();
     }
 }

@@ -1,17 +1,10 @@
 package dev.rekindle.controller.finalbackup;
 
-import dev.rekindle.api.DestinationReference;
 import dev.rekindle.api.Reason;
-import dev.rekindle.api.backup.BackupPhase;
-import dev.rekindle.api.backup.BackupSource;
-import dev.rekindle.api.backup.BackupSource.EtcdClusterSource;
-import dev.rekindle.api.backup.DeletionPolicy;
 import dev.rekindle.api.backup.EtcdBackup;
-import dev.rekindle.api.backup.EtcdBackupSpec;
-import dev.rekindle.api.backup.Execution;
-import dev.rekindle.api.backup.MemberComparison;
 import dev.rekindle.controller.events.EventRecorder;
 import dev.rekindle.controller.kube.EtcdClusters;
+import dev.rekindle.controller.kube.PagedList;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.status.Problems.ApiRejection;
 import dev.rekindle.controller.status.Problems.NamespacePermissions;
@@ -19,7 +12,6 @@ import dev.rekindle.controller.status.StatusText;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
-import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -96,6 +88,9 @@ public final class FinalBackups implements AutoCloseable {
                 clusters.stream()
                         .filter(FinalBackups::lacksFinalizer)
                         .forEach(cluster -> safely(cluster, this::requestFinalizer));
+                clusters.stream()
+                        .filter(cluster -> !cluster.isMarkedForDeletion() && RecentBackup.isNeededBy(cluster))
+                        .forEach(cluster -> safely(cluster, this::recordRecentBackup));
                 List<GenericKubernetesResource> held = clusters.stream()
                         .filter(FinalBackups::awaitsFinalBackup)
                         .toList();
@@ -149,10 +144,36 @@ public final class FinalBackups implements AutoCloseable {
         patch(cluster, "{}");
     }
 
+    private void recordRecentBackup(GenericKubernetesResource cluster) {
+        Optional<String> recent = destination(cluster)
+                .flatMap(_ -> RecentBackup.among(
+                        PagedList.of(client.resources(EtcdBackup.class)
+                                .inNamespace(cluster.getMetadata().getNamespace())),
+                        cluster,
+                        Instant.now()));
+        if (!recent.equals(
+                Optional.ofNullable(cluster.getMetadata().getAnnotations().get(RecentBackup.ANNOTATION)))) {
+            patch(
+                    cluster,
+                    "{\"metadata\":{\"annotations\":{\"" + RecentBackup.ANNOTATION + "\":"
+                            + recent.map(name -> '"' + name + '"').orElse("null") + "}}}");
+        }
+    }
+
     private void reconcile(GenericKubernetesResource cluster) {
         String destination = destination(cluster).orElse("");
         if (destination.isEmpty()) {
             release(cluster, Reason.CANCELLED, "a final backup is no longer requested");
+            return;
+        }
+        if (RecentBackup.isNeededBy(cluster)) {
+            String recent = cluster.getMetadata().getAnnotations().get(RecentBackup.ANNOTATION);
+            release(
+                    cluster,
+                    recent == null ? Reason.BACKUP_REFUSED : Reason.COMPLETED,
+                    recent == null
+                            ? "it was deleted with its namespace or its owner, and its operator leaves no time for a final backup"
+                            : "EtcdBackup/" + recent + " is its final backup");
             return;
         }
         var desired = new FinalBackup(cluster, destination);
@@ -306,78 +327,5 @@ public final class FinalBackups implements AutoCloseable {
     @Override
     public void close() {
         thread.shutdownNow();
-    }
-
-    /** The desired final backup of an EtcdCluster that is being deleted. */
-    record FinalBackup(HasMetadata cluster, String destination) {
-        private static final int MAX_NAME_LENGTH = 63;
-        private static final int UID_DIGITS = 8;
-        private static final int ATTEMPTS = 10;
-        private static final String TIMEOUT = "24h";
-
-        /** Tolerated between API servers. */
-        private static final Duration MAX_CLOCK_SKEW = Duration.ofSeconds(10);
-
-        enum State {
-            IN_PROGRESS,
-            COMPLETE,
-            FAILED,
-            /** The EtcdBackup with this name has another source or predates the deletion. */
-            UNRELATED
-        }
-
-        /** Derives the name from the cluster's UID, so that a recreated cluster gets its own final backup. */
-        String name() {
-            String suffix = "-final-" + cluster.getMetadata().getUid().substring(0, UID_DIGITS);
-            String name = cluster.getMetadata().getName();
-            return name.substring(0, Math.min(name.length(), MAX_NAME_LENGTH - suffix.length()))
-                            .replaceAll("[-.]+$", "")
-                    + suffix;
-        }
-
-        /** Builds an ordinary EtcdBackup that outlives the cluster. */
-        EtcdBackup resource() {
-            var backup = new EtcdBackup();
-            backup.setMetadata(new ObjectMetaBuilder()
-                    .withNamespace(cluster.getMetadata().getNamespace())
-                    .withName(name())
-                    .build());
-            backup.setSpec(new EtcdBackupSpec(
-                    source(),
-                    new DestinationReference(destination),
-                    List.of(),
-                    DeletionPolicy.RETAIN,
-                    MemberComparison.COMPARE,
-                    Execution.IN_PROCESS,
-                    ATTEMPTS,
-                    TIMEOUT));
-            return backup;
-        }
-
-        State stateOf(EtcdBackup found) {
-            Instant deleted =
-                    Instant.parse(cluster.getMetadata().getDeletionTimestamp()).minus(MAX_CLOCK_SKEW);
-            if (!found.getSpec().source().equals(source())
-                    || Instant.parse(found.getMetadata().getCreationTimestamp()).isBefore(deleted)) {
-                return State.UNRELATED;
-            }
-            if (found.getStatus() == null
-                    || !Boolean.TRUE.equals(found.getStatus().terminal())) {
-                return State.IN_PROGRESS;
-            }
-            return found.getStatus().phase() == BackupPhase.COMPLETED ? State.COMPLETE : State.FAILED;
-        }
-
-        /** Returns the message of the latest failed attempt, if any. */
-        static Optional<String> lastFailure(EtcdBackup found) {
-            return Optional.ofNullable(found.getStatus()).stream()
-                    .flatMap(status -> status.attempts().reversed().stream())
-                    .flatMap(attempt -> Optional.ofNullable(attempt.message()).stream())
-                    .findFirst();
-        }
-
-        private BackupSource source() {
-            return new BackupSource(new EtcdClusterSource(cluster.getMetadata().getName()), null, null, null, null);
-        }
     }
 }

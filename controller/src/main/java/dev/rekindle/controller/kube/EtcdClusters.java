@@ -16,13 +16,7 @@ public final class EtcdClusters {
     public static final String API_VERSION = "operator.etcd.io/v1alpha1";
 
     /** Includes the plural to avoid API discovery, which fails like a lost connection if the CRD is missing. */
-    public static final ResourceDefinitionContext CONTEXT = new ResourceDefinitionContext.Builder()
-            .withGroup("operator.etcd.io")
-            .withVersion("v1alpha1")
-            .withKind(KIND)
-            .withPlural("etcdclusters")
-            .withNamespaced(true)
-            .build();
+    public static final ResourceDefinitionContext CONTEXT = PodOwners.resource(API_VERSION, KIND, "etcdclusters", true);
 
     private EtcdClusters() {}
 
@@ -43,7 +37,7 @@ public final class EtcdClusters {
 
     /** Returns whether an owner is an EtcdMember of a cluster. In the operator's newest layout, these own the pods and claims. */
     public static boolean isMember(OwnerReference owner, String cluster) {
-        return owner.getKind().equals("EtcdMember")
+        return owner.getKind().equals(PodOwners.ETCD_MEMBER)
                 && owner.getApiVersion().startsWith("operator.etcd.io/")
                 && owner.getName().matches(Pattern.quote(cluster) + "-[0-9]+");
     }
@@ -52,6 +46,6 @@ public final class EtcdClusters {
     public static boolean areMembersServed(KubernetesClient client) {
         return Stream.ofNullable(client.getApiResources(API_VERSION))
                 .flatMap(served -> served.getResources().stream())
-                .anyMatch(resource -> "EtcdMember".equals(resource.getKind()));
+                .anyMatch(resource -> PodOwners.ETCD_MEMBER.equals(resource.getKind()));
     }
 }

@@ -108,4 +108,11 @@ public record PodStartProblem(Reason reason, String message) {
                 ? Optional.of(new PodStartProblem(Reason.CRASH_LOOP, description))
                 : Optional.empty();
     }
+
+    /** Returns whether all containers of a pod have ended for good. A ReplicaSet keeps such pods after an eviction. */
+    public static boolean hasEnded(Pod pod) {
+        return pod.getStatus() != null
+                && ("Failed".equals(pod.getStatus().getPhase())
+                        || "Succeeded".equals(pod.getStatus().getPhase()));
+    }
 }

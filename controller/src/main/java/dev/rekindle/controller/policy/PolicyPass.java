@@ -146,7 +146,7 @@ final class PolicyPass {
                 Optional.of(etcd.displayName() + " has the annotation " + EtcdCandidate.BACKUP + ": "
                         + EtcdCandidate.DISABLED + "; remove it to resume");
             case SCALED_TO_ZERO -> Optional.of(etcd.displayName() + " has no replicas; scale it up to resume");
-            case ACTIVE, BEING_RESTORED, UNREADY ->
+            case ACTIVE, BEING_RESTORED, UNREADY, STATELESS ->
                 userSchedule.map(other -> "EtcdBackupSchedule "
                         + other.getMetadata().getName() + " backs up the same etcd; delete it to resume");
         };

@@ -8,15 +8,14 @@ import dev.rekindle.api.policy.EtcdBackupPolicyStatus.Trouble;
 import dev.rekindle.api.policy.LabelSet;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.controller.destination.Destinations.NamespaceMatcher;
-import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Decides which policy owns an etcd. The narrowest matching policy wins, then the first by name. Creation time is not
@@ -28,10 +27,14 @@ final class PolicyPrecedence {
             new LabelSet(Map.of("app.kubernetes.io/component", "etcd")),
             new LabelSet(Map.of("app", "etcd")),
             new LabelSet(Map.of("app.kubernetes.io/name", "kamaji-etcd")),
-            new LabelSet(Map.of("app", "vcluster-etcd")));
+            new LabelSet(Map.of("app", "vcluster-etcd")),
+            new LabelSet(Map.of("app.kubernetes.io/managed-by", "etcd-druid")));
 
     private static final Comparator<EtcdBackupPolicy> NARROWEST_FIRST = Comparator.comparingInt(PolicyPrecedence::width)
             .thenComparing(policy -> policy.getMetadata().getName());
+
+    private static final Set<EtcdCandidate.State> EXPECTED_TO_RUN =
+            Set.of(EtcdCandidate.State.ACTIVE, EtcdCandidate.State.UNREADY, EtcdCandidate.State.STATELESS);
 
     private final List<EtcdBackupPolicy> policies;
     private final Function<String, Map<String, String>> namespaceLabels;
@@ -73,14 +76,14 @@ final class PolicyPrecedence {
 
     private boolean selects(EtcdBackupPolicy policy, EtcdCandidate etcd) {
         boolean matches = switch (etcd.kind()) {
-            case ETCD_CLUSTER -> true;
-            case STATEFUL_SET ->
+            case ETCD_CLUSTER, COZYSTACK -> true;
+            case STATEFUL_SET, DEPLOYMENT ->
                 Optional.ofNullable(policy.getSpec().statefulSets()).orElse(DEFAULT_SELECTORS).stream()
                         .anyMatch(labels -> etcd.labels()
                                 .entrySet()
                                 .containsAll(labels.matchLabels().entrySet()));
         };
-        return matches && appliesTo(policy, etcd.namespace());
+        return matches && etcd.state() != EtcdCandidate.State.STATELESS && appliesTo(policy, etcd.namespace());
     }
 
     private boolean isIn(NamespaceAccess access, String namespace) {
@@ -101,39 +104,20 @@ final class PolicyPrecedence {
     /** Finds the etcds in a policy's namespaces that no policy selects and no schedule backs up. */
     record UnprotectedEtcds(EtcdBackupPolicy policy, PolicyPrecedence precedence, List<EtcdBackupSchedule> schedules) {
         /** Returns them sorted by name. */
-        List<Trouble> among(
-                List<EtcdCandidate> candidates, List<ObjectMeta> cozystackClusters, List<ObjectMeta> deployments) {
-            Stream<Trouble> unlabelled = candidates.stream()
-                    .filter(etcd -> etcd.runsEtcd()
-                            && (etcd.state() == EtcdCandidate.State.ACTIVE
-                                    || etcd.state() == EtcdCandidate.State.UNREADY)
-                            && !precedence.isSelected(etcd))
+        List<Trouble> among(List<EtcdCandidate> candidates) {
+            return candidates.stream()
+                    .filter(etcd ->
+                            etcd.runsEtcd() && EXPECTED_TO_RUN.contains(etcd.state()) && !precedence.isSelected(etcd))
                     .filter(etcd -> lacksSchedule(
                             etcd.namespace(), source -> etcd.matches(source) || names(source, etcd.name())))
                     .map(etcd -> new Trouble(
                             etcd.id(),
-                            "no policy selects its labels; add them to spec.statefulSets, or annotate it with "
-                                    + EtcdCandidate.BACKUP + "=" + EtcdCandidate.DISABLED));
-            Stream<Trouble> foreign = Stream.concat(
-                    reachedByUrls(cozystackClusters, "EtcdCluster", "it belongs to cozystack's operator"),
-                    reachedByUrls(
-                            deployments,
-                            "Deployment",
-                            "it is a Deployment, whose backups can be restored only into a StatefulSet"));
-            return Stream.concat(unlabelled, foreign)
+                            (etcd.state() == EtcdCandidate.State.STATELESS
+                                            ? "a policy backs up a Deployment only if it has one replica and a claim; give it a schedule of its own"
+                                            : "no policy selects its labels; add them to spec.statefulSets")
+                                    + ", or annotate it with " + EtcdCandidate.BACKUP + "=" + EtcdCandidate.DISABLED))
                     .sorted(Comparator.comparing(Trouble::etcd))
                     .toList();
-        }
-
-        private Stream<Trouble> reachedByUrls(List<ObjectMeta> etcds, String kind, String why) {
-            return etcds.stream()
-                    .filter(etcd ->
-                            !EtcdCandidate.DISABLED.equals(etcd.getAnnotations().get(EtcdCandidate.BACKUP)))
-                    .filter(etcd -> lacksSchedule(etcd.getNamespace(), source -> names(source, etcd.getName())))
-                    .map(etcd -> new Trouble(
-                            etcd.getNamespace() + "/" + kind + "/" + etcd.getName(),
-                            why + "; create an EtcdBackupSchedule whose source.endpoints has its URLs and the name "
-                                    + etcd.getName()));
         }
 
         private boolean lacksSchedule(String namespace, Predicate<BackupSource> matchesEtcd) {

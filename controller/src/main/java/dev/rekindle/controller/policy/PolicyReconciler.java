@@ -12,8 +12,7 @@ import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.controller.kube.Install;
 import dev.rekindle.controller.kube.PagedList;
 import dev.rekindle.controller.kube.UnknownEnumValues;
-import dev.rekindle.controller.policy.EtcdCandidate.EtcdSearch;
-import dev.rekindle.controller.policy.EtcdCandidate.EtcdSearch.EtcdSearchResult;
+import dev.rekindle.controller.policy.EtcdSearch.EtcdSearchResult;
 import dev.rekindle.controller.policy.PolicyPrecedence.UnprotectedEtcds;
 import dev.rekindle.controller.policy.PolicyStatusTransitions.ProtectionState;
 import dev.rekindle.controller.status.Conditions;
@@ -129,8 +128,7 @@ public final class PolicyReconciler implements Reconciler<EtcdBackupPolicy> {
                     .toList();
             suspendOrphanedSchedules(found, ours, pass);
             boolean isForSystem = states.isEmpty() && precedence.appliesTo(policy, EtcdSearch.SYSTEM_NAMESPACE);
-            List<Trouble> unprotected = new UnprotectedEtcds(policy, precedence, schedules)
-                    .among(found.etcds(), search.cozystackClusters(), search.deployments());
+            List<Trouble> unprotected = new UnprotectedEtcds(policy, precedence, schedules).among(found.etcds());
             return transitions.reconciled(
                     states,
                     unprotected,

@@ -3,8 +3,7 @@ package dev.rekindle.controller.finalbackup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.backup.EtcdBackup;
-import dev.rekindle.controller.finalbackup.FinalBackups.FinalBackup;
-import dev.rekindle.controller.finalbackup.FinalBackups.FinalBackup.State;
+import dev.rekindle.controller.finalbackup.FinalBackup.State;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import org.junit.jupiter.api.Test;

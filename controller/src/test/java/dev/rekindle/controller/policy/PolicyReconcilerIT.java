@@ -3,15 +3,15 @@ package dev.rekindle.controller.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.rekindle.api.backup.BackupSource;
 import dev.rekindle.api.backup.DeletionPolicy;
 import dev.rekindle.api.policy.EtcdBackupPolicyStatus;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.api.schedule.EtcdBackupScheduleSpec;
-import dev.rekindle.controller.ApiFixture;
-import dev.rekindle.controller.InstalledCrds;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;
+import dev.rekindle.testing.kubernetes.ForeignKind;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -108,6 +108,31 @@ class PolicyReconcilerIT {
                         .unprotected())
                 .singleElement()
                 .satisfies(trouble -> assertThat(trouble.etcd()).endsWith("/Deployment/etcd"));
+    }
+
+    @Test
+    void createsScheduleForDeploymentWithClaim() {
+        fixture.site.apply("""
+                apiVersion: apps/v1
+                kind: Deployment
+                metadata: {name: etcd, namespace: %s}
+                spec:
+                  selector: {matchLabels: {app: etcd}}
+                  template:
+                    metadata: {labels: {app: etcd}}
+                    spec:
+                      containers: [{name: db, image: "quay.io/coreos/etcd:v3.6.4", command: [etcd, --data-dir=/elsewhere], volumeMounts: [{name: data, mountPath: /data}]}]
+                      volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
+                """.formatted(fixture.site.namespace()));
+
+        EtcdBackupPolicyStatus status = fixture.reconcile(fixture.policy("all", fixture.destination("store")));
+
+        assertThat(fixture.schedules())
+                .extracting(schedule -> schedule.getSpec().template().source().owner())
+                .containsExactly(new BackupSource.OwnerSource("apps/v1", "Deployment", "etcd", "db"));
+        assertThat(status.notRestorable())
+                .singleElement()
+                .satisfies(trouble -> assertThat(trouble.message()).contains("not on a volume"));
     }
 
     @Test
@@ -349,19 +374,22 @@ class PolicyReconcilerIT {
         fixture.statefulSet("unwanted", "app: other", List.of("rekindle.dev/backup: disabled"));
         String policy = fixture.policy("all", fixture.destination("store"));
 
-        try (var _ = InstalledCrds.foreign(fixture.client(), "etcd-operator.cozystack.io", "v1alpha2", "EtcdCluster")) {
+        try (var _ = ForeignKind.install(fixture.client(), "etcd-operator.cozystack.io/v1alpha2", "EtcdCluster")) {
             fixture.site.apply("""
                     apiVersion: etcd-operator.cozystack.io/v1alpha2
                     kind: EtcdCluster
                     metadata: {name: tenant, namespace: %s}
+                    spec: {replicas: 3, storage: {medium: Memory}}
                     """.formatted(namespace));
             EtcdBackupPolicyStatus status = fixture.reconcile(policy);
 
             assertThat(status.unprotected())
                     .extracting(EtcdBackupPolicyStatus.Trouble::etcd)
-                    .containsExactly(namespace + "/EtcdCluster/tenant", namespace + "/StatefulSet/druid");
-            assertThat(status.message()).contains("2 detected but not protected");
-            assertThat(ApiFixture.isTrue(status.conditions(), "Stalled")).isTrue();
+                    .containsExactly(namespace + "/StatefulSet/druid");
+            assertThat(status.notRestorable())
+                    .extracting(EtcdBackupPolicyStatus.Trouble::etcd)
+                    .containsExactly(namespace + "/EtcdCluster.etcd-operator.cozystack.io/tenant");
+            assertThat(status.message()).contains("1 found", "1 detected but not protected");
         }
     }
 

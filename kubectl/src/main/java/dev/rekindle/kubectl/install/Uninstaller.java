@@ -16,8 +16,10 @@ import java.util.stream.Stream;
 record Uninstaller(ApiObjects api, Console console, Poller poller) {
     private static final String RESTORE = "rekindle.dev/restore";
     private static final String MONITORING = "monitoring.coreos.com/v1";
-    /** From config/final-backup and config/prometheus, which no manifest of a release contains. */
+    /** From config/clients, config/final-backup and config/prometheus, which no manifest of a release contains. */
     private static final List<ObjectId> OPTIONAL_OBJECTS = List.of(
+            new ObjectKind(ObjectKind.RBAC, "ClusterRoleBinding").named("", "rekindle-clients"),
+            new ObjectKind(ObjectKind.RBAC, "ClusterRole").named("", "rekindle-clients"),
             new ObjectKind(ObjectKind.RBAC, "ClusterRoleBinding").named("", "rekindle-final-backup"),
             new ObjectKind(ObjectKind.RBAC, "ClusterRole").named("", "rekindle-final-backup"),
             new ObjectKind(MONITORING, "PrometheusRule").named(Cluster.SYSTEM_NAMESPACE, "rekindle"),

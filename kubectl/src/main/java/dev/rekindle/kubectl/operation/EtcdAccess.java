@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.rekindle.api.EtcdAuth;
 import dev.rekindle.api.EtcdTls;
+import dev.rekindle.api.KnownOwner;
 import dev.rekindle.api.backup.BackupSource;
 import dev.rekindle.api.restore.RestoreTarget;
 import dev.rekindle.api.restore.TargetMode;
@@ -20,8 +21,12 @@ public record EtcdAccess(
         @Nullable EtcdAuth auth) {
     private static final String DEFAULT_CONTAINER = "etcd";
 
-    /** Returns the etcd of a source; empty if the source lists URLs. */
+    /** Returns the etcd of a source; empty if the source lists URLs, or names an unknown owner. */
     public static Optional<EtcdRef> etcdOf(BackupSource source) {
+        BackupSource.OwnerSource owner = source.owner();
+        if (owner != null) {
+            return EtcdRef.Kind.ofOwner(owner.apiVersion(), owner.kind()).map(kind -> new EtcdRef(kind, owner.name()));
+        }
         return source.statefulSet() != null
                 ? Optional.of(new EtcdRef(
                         EtcdRef.Kind.STATEFUL_SET, source.statefulSet().name()))
@@ -32,9 +37,11 @@ public record EtcdAccess(
     /** Fills the absent settings from another resource's source. */
     public EtcdAccess withDefaults(BackupSource other) {
         return new EtcdAccess(
-                container == null && other.statefulSet() != null
-                        ? other.statefulSet().container()
-                        : container,
+                container != null
+                        ? container
+                        : other.statefulSet() != null
+                                ? other.statefulSet().container()
+                                : other.owner() != null ? other.owner().container() : null,
                 tls == null ? other.tls() : tls,
                 auth == null ? other.auth() : auth);
     }
@@ -51,6 +58,20 @@ public record EtcdAccess(
 
     public BackupSource source(EtcdRef etcd) {
         return switch (etcd.kind()) {
+            case DEPLOYMENT, COZYSTACK -> {
+                KnownOwner owner = etcd.kind().owner().orElseThrow();
+                yield new BackupSource(
+                        null,
+                        null,
+                        null,
+                        tls,
+                        auth,
+                        new BackupSource.OwnerSource(
+                                owner.apiVersion(),
+                                owner.kind(),
+                                etcd.name(),
+                                requireNonNullElse(container, DEFAULT_CONTAINER)));
+            }
             case ETCD_CLUSTER ->
                 new BackupSource(new BackupSource.EtcdClusterSource(etcd.name()), null, null, tls, auth);
             case STATEFUL_SET ->
@@ -66,6 +87,20 @@ public record EtcdAccess(
 
     public RestoreTarget target(EtcdRef etcd) {
         return switch (etcd.kind()) {
+            case DEPLOYMENT, COZYSTACK -> {
+                KnownOwner owner = etcd.kind().owner().orElseThrow();
+                yield new RestoreTarget(
+                        null,
+                        null,
+                        new RestoreTarget.OwnerTarget(
+                                owner.apiVersion(),
+                                owner.kind(),
+                                etcd.name(),
+                                requireNonNullElse(container, DEFAULT_CONTAINER)),
+                        List.of(),
+                        tls,
+                        auth);
+            }
             case ETCD_CLUSTER ->
                 new RestoreTarget(
                         new RestoreTarget.EtcdClusterTarget(etcd.name(), TargetMode.EXISTING, null),

@@ -75,11 +75,7 @@ public record NamespaceClient(KubernetesClient client, String name) {
 
     /** Fails if the etcd does not exist. The narrow roles cannot tell, and leave that to the controller. */
     public void checkExists(EtcdRef etcd) {
-        String path = switch (etcd.kind()) {
-            case STATEFUL_SET -> "/apis/apps/v1/namespaces/" + name + "/statefulsets/";
-            case ETCD_CLUSTER -> "/apis/operator.etcd.io/v1alpha1/namespaces/" + name + "/etcdclusters/";
-        };
-        if (ifPermitted(() -> client.raw(path + etcd.name()) == null).orElse(false)) {
+        if (ifPermitted(() -> client.raw(etcd.path(name)) == null).orElse(false)) {
             throw PluginException.notFound(
                     "there is no " + etcd + " in namespace " + name, "kubectl rekindle status -A");
         }

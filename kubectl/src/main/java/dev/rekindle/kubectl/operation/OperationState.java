@@ -7,7 +7,9 @@ import dev.rekindle.api.ConditionStatus;
 import dev.rekindle.api.Progress;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.EtcdBackupStatus;
+import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.EtcdRestoreStatus;
+import dev.rekindle.api.restore.UndoReport;
 import dev.rekindle.api.schedule.EtcdBackupScheduleStatus;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.CustomResource;
@@ -38,6 +40,14 @@ public record OperationState(
                         status.conditions(),
                         status.message(),
                         status.progress());
+            case EtcdRestoreStatus status
+            when isUndoPending((EtcdRestore) resource) ->
+                of(
+                        Objects.equals(generation, status.observedGeneration()),
+                        false,
+                        status.conditions(),
+                        status.undo() == null ? null : status.undo().message(),
+                        null);
             case EtcdRestoreStatus status ->
                 of(
                         Objects.equals(generation, status.observedGeneration()),
@@ -69,5 +79,12 @@ public record OperationState(
                 ready.map(Condition::reason).orElse(PENDING.reason()),
                 requireNonNullElse(message, ""),
                 Optional.ofNullable(progress).map(Progress::percent));
+    }
+
+    /** An ended restore runs again once its undo is accepted. */
+    private static boolean isUndoPending(EtcdRestore restore) {
+        UndoReport undo = restore.getStatus().undo();
+        return Boolean.TRUE.equals(restore.getSpec().undo())
+                && (undo == null || (undo.requestTime() == null && undo.refusalTime() == null));
     }
 }

@@ -1,5 +1,6 @@
 package dev.rekindle.kubectl.operation;
 
+import dev.rekindle.api.restore.EtcdRestore;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -8,7 +9,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Waits for a resource. It polls, because that needs no extra right and survives restarts of the API server. */
+/** Waits for a resource, and creates the pods that a restore asks for. It polls, because that needs no extra right and survives restarts of the API server. */
 public record ResourceFollower(KubernetesClient client, Listener listener) {
     private static final Duration MIN_INTERVAL = Duration.ofMillis(100);
     private static final Duration MAX_INTERVAL = Duration.ofSeconds(2);
@@ -46,6 +47,9 @@ public record ResourceFollower(KubernetesClient client, Listener listener) {
                     return Optional.of(live);
                 }
                 listener.onState(state, elapsed);
+                if (live instanceof EtcdRestore restore) {
+                    MemberPods.serve(client, restore);
+                }
             } catch (KubernetesClientException e) {
                 if (!isTransient(e.getCode())) {
                     throw e;

@@ -25,18 +25,8 @@ public record RestoreRequest(
         Rollback rollback,
         ForeignCluster foreignCluster,
         String timeLimit,
-        @Nullable BackupBefore backupBefore) {
-    /** Creates a request that leaves the backup before the restore to the cluster's default. */
-    public RestoreRequest(
-            RestoreSource source,
-            RestoreTarget target,
-            ExistingData existingData,
-            Rollback rollback,
-            ForeignCluster foreignCluster,
-            String timeLimit) {
-        this(source, target, existingData, rollback, foreignCluster, timeLimit, null);
-    }
-
+        @Nullable BackupBefore backupBefore,
+        StoppedClients stopped) {
     /** Builds an EtcdRestore. With {@code dryRun} the controller runs only the preflight. */
     public EtcdRestore resource(String namespace, String name, boolean dryRun) {
         var restore = new EtcdRestore();
@@ -54,7 +44,9 @@ public record RestoreRequest(
                 timeLimit,
                 null,
                 null,
-                backupBefore));
+                backupBefore,
+                stopped.clients(),
+                stopped.pause()));
         return restore;
     }
 
@@ -82,6 +74,7 @@ public record RestoreRequest(
                         new RestoreSource.Latest(
                                 latest.schedule(), latest.cluster(), latest.destination(), before, latest.namespace()),
                         null));
-        return new RestoreRequest(pinned, target, existingData, rollback, foreignCluster, timeLimit, backupBefore);
+        return new RestoreRequest(
+                pinned, target, existingData, rollback, foreignCluster, timeLimit, backupBefore, stopped);
     }
 }

@@ -1,5 +1,6 @@
 package dev.rekindle.kubectl.view;
 
+import dev.rekindle.kubectl.cluster.EtcdRef;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -32,9 +33,9 @@ final class EtcdFacts {
         this.etcd = etcd;
     }
 
-    ClusterStatus.Etcd summarize(Set<String> unreadable, Instant now) {
+    ClusterStatus.Etcd summarize(Set<String> unreadable, Set<EtcdRef.Kind> listedOwners, Instant now) {
         List<Trouble> failures = failures(now);
-        EtcdState state = state(!failures.isEmpty(), unreadable);
+        EtcdState state = state(!failures.isEmpty(), isDeleted(unreadable, listedOwners), unreadable);
         var troubles =
                 new ArrayList<>(runningRestores().map(this::describeRestore).toList());
         if (state != EtcdState.DELETED) {
@@ -58,12 +59,12 @@ final class EtcdFacts {
                         .toList());
     }
 
-    private EtcdState state(boolean failing, Set<String> unreadable) {
+    private EtcdState state(boolean failing, boolean isDeleted, Set<String> unreadable) {
         boolean scheduled = activeSchedules().findAny().isPresent();
         if (runningRestores().findAny().isPresent()) {
             return EtcdState.RESTORING;
         }
-        if (!scheduled && isDeleted(unreadable)) {
+        if (!scheduled && isDeleted) {
             return EtcdState.DELETED;
         }
         if (failing) {
@@ -84,12 +85,15 @@ final class EtcdFacts {
         return scheduled ? EtcdState.PROTECTED : EtcdState.SUSPENDED;
     }
 
-    private boolean isDeleted(Set<String> unreadable) {
+    private boolean isDeleted(Set<String> unreadable, Set<EtcdRef.Kind> listedOwners) {
         return workloads.isEmpty()
                 && policyAdvice.isEmpty()
                 && policyFailures.isEmpty()
-                && Stream.of("statefulset", "etcdcluster")
-                        .anyMatch(kind -> etcd.startsWith(kind + "/") && !unreadable.contains(kind + "s"));
+                && EtcdRef.Kind.of(etcd.split("/", 2)[0])
+                        .filter(kind -> kind.owner().isPresent()
+                                ? listedOwners.contains(kind)
+                                : !unreadable.contains(kind.plural()))
+                        .isPresent();
     }
 
     private boolean awaitsFirstBackup() {

@@ -1,7 +1,9 @@
 package dev.rekindle.kubectl.view;
 
+import dev.rekindle.kubectl.cluster.EtcdRef;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -19,6 +21,8 @@ import java.util.stream.Stream;
 final class EtcdIndex {
     private final Map<String, EtcdFacts> etcds = new TreeMap<>();
     private final Map<String, Resource> otherStatefulSets = new HashMap<>();
+    private final Set<EtcdRef.Kind> listedOwners = EnumSet.noneOf(EtcdRef.Kind.class);
+    private final Map<String, Resource> otherOwners = new HashMap<>();
 
     void addEtcdCluster(Resource cluster) {
         facts(cluster.namespace(), "etcdcluster/" + cluster.name()).workloads.add(cluster);
@@ -33,17 +37,36 @@ final class EtcdIndex {
         }
     }
 
+    /** Adds all objects of a kind. A Deployment without etcd's image counts only if a later resource names it. */
+    void addOwners(EtcdRef.Kind kind, List<Resource> owners) {
+        listedOwners.add(kind);
+        for (Resource owner : owners) {
+            String etcd = new EtcdRef(kind, owner.name()).toString();
+            boolean hasNamesake = etcds.containsKey(owner.namespace() + "/" + owner.name());
+            if (!hasNamesake && (kind != EtcdRef.Kind.DEPLOYMENT || hasEtcdImage(owner))) {
+                facts(owner.namespace(), etcd).workloads.add(owner);
+            } else {
+                otherOwners.put(owner.namespace() + "/" + etcd, owner);
+            }
+        }
+    }
+
+    private static boolean hasEtcdImage(Resource workload) {
+        return workload.each("/spec/template/spec/containers")
+                .anyMatch(container -> container.text("/image").matches("(.*/)?etcd([:@][^/]*)?"));
+    }
+
     private static boolean runsEtcd(Resource set) {
         return set.each("/spec/template/spec/containers")
-                        .anyMatch(container -> container.text("/name").equals("etcd")
-                                || container.text("/image").matches("(.*/)?etcd([:@][^/]*)?"))
+                        .anyMatch(container -> container.text("/name").equals("etcd"))
+                || hasEtcdImage(set)
                 || Stream.of("app", "app.kubernetes.io~1name", "app.kubernetes.io~1component")
                         .anyMatch(label -> set.text("/metadata/labels/" + label).equals("etcd")
                                 || set.text("/spec/template/metadata/labels/" + label)
                                         .equals("etcd"));
     }
 
-    /** Looks at the pods of each StatefulSet that has fewer Ready pods than it should. */
+    /** Looks at the pods of each workload that has fewer Ready pods than it should. */
     void addPods(Function<Resource, List<Resource>> podsOf) {
         etcds.values()
                 .forEach(facts -> facts.workloads.stream()
@@ -83,7 +106,7 @@ final class EtcdIndex {
     /** Returns the etcds, worst first. */
     Stream<ClusterStatus.Etcd> summarize(Set<String> unreadable, Instant now) {
         return etcds.values().stream()
-                .map(facts -> facts.summarize(unreadable, now))
+                .map(facts -> facts.summarize(unreadable, listedOwners, now))
                 .sorted(Comparator.comparing(ClusterStatus.Etcd::state));
     }
 
@@ -95,7 +118,9 @@ final class EtcdIndex {
     private EtcdFacts facts(String namespace, String etcd) {
         return etcds.computeIfAbsent(namespace + "/" + etcd.substring(etcd.indexOf('/') + 1), key -> {
             var facts = new EtcdFacts(namespace, etcd);
-            Optional.ofNullable(otherStatefulSets.get(key)).ifPresent(facts.workloads::add);
+            Optional.ofNullable(otherOwners.get(namespace + "/" + etcd))
+                    .or(() -> Optional.ofNullable(otherStatefulSets.get(key)))
+                    .ifPresent(facts.workloads::add);
             return facts;
         });
     }

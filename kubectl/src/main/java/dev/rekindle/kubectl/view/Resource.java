@@ -1,6 +1,7 @@
 package dev.rekindle.kubectl.view;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.rekindle.kubectl.cluster.EtcdRef;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
@@ -65,9 +66,16 @@ public record Resource(JsonNode json) {
         JsonNode reference = json.at(pointer);
         return Stream.of("etcdCluster", "statefulSet", "endpoints", "owner")
                 .filter(reference::has)
-                .map(kind -> reference.path(kind).path("kind").asText(kind).toLowerCase(Locale.ROOT) + "/"
+                .map(kind -> kindOf(kind, reference.path(kind)) + "/"
                         + reference.path(kind).path("name").asText())
                 .findFirst()
                 .orElse("");
+    }
+
+    private static String kindOf(String field, JsonNode reference) {
+        String kind = reference.path("kind").asText(field);
+        return EtcdRef.Kind.ofOwner(reference.path("apiVersion").asText(), kind)
+                .map(EtcdRef.Kind::toString)
+                .orElse(kind.toLowerCase(Locale.ROOT));
     }
 }

@@ -2,6 +2,7 @@ package dev.rekindle.kubectl.view;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.rekindle.kubectl.cluster.Cluster;
+import dev.rekindle.kubectl.cluster.EtcdRef;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +39,11 @@ public final class StatusQuery {
         var index = new EtcdIndex();
         list(scope, "/apis/operator.etcd.io/v1alpha1", "etcdclusters").forEach(index::addEtcdCluster);
         list(scope, APPS, "statefulsets").forEach(index::addStatefulSet);
+        for (EtcdRef.Kind kind : List.of(EtcdRef.Kind.DEPLOYMENT, EtcdRef.Kind.COZYSTACK)) {
+            // Few etcds are of these kinds, so a user who may not list them is not told.
+            Scope.ifAllowed(() -> scope.list(kind.api(), kind.plural()))
+                    .ifPresent(found -> index.addOwners(kind, found));
+        }
         List<Resource> schedules = list(scope, Cluster.API, "etcdbackupschedules");
         schedules.forEach(index::addSchedule);
         list(scope, Cluster.API, "etcdrestores").forEach(index::addRestore);
@@ -89,7 +95,9 @@ public final class StatusQuery {
                 .orElse(List.of())
                 .stream()
                 .filter(pod -> pod.each("/metadata/ownerReferences")
-                        .anyMatch(owner -> owner.text("/uid").equals(set.text("/metadata/uid"))))
+                        .anyMatch(owner -> owner.text("/uid").equals(set.text("/metadata/uid"))
+                                || owner.text("/name")
+                                        .equals(set.name() + "-" + pod.text("/metadata/labels/pod-template-hash"))))
                 .toList();
     }
 

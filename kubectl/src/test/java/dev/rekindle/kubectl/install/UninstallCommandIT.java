@@ -155,7 +155,7 @@ class UninstallCommandIT extends InstallFixture {
     @Test
     void removesOptionalFoldersAfterFinalBackup() {
         plugin.kubectl("apply", "--server-side", "-f", "../test/e2e/src/test/resources/etcdclusters.yaml");
-        for (String folder : List.of("final-backup", "upgrade-backup", "namespace")) {
+        for (String folder : List.of("clients", "final-backup", "upgrade-backup", "namespace")) {
             plugin.kubectl("apply", "--server-side", "-n", namespace, "-k", "../config/" + folder);
         }
         ObjectId enabled = create(ObjectKind.NAMESPACE, "{name: NS, labels: {rekindle.dev/restore: enabled}}", "");

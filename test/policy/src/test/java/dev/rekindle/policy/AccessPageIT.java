@@ -52,13 +52,22 @@ class AccessPageIT {
             Probe.WRITE_SCHEDULE, "writes schedules",
             Probe.WRITE_POLICY, "writes EtcdBackupPolicies");
     private static final Map<Probe, String> CONTROLLER = Map.of(
-            Probe.BACK_UP, "for schedules",
-            Probe.BACK_UP_URL, "for schedules and discovery",
-            Probe.READ_SECRET, "for etcd's certificates and logins",
-            Probe.CREATE_CLUSTER, "for `mode: Created`",
-            Probe.DELETE_POD, "to restart members",
-            Probe.DELETE_BACKUP, "for retention",
-            Probe.WRITE_SCHEDULE, "for EtcdBackupPolicies");
+            Probe.BACK_UP,
+            "for schedules",
+            Probe.BACK_UP_URL,
+            "for schedules and discovery",
+            Probe.READ_SECRET,
+            "for etcd's certificates and logins",
+            Probe.CREATE_CLUSTER,
+            "for `mode: Created`",
+            Probe.DELETE_POD,
+            "to restart members",
+            Probe.SCALE_TO_ZERO,
+            "for `spec.clients`",
+            Probe.DELETE_BACKUP,
+            "for retention",
+            Probe.WRITE_SCHEDULE,
+            "for EtcdBackupPolicies");
 
     private KubernetesApi api;
     private AdmissionFixture policies;
@@ -125,6 +134,14 @@ class AccessPageIT {
         letControllerIn();
         String withLabel =
                 row("the controller, with `config/namespace` and the label for restores", controller, CONTROLLER);
+        String clients = Files.readString(ROOT.resolve("config/clients/role.yaml"));
+        policies.apply(clients);
+        try {
+            policies.awaitPermission(account, "", rule("kubermatic.k8c.io", "clusters", "patch"));
+            withLabel += row("the same with `config/clients`", controller, CONTROLLER);
+        } finally {
+            api.client().resourceList(clients).delete();
+        }
         ResourceRequests.patch(
                 api.client().namespaces().withName(policies.namespace()),
                 "{\"metadata\": {\"labels\": {\"rekindle.dev/restore\": null}}}");

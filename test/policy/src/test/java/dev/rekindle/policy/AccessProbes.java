@@ -62,6 +62,9 @@ final class AccessProbes {
         CHANGE_CLUSTER(Asset.PODS, "changes the **spec of EtcdClusters**"),
         CHANGE_IMAGE(Asset.PODS, "changes **images of StatefulSets**"),
         DELETE_POD(Asset.PODS, "deletes pods"),
+        STOP_CLIENT(Asset.PODS, "has workloads scaled to zero by a restore"),
+        SCALE_TO_ZERO(Asset.PODS, "scales workloads to zero"),
+        SCALE_UP(Asset.PODS, "scales running workloads to **any size**"),
         DELETE_BACKUP(Asset.DELETION, "deletes backups"),
         WRITE_SCHEDULE(Asset.DELETION, "sets retention in schedules"),
         WRITE_POLICY(Asset.DELETION, "sets retention in **all namespaces**");
@@ -153,6 +156,14 @@ final class AccessProbes {
             case CHANGE_IMAGE -> changePods("containers: [{name: etcd, image: other}]");
             case DELETE_POD ->
                 client.pods().inNamespace(namespace).withName("etcd-0").dryRun().delete();
+            case STOP_CLIENT ->
+                create(object(
+                        "EtcdRestore",
+                        "probe",
+                        "source: {backup: {name: nightly}}, target: {" + set
+                                + "}, clients: [{kind: Deployment, name: web}]"));
+            case SCALE_TO_ZERO -> scale(0);
+            case SCALE_UP -> scale(9);
             case DELETE_BACKUP -> resource(backup("nightly", set)).dryRun().delete();
             case WRITE_SCHEDULE ->
                 create(object(
@@ -162,6 +173,13 @@ final class AccessProbes {
             case WRITE_POLICY ->
                 create(object("EtcdBackupPolicy", "probe", "namespaces: {from: All}, destination: {name: d}"));
         }
+    }
+
+    private void scale(int replicas) {
+        client.raw(
+                "/apis/apps/v1/namespaces/" + namespace + "/statefulsets/etcd/scale?dryRun=All",
+                "PUT",
+                Map.of("metadata", Map.of("name", "etcd"), "spec", Map.of("replicas", replicas)));
     }
 
     /** Merges these fields into the pod template of the StatefulSet. */

@@ -56,7 +56,7 @@ class ManifestsIT {
     void objectsHaveTheVersionButSelectorsAndPodsDoNot() {
         assertThat(objects("""
         cat install.yaml; echo ---; cat protection.yaml
-        for option in console static-pods final-backup upgrade-backup prometheus; do echo ---; kubectl kustomize config/$option; done
+        for option in clients console static-pods final-backup upgrade-backup prometheus; do echo ---; kubectl kustomize config/$option; done
         """)).allSatisfy((name, object) -> {
             assertThat(object.at("/metadata/labels").path(VERSION_LABEL).asText())
                     .as(name)

@@ -19,6 +19,15 @@ class CrdCompatibilityTest {
     /** CEL rules added after a release, each with the reason why it rejects no object that the release accepted. */
     private static final Map<String, String> ALLOWED_RULES = Map.ofEntries(
             Map.entry(
+                    "has(self.clients) == has(oldSelf.clients) && (!has(self.clients) || self.clients == oldSelf.clients) && has(self.pause) == has(oldSelf.pause) && (!has(self.pause) || self.pause == oldSelf.pause)",
+                    "clients and pause are new: no released object has them"),
+            Map.entry(
+                    "!has(self.owner) || has(self.roles) || self.owner.kind == 'Deployment' || self.owner.apiVersion.startsWith('etcd-operator.cozystack.io/')",
+                    "two owners need no roles"),
+            Map.entry(
+                    "[has(self.etcdCluster), has(self.statefulSet), has(self.owner), has(self.endpoints)].filter(given, given).size() == 1",
+                    "owner is a fourth choice"),
+            Map.entry(
                     "!has(self.backupBefore) || (has(oldSelf.backupBefore) && self.backupBefore == oldSelf.backupBefore)",
                     "backupBefore is new: no released object has it"),
             Map.entry(

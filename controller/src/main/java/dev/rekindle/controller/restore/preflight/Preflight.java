@@ -102,6 +102,10 @@ public final class Preflight {
             new EntrypointChecks(facts, findings).run(() -> replaced.isPresent() && probe.hasLeader(restore, facts));
             findings.addOptions(new InitContainerOptions(facts, findings).choose(() -> probe.members(restore, facts)));
             DataChecks.run(restore.getSpec(), facts, keys(restore, facts), findings);
+            attempt("clients", findings, () -> {
+                new OwnerChecks(client, restore, facts, findings).run();
+                return true;
+            });
             if (whyNoMutation.isPresent()) {
                 attempt("target", findings, () -> checkTemplate(restore, facts, whyNoMutation.get(), findings));
             } else {

@@ -55,7 +55,7 @@ public final class RunningEtcdProbe {
     /** Returns whether each pod of the target holds data, by pod name. */
     Map<String, KeyspaceState> keys(EtcdRestore restore, ObservedTarget target) {
         var results = new TreeMap<String, KeyspaceState>();
-        target.pods().forEach(pod -> results.put(pod.getMetadata().getName(), keys(restore, target, pod)));
+        target.pods().forEach(pod -> results.put(target.memberOf(pod), keys(restore, target, pod)));
         return results;
     }
 

@@ -37,6 +37,7 @@ final class TargetChecks {
     /** Checks the target's pod template, or an existing pod. */
     static void run(ObservedTarget target, boolean usersAreAssigned, PreflightFindings findings) {
         var checks = new TargetChecks(target, usersAreAssigned, findings);
+        target.hazards().forEach(hazard -> findings.add(target.reference().text(), Reason.TARGET_UNKNOWN, hazard));
         if (checks.hasPodSpec()) {
             checks.checkContainer();
         } else {
@@ -47,6 +48,7 @@ final class TargetChecks {
 
     private boolean hasPodSpec() {
         return target.layout() == OwnerLayout.PLAIN_STATEFUL_SET
+                || target.layout() == OwnerLayout.DEPLOYMENT
                 || (target.image().isPresent() && !isPlaceholder());
     }
 

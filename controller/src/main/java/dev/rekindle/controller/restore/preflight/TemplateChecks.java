@@ -3,6 +3,7 @@ package dev.rekindle.controller.restore.preflight;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.Role;
+import dev.rekindle.controller.kube.PodOwners;
 import dev.rekindle.controller.restore.steps.TemplateInjection.TemplateDryRun;
 import dev.rekindle.controller.restore.target.ExpectedPod.QuorumProbe;
 import dev.rekindle.controller.restore.target.ObservedTarget;
@@ -35,7 +36,10 @@ final class TemplateChecks {
      */
     void run(EtcdRestore restore, ObservedTarget target, String whyNoMutation, PreflightFindings findings) {
         String where = target.reference().text();
-        if (target.layout() != OwnerLayout.PLAIN_STATEFUL_SET || target.set().isEmpty()) {
+        if (target.layout() != OwnerLayout.PLAIN_STATEFUL_SET
+                || target.set()
+                        .filter(set -> PodOwners.controller(set).isEmpty())
+                        .isEmpty()) {
             findings.add(
                     where,
                     Reason.POLICY_MISSING,
@@ -44,7 +48,7 @@ final class TemplateChecks {
                             + " that runs the same etcd version, or install Rekindle on Kubernetes 1.36 or newer with mutating policies enabled");
             return;
         }
-        StatefulSet set = target.set().get();
+        StatefulSet set = target.set().orElseThrow();
         if (!trial.hasImages()) {
             findings.add(
                     where,

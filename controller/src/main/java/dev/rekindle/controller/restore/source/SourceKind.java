@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 enum SourceKind {
     ETCD_CLUSTER("an EtcdCluster"),
     STATEFUL_SET("a StatefulSet"),
+    OWNER("another owner of pods"),
     OBJECT("a Kubernetes object"),
     URLS("URLs"),
     UNKNOWN("an unknown source");
@@ -58,14 +59,18 @@ enum SourceKind {
             };
         }
         BackupSource source = backup.getSpec().source();
-        return source.etcdCluster() != null ? ETCD_CLUSTER : source.statefulSet() != null ? STATEFUL_SET : URLS;
+        return source.etcdCluster() != null
+                ? ETCD_CLUSTER
+                : source.statefulSet() != null ? STATEFUL_SET : source.owner() != null ? OWNER : URLS;
     }
 
     /** Fails if the newest backup is of another kind than the target, while an older one is of the target's kind. */
     static void requireNewestToFit(List<Backup> newestFirst, RestoreTarget target) throws ProblemException {
         SourceKind wanted = target.etcdCluster() != null ? ETCD_CLUSTER : STATEFUL_SET;
         Optional<Backup> own = newestFirst.stream()
-                .filter(backup -> backup.kind() == wanted || backup.kind() == OBJECT)
+                .filter(backup -> backup.kind() == wanted
+                        || backup.kind() == OBJECT
+                        || (backup.kind() == OWNER && target.owner() != null))
                 .findFirst();
         if (own.isEmpty()) {
             return;

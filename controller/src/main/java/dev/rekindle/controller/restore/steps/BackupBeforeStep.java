@@ -160,6 +160,14 @@ final class BackupBeforeStep implements RestoreStep {
                         && name.equals(backup.getStatus().cluster()))
                 .filter(backup -> (target.statefulSet() != null
                                 && backup.getSpec().source().statefulSet() != null)
+                        || (target.owner() != null
+                                && backup.getSpec().source().owner() != null
+                                && target.owner()
+                                        .kind()
+                                        .equals(backup.getSpec()
+                                                .source()
+                                                .owner()
+                                                .kind()))
                         || (target.etcdCluster() != null
                                 && backup.getSpec().source().etcdCluster() != null))
                 .max(Comparator.comparing(backup -> backup.getMetadata().getCreationTimestamp()));

@@ -30,7 +30,7 @@ final class ClusterGuard {
         return context.restore().getSpec().bootstrapGuard() == GuardChoice.AUTO
                 && switch (context.target().layout()) {
                     case OPERATOR_STATEFUL_SET, OPERATOR_BARE_PODS -> true;
-                    case PLAIN_STATEFUL_SET, OTHER -> false;
+                    case OPERATOR_MEMBERS, COZYSTACK, DEPLOYMENT, PLAIN_STATEFUL_SET, OTHER -> false;
                 };
     }
 

@@ -4,6 +4,7 @@ import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.PodRole;
 import dev.rekindle.api.restore.RestoredMember;
 import dev.rekindle.api.restore.Role;
+import dev.rekindle.controller.kube.PodOwners;
 import dev.rekindle.controller.kube.PodStartProblem;
 import dev.rekindle.controller.restore.steps.InjectedPod.InitContainerResult;
 import dev.rekindle.controller.status.StatusText;
@@ -73,7 +74,10 @@ record MemberPodState(
             return MemberState.BOOTING;
         }
         Optional<InitContainerResult> result = InjectedPod.lastTermination(pod).map(InitContainerResult::of);
-        if (result.filter(InitContainerResult::isPermanentFailure).isPresent()) {
+        // A ReplicaSet starts the new pod while the old etcd still stops.
+        boolean mayOverlap = pod.getMetadata().getLabels().containsKey(PodOwners.TEMPLATE_HASH);
+        if (result.filter(end -> end.isPermanentFailure() && !(mayOverlap && end.reason() == Reason.TARGET_IN_USE))
+                .isPresent()) {
             return MemberState.FAILED;
         }
         return result.isPresent() || InjectedPod.isRunning(pod) ? MemberState.RESTORING : MemberState.INJECTED;

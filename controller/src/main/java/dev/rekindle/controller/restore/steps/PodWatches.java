@@ -1,6 +1,5 @@
 package dev.rekindle.controller.restore.steps;
 
-import dev.rekindle.api.internal.PodOwner;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.PodRole;
 import dev.rekindle.controller.restore.steps.PodDeleter.GracePeriod;
@@ -64,15 +63,8 @@ public final class PodWatches implements AutoCloseable {
         boolean hasSlipped(Pod pod) {
             return pod.getMetadata().getDeletionTimestamp() == null
                     && !old.contains(pod.getMetadata().getUid())
-                    && isOwned(pod, context.target().podOwner())
+                    && context.target().owns(pod)
                     && !InjectedPod.hasToken(pod, context.token());
-        }
-
-        private static boolean isOwned(Pod pod, PodOwner owner) {
-            return pod.getMetadata().getOwnerReferences().stream()
-                    .anyMatch(one -> Boolean.TRUE.equals(one.getController())
-                            && one.getKind().equals(owner.kind())
-                            && one.getName().equals(owner.name()));
         }
     }
 
@@ -133,7 +125,7 @@ public final class PodWatches implements AutoCloseable {
 
         @Override
         public void eventReceived(Action action, Pod pod) {
-            if (!one.pods().contains(pod.getMetadata().getName())) {
+            if (!one.pods().contains(one.context().target().memberOf(pod))) {
                 return;
             }
             if (action != Action.DELETED && one.hasSlipped(pod)) {

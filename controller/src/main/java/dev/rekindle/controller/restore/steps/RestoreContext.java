@@ -47,6 +47,11 @@ record RestoreContext(EtcdRestore restore, ObservedTarget target, RestoreStatusD
         return restore.getSpec().existingData() == ExistingData.ARCHIVE && !isNewTarget();
     }
 
+    /** Returns whether the plugin has to create the pods that this restore deletes. */
+    boolean needsPodCreator() {
+        return target.needsPodCreator(roles());
+    }
+
     /** Returns whether the next status is terminal. */
     boolean hasEnded() {
         return Boolean.TRUE.equals(status().terminal());
@@ -132,9 +137,7 @@ record RestoreContext(EtcdRestore restore, ObservedTarget target, RestoreStatusD
     }
 
     Optional<Pod> pod(String name) {
-        return target.pods().stream()
-                .filter(pod -> pod.getMetadata().getName().equals(name))
-                .findFirst();
+        return target.pod(name);
     }
 
     /** Returns the existing pods of the restore's members. */

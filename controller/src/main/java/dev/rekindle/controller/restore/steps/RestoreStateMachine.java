@@ -38,6 +38,8 @@ public final class RestoreStateMachine {
     private final UndoStep undo;
     private final EndedRestores ended;
     private final RestoreCleanup cleanup;
+    private final StopClientsStep clients;
+    private final CozystackMemberIds memberIds;
     private final TargetObserver observer;
     private final RestoreStatusStore statuses;
     private final Clock clock;
@@ -77,23 +79,28 @@ public final class RestoreStateMachine {
         var rollout = new PodRollout(dryRun, pods);
         this.cleanup = new RestoreCleanup(injections, trials, tickets, template, locks, watches);
 
+        this.clients = new StopClientsStep(client, clock);
+        this.memberIds = new CozystackMemberIds(client);
         var backup = new BackupBeforeStep(client, etcd, injections, clock);
         this.steps = List.of(
                 new Stage(RESTORING, locks::lockTarget),
                 new Stage(RESTORING, tickets::issueTicket),
                 new Stage(RESTORING, new TrialStep(etcd, trials, injections, images, limits, clock)),
                 new Stage(RESTORING, backup),
+                new Stage(RESTORING, PodRequests::awaitCreator),
+                new Stage(RESTORING, clients),
                 new Stage(RESTORING, new CreateInjectionStep(injections, guard)),
                 new Stage(RESTORING, new RecreatePodsStep(client, injections, template, dryRun, watches, pods)),
                 new Stage(RESTORING, new AwaitInitContainersStep(new PodLogs(client, clock), clock)),
                 new Stage(RESTORING, new VerifyMembersStep(etcd)),
+                new Stage(PROVING, clients::resumeOperator),
                 new Stage(
                         PROVING,
                         new CompleteStep(
                                 etcd, new PodReadiness(client), guard, injections, watches, pods, rollout, cleanup)));
 
         var rollbackInjection = new RollbackInjection(injections, tickets, template, dryRun, pods);
-        this.rollback = new RollbackStep(locks, rollbackInjection, etcd, rollout, cleanup, clock);
+        this.rollback = new RollbackStep(locks, clients, rollbackInjection, etcd, rollout, cleanup, clock);
         this.abort = new AbortStep(backup, guard, dryRun, pods, cleanup);
         var archives = new ArchivePods(trials, images, limits, clock);
         this.undo = new UndoStep(locks, archives, etcd, clock);
@@ -119,6 +126,11 @@ public final class RestoreStateMachine {
             StepResult result;
             try {
                 result = runRound(restore, draft);
+                if (Boolean.TRUE.equals(draft.status().terminal())) {
+                    draft.status().podRequest(null);
+                    memberIds.clear(restore, draft);
+                    clients.resumeAll(restore, draft, true);
+                }
             } catch (RuntimeException e) {
                 if (reportFailure(restore, new FailedRound(e))) {
                     return Optional.empty();
@@ -204,13 +216,16 @@ public final class RestoreStateMachine {
                         + round.describe()
                         + ". Fix that, then see status.members and check etcd's pods"
                         + (isClean ? "" : "; deleting this EtcdRestore removes what it has left behind"));
+        ending.draft().status().podRequest(null);
+        clients.resumeAll(ending.restore(), ending.draft(), false);
     }
 
     private StepResult runRound(EtcdRestore restore, RestoreStatusDraft draft) throws InterruptedException {
         try {
             var context = new RestoreContext(restore, observer.observe(restore), draft);
             try {
-                return undo.answerWhileRunning(context) ? new StepResult.Again() : runPhase(context);
+                StepResult result = undo.answerWhileRunning(context) ? new StepResult.Again() : runPhase(context);
+                return PodRequests.update(context, result);
             } finally {
                 // A step that throws may have changed the members before.
                 MemberData.update(context);

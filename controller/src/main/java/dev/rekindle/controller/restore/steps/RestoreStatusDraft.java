@@ -262,6 +262,17 @@ public final class RestoreStatusDraft {
                             .build();
         }
 
+        /** Limits the advice to restart clients to those that the restore has not restarted. */
+        static @Nullable AftermathReport withRestartedClients(@Nullable AftermathReport before) {
+            return before == null || before.restart().isEmpty()
+                    ? before
+                    : AftermathReportBuilder.builder(before)
+                            .restart(List.of(new Restart(
+                                    "clients that watch this etcd and are not in spec.clients",
+                                    before.restart().getFirst().why())))
+                            .build();
+        }
+
         /** Adds the state of the guard and the clients to restart. */
         static @Nullable AftermathReport completed(@Nullable AftermathReport before, boolean guarded) {
             if (before == null) {

@@ -79,11 +79,14 @@ final class RollbackPolicy {
     /**
      * Returns whether pods with unchanged data would deadlock: the owner waits for the first to be ready, which waits
      * for the others. A rollback recreates them without the blocking probe and leaves their data alone, however the
-     * restore ended.
+     * restore ended. It also has the plugin create the pods that a paused operator does not.
      */
     private static boolean wouldDeadlock(RestoreContext context) {
         return context.attempts() > 0
-                && !context.target().deadlockingProbes(context.roles().size()).isEmpty()
+                && (context.needsPodCreator()
+                        || !context.target()
+                                .deadlockingProbes(context.roles().size())
+                                .isEmpty())
                 && context.roles().stream()
                         .map(role -> context.pod(role.pod()))
                         .anyMatch(pod -> pod.filter(one -> one.getMetadata().getDeletionTimestamp() == null)

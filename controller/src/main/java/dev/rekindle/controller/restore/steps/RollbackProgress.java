@@ -208,9 +208,9 @@ record RollbackProgress(RestoreContext context, List<MemberPodState> all) {
         static String moveBack(OwnerLayout layout) {
             return "to roll back, "
                     + switch (layout) {
-                        case OPERATOR_STATEFUL_SET, OPERATOR_BARE_PODS ->
+                        case OPERATOR_STATEFUL_SET, OPERATOR_BARE_PODS, OPERATOR_MEMBERS, COZYSTACK ->
                             "stop etcd-operator, delete the pods of this etcd";
-                        case PLAIN_STATEFUL_SET, OTHER -> "scale the owner of the pods to 0";
+                        case PLAIN_STATEFUL_SET, DEPLOYMENT, OTHER -> "scale the owner of the pods to 0";
                     }
                     + ", move each archive's member directory back to where it was, and start etcd again";
         }
@@ -225,6 +225,9 @@ record RollbackProgress(RestoreContext context, List<MemberPodState> all) {
                     .toList();
             if (alive.size() == pods.size()) {
                 return "its pods were left alone";
+            }
+            if (context.needsPodCreator()) {
+                return "its operator creates no pod again; create another EtcdRestore, or restore into a new cluster";
             }
             String first = alive.isEmpty() ? pods.getFirst() : alive.getFirst();
             List<String> missing = pods.stream()

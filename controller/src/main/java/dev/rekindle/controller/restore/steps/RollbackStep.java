@@ -35,6 +35,7 @@ final class RollbackStep implements RestoreStep {
     private static final int UNDO_TIMEOUTS = 2;
 
     private final TargetLock locks;
+    private final StopClientsStep clients;
     private final RollbackInjection injection;
     private final OldClusterCheck cluster;
     private final OldRevisionCheck revision;
@@ -44,12 +45,14 @@ final class RollbackStep implements RestoreStep {
 
     RollbackStep(
             TargetLock locks,
+            StopClientsStep clients,
             RollbackInjection injection,
             MemberConnector etcd,
             PodRollout rollout,
             RestoreCleanup cleanup,
             Clock clock) {
         this.locks = locks;
+        this.clients = clients;
         this.injection = injection;
         this.cluster = new OldClusterCheck(etcd);
         this.revision = new OldRevisionCheck(etcd);
@@ -80,6 +83,13 @@ final class RollbackStep implements RestoreStep {
     }
 
     private StepResult rollBack(RestoreContext context) throws ProblemException, InterruptedException {
+        // An undo finds the clients running.
+        StepResult stopped = clients.run(context);
+        if (!(stopped instanceof StepResult.Done)) {
+            return stopped instanceof StepResult.Wait(Reason _, String message)
+                    ? waitOrTimeOut(context.restore(), context.draft(), message)
+                    : stopped;
+        }
         Optional<String> others = injection.apply(context);
         var members = RollbackProgress.of(context);
         context.status().members(members.reports());

@@ -238,14 +238,12 @@ record TrialPod(
 
         /** Returns empty if the data is not on a claim, or if the pod spec does not show where it is. */
         static Optional<MemberVolume> of(ObservedTarget target, Pod member) {
-            return target.etcd()
-                    .dataDirOf(member.getMetadata().getName())
-                    .flatMap(directory -> of(target, member, directory));
+            return target.etcd().dataDirOf(target.memberOf(member)).flatMap(directory -> of(target, member, directory));
         }
 
         /** Returns the claim of a directory in the etcd container. */
         static Optional<MemberVolume> of(ObservedTarget target, Pod member, String directory) {
-            String pod = member.getMetadata().getName();
+            String pod = target.memberOf(member);
             boolean exclusive = target.volumes().stream()
                     .filter(volume -> volume.pod().equals(pod))
                     .anyMatch(DataVolume::exclusive);

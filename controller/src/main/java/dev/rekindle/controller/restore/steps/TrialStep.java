@@ -67,6 +67,8 @@ public final class TrialStep implements RestoreStep {
     public StepResult run(RestoreContext context) throws InterruptedException {
         if (context.attempts() > 0
                 || context.status().backupBefore() != null
+                || context.status().podRequest() != null
+                || !context.status().stopped().isEmpty()
                 || TrialWarning.isIn(context.draft())
                 || injections.find(context.restore()).isPresent()) {
             return new StepResult.Done();

@@ -111,6 +111,7 @@ final class UndoPolicy {
                 + " only in rolled-back-" + context.token() + ", next to the archive"
                 + ". The revision goes back: restart every client that watches"
                 + (oldAnswered ? "" : ". The old etcd did not respond before the restore, so it may not start")
+                + (context.needsPodCreator() ? ". It starts only while kubectl rekindle wait follows the restore" : "")
                 + (needsManualPods(context)
                         ? ". You then have to create the other pods, with the command in status.message"
                         : "");

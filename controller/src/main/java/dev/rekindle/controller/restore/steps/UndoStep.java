@@ -89,9 +89,13 @@ final class UndoStep {
                             true, "nothing was touched yet; checking the archives on the volumes", null, null));
             return true;
         }
-        evaluate(context, checks)
-                .or(() -> lock(context))
-                .ifPresentOrElse(cause -> refuse(context.draft(), cause), () -> accept(context));
+        Optional<String> refusal = evaluate(context, checks);
+        if (refusal.isEmpty() && !PodRequests.isConfirmed(context)) {
+            context.status()
+                    .undo(new UndoReport(true, "nothing was touched yet; " + PodRequests.advice(context), null, null));
+            return true;
+        }
+        refusal.or(() -> lock(context)).ifPresentOrElse(cause -> refuse(context.draft(), cause), () -> accept(context));
         removePods(context);
         return false;
     }
@@ -161,6 +165,7 @@ final class UndoStep {
     }
 
     private void accept(RestoreContext context) {
+        StopClientsStep.forgetUnchanged(context.draft());
         recordAcceptance(context.draft());
         context.status()
                 .terminal(false)
@@ -176,6 +181,7 @@ final class UndoStep {
 
     void refuse(RestoreStatusDraft draft, String cause) {
         draft.status()
+                .podRequest(null)
                 .undo(new UndoReport(
                         false, StatusText.truncate("the undo was refused and touched nothing: " + cause), null, now()));
     }
@@ -194,6 +200,9 @@ final class UndoStep {
 
     /** Keeps the answer to a request. A refusal goes when the user takes the request back. */
     static void offer(EtcdRestore restore, RestoreStatusDraft draft, boolean possible, String message) {
+        if (Boolean.TRUE.equals(draft.status().terminal())) {
+            draft.status().podRequest(null);
+        }
         if (!Boolean.TRUE.equals(restore.getSpec().undo()) || isPending(restore, draft)) {
             draft.status().undo(new UndoReport(possible, StatusText.truncate(message), null, null));
         }

@@ -4,11 +4,11 @@ import dev.rekindle.api.Reason;
 import dev.rekindle.api.internal.PodOwner;
 import dev.rekindle.api.restore.PodRole;
 import dev.rekindle.api.restore.StatedSettings;
+import dev.rekindle.controller.kube.PodOwners;
 import dev.rekindle.controller.restore.target.DataVolume.DataMount;
 import dev.rekindle.controller.restore.target.ObservedTarget.LayoutSource;
 import dev.rekindle.controller.restore.target.ObservedTarget.OwnerLayout;
 import dev.rekindle.controller.restore.target.ObservedTarget.TargetPresence;
-import dev.rekindle.controller.restore.target.OperatorTarget.EtcdMemberLayout;
 import dev.rekindle.controller.restore.target.TargetReader.NamespaceResources;
 import dev.rekindle.controller.restore.target.Targets.TargetReference;
 import dev.rekindle.controller.status.ProblemException;
@@ -32,7 +32,12 @@ record CustomOwnerTarget(TargetReader reader, TargetReference reference, String 
         NamespaceResources resources = NamespaceResources.of(reader, reference.namespace());
         List<String> names = roles.stream().map(PodRole::pod).toList();
         List<Pod> pods = resources.members(names, pod -> pod.hasOwnerReferenceFor(owner));
-        EtcdMemberLayout.rejectIfOwned(reference, pods.stream());
+        if (pods.stream().anyMatch(PodOwners::isOfEtcdMember)
+                && reference.apiVersion().equals(TargetReader.OPERATOR_VERSION)) {
+            throw new ProblemException(
+                    Reason.TARGET_UNKNOWN,
+                    "etcd-operator deletes the volume of a member that is slow to start, unless it is paused; name its EtcdCluster in target.etcdCluster");
+        }
         PodOwner podOwner = podOwner(owner, pods);
         Optional<StatefulSet> set = podOwner.kind().equals(STATEFUL_SET)
                 ? reader.statefulSet(reference.namespace(), podOwner.name())
@@ -71,7 +76,8 @@ record CustomOwnerTarget(TargetReader reader, TargetReference reference, String 
                 volumes,
                 settings,
                 etcd.map(Container::getImage),
-                TargetReader.lock(owner));
+                TargetReader.lock(owner),
+                List.of());
     }
 
     private GenericKubernetesResource owner() throws ProblemException {
@@ -99,7 +105,7 @@ record CustomOwnerTarget(TargetReader reader, TargetReference reference, String 
                     reference.kind(), reference.name(), owner.getMetadata().getUid());
         }
         List<OwnerReference> controllers = pods.stream()
-                .map(pod -> TargetReader.controller(pod).orElse(new OwnerReference()))
+                .map(pod -> PodOwners.controller(pod).orElse(new OwnerReference()))
                 .distinct()
                 .toList();
         OwnerReference controller = controllers.getFirst();
@@ -115,7 +121,7 @@ record CustomOwnerTarget(TargetReader reader, TargetReference reference, String 
 
     private String describeOwner(Pod pod) {
         return pod.getMetadata().getName() + " to "
-                + TargetReader.controller(pod)
+                + PodOwners.controller(pod)
                         .map(owner -> owner.getKind() + "/" + owner.getName())
                         .orElse("no owner");
     }
@@ -128,7 +134,7 @@ record CustomOwnerTarget(TargetReader reader, TargetReference reference, String 
         Optional<StatefulSet> between = controller.getKind().equals(STATEFUL_SET)
                 ? reader.statefulSet(reference.namespace(), controller.getName())
                 : Optional.empty();
-        return between.flatMap(TargetReader::controller)
+        return between.flatMap(PodOwners::controller)
                 .filter(one -> one.getUid().equals(uid))
                 .isPresent();
     }

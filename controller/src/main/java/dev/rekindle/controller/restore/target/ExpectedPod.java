@@ -2,6 +2,7 @@ package dev.rekindle.controller.restore.target;
 
 import dev.rekindle.api.internal.LiftedProbe;
 import dev.rekindle.api.internal.PodOwner;
+import dev.rekindle.controller.kube.PodOwners;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.HTTPGetAction;
@@ -14,6 +15,7 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.Probe;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
 import java.util.Optional;
@@ -59,6 +61,22 @@ public final class ExpectedPod {
                                         set.getMetadata().getUid())))
                         .build())
                 .withSpec(withClaims(set, name))
+                .build();
+    }
+
+    /** Returns a pod of a Deployment, under the Deployment's name and with a ReplicaSet that does not exist. */
+    static Pod of(Deployment deployment) {
+        String name = deployment.getMetadata().getName();
+        String hash = "0";
+        return new PodBuilder()
+                .withMetadata(new ObjectMetaBuilder(
+                                deployment.getSpec().getTemplate().getMetadata())
+                        .withName(name)
+                        .withNamespace(deployment.getMetadata().getNamespace())
+                        .addToLabels(PodOwners.TEMPLATE_HASH, hash)
+                        .withOwnerReferences(owner("apps/v1", new PodOwner("ReplicaSet", name + "-" + hash, null)))
+                        .build())
+                .withSpec(deployment.getSpec().getTemplate().getSpec())
                 .build();
     }
 

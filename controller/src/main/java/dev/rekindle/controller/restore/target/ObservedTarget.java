@@ -3,12 +3,15 @@ package dev.rekindle.controller.restore.target;
 import dev.rekindle.api.internal.LiftedProbe;
 import dev.rekindle.api.internal.PodOwner;
 import dev.rekindle.api.restore.PodRole;
+import dev.rekindle.api.restore.Role;
+import dev.rekindle.controller.kube.PodOwners;
 import dev.rekindle.controller.restore.target.DataVolume.DataMount;
 import dev.rekindle.controller.restore.target.ExpectedPod.QuorumProbe;
 import dev.rekindle.controller.restore.target.Targets.TargetReference;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -28,6 +31,7 @@ import java.util.stream.Stream;
  * @param volumes one for each pod name
  * @param image of the etcd container, or derived from the owner's spec; empty if unknown
  * @param lock the target's {@value RestoreLock#ANNOTATION} annotation
+ * @param hazards what the owner is doing that a restore must not start beside, each with the next step
  */
 public record ObservedTarget(
         TargetReference reference,
@@ -46,13 +50,15 @@ public record ObservedTarget(
         List<DataVolume> volumes,
         EtcdSettings etcd,
         Optional<String> image,
-        Optional<String> lock) {
+        Optional<String> lock,
+        List<String> hazards) {
 
     public ObservedTarget {
         podNames = List.copyOf(podNames);
         roles = List.copyOf(roles);
         pods = List.copyOf(pods);
         volumes = List.copyOf(volumes);
+        hazards = List.copyOf(hazards);
     }
 
     /** Returns true if the target exists. */
@@ -68,6 +74,38 @@ public record ObservedTarget(
     /** Returns true if pods exist. They must be deleted before the seed starts. */
     public boolean hasPods() {
         return !pods.isEmpty();
+    }
+
+    /** Returns the member that a pod runs. That is the pod's name, except in a Deployment, whose one member has its name. */
+    public String memberOf(Pod pod) {
+        return layout == OwnerLayout.DEPLOYMENT && owns(pod)
+                ? reference.name()
+                : pod.getMetadata().getName();
+    }
+
+    /** Returns a member's pod. A Deployment may still have a terminating one beside it. */
+    public Optional<Pod> pod(String member) {
+        return pods.stream()
+                .filter(pod -> memberOf(pod).equals(member))
+                .min(Comparator.comparing(Pod::isMarkedForDeletion));
+    }
+
+    /** Returns whether a pod has the owner that an injection asks for. */
+    public boolean owns(Pod pod) {
+        return switch (layout) {
+            case DEPLOYMENT -> PodOwners.isOfDeployment(pod, reference.name());
+            case OPERATOR_MEMBERS, COZYSTACK -> PodOwners.isOfEtcdMember(pod);
+            default ->
+                PodOwners.controller(pod)
+                        .filter(owner -> owner.getKind().equals(podOwner.kind())
+                                && owner.getName().equals(podOwner.name()))
+                        .isPresent();
+        };
+    }
+
+    /** Returns whether a restore with these roles deletes pods that no controller creates again. */
+    public boolean needsPodCreator(List<PodRole> restored) {
+        return layout == OwnerLayout.OPERATOR_MEMBERS && restored.stream().anyMatch(role -> role.role() == Role.MEMBER);
     }
 
     /** Returns the order in which the owner creates pods. */
@@ -124,7 +162,13 @@ public record ObservedTarget(
         OPERATOR_STATEFUL_SET,
         /** etcd-operator, with pods and claims of its own. */
         OPERATOR_BARE_PODS,
-        /** A StatefulSet without an owner. All members are in the initial cluster. */
+        /** etcd-operator, with an EtcdMember for each pod and claim. It is paused during a restore. */
+        OPERATOR_MEMBERS,
+        /** cozystack's operator. It also has EtcdMembers, and creates a deleted pod again at once. */
+        COZYSTACK,
+        /** A Deployment with one replica. */
+        DEPLOYMENT,
+        /** A StatefulSet whose pods no owner manages. All members are in the initial cluster. */
         PLAIN_STATEFUL_SET,
         /** Any other owner. The user assigns the roles. */
         OTHER

@@ -8,6 +8,7 @@ import dev.rekindle.api.restore.RestoreTarget.EtcdClusterTarget;
 import dev.rekindle.api.restore.StatedSettings;
 import dev.rekindle.api.restore.TargetMode;
 import dev.rekindle.controller.kube.EtcdClusters;
+import dev.rekindle.controller.kube.PodOwners;
 import dev.rekindle.controller.restore.target.DataVolume.DataMount;
 import dev.rekindle.controller.restore.target.ObservedTarget.LayoutSource;
 import dev.rekindle.controller.restore.target.ObservedTarget.OwnerLayout;
@@ -19,7 +20,6 @@ import dev.rekindle.controller.status.ProblemException;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
@@ -32,7 +32,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Observes an {@code EtcdCluster} of etcd-operator, in either layout. The cluster need not exist yet. */
+/** Observes an {@code EtcdCluster} of etcd-operator, in any of its layouts. The cluster need not exist yet. */
 record OperatorTarget(TargetReader reader, TargetReference reference, EtcdClusterTarget target) {
     private static final String CONTAINER = "etcd";
     private static final String STATEFUL_SET = "StatefulSet";
@@ -52,12 +52,7 @@ record OperatorTarget(TargetReader reader, TargetReference reference, EtcdCluste
                 .flatMap(uid -> reader.statefulSet(reference.namespace(), reference.name())
                         .filter(found -> found.hasOwnerReferenceFor(uid)));
         NamespaceResources resources = NamespaceResources.of(reader, reference.namespace());
-        EtcdMemberLayout.rejectIfOwned(
-                reference, Stream.concat(resources.pods().stream(), resources.claims().values().stream()));
         Optional<OwnerLayout> observedLayout = observedLayout(cluster, set, resources);
-        if (observedLayout.isEmpty()) {
-            EtcdMemberLayout.rejectIfServed(reference, reader);
-        }
         OwnerLayout layout = observedLayout.orElseGet(this::guessLayout);
         LayoutSource layoutSource = observedLayout.isPresent() ? LayoutSource.OBSERVED : LayoutSource.GUESSED;
         return facts(cluster, set, resources, layout, layoutSource, chosen);
@@ -94,11 +89,19 @@ record OperatorTarget(TargetReader reader, TargetReference reference, EtcdCluste
         }
         boolean bare = resources.pods().stream().anyMatch(pod -> pod.hasOwnerReferenceFor(uid))
                 || resources.claims().values().stream().anyMatch(claim -> claim.hasOwnerReferenceFor(uid));
-        return bare ? Optional.of(OwnerLayout.OPERATOR_BARE_PODS) : Optional.empty();
+        boolean hasMembers = resources.pods().stream()
+                .flatMap(pod -> PodOwners.controller(pod).stream())
+                .anyMatch(owner -> EtcdClusters.isMember(owner, reference.name()));
+        return hasMembers
+                ? Optional.of(OwnerLayout.OPERATOR_MEMBERS)
+                : Optional.of(OwnerLayout.OPERATOR_BARE_PODS).filter(_ -> bare);
     }
 
-    /** Assumes the layout of the other clusters in the namespace, else that of etcd-operator's releases. */
+    /** Assumes EtcdMembers if the operator has them, else the layout of the other clusters in the namespace, else a StatefulSet. */
     private OwnerLayout guessLayout() {
+        if (reader.servesEtcdMembers()) {
+            return OwnerLayout.OPERATOR_MEMBERS;
+        }
         return reader.someEtcdClusters(reference.namespace()).stream()
                 .flatMap(cluster -> layoutOf(cluster.getMetadata().getName()).stream())
                 .findFirst()
@@ -122,13 +125,20 @@ record OperatorTarget(TargetReader reader, TargetReference reference, EtcdCluste
             List<PodRole> chosen)
             throws ProblemException {
         OperatorSpec spec = OperatorSpec.of(cluster, target.template());
+        var members = new EtcdMembers(cluster.filter(_ -> layout == OwnerLayout.OPERATOR_MEMBERS)
+                .map(reader::membersOf)
+                .orElse(List.of()));
         List<String> names = chosen.isEmpty()
-                ? spec.podNames(reference.name(), resources)
+                ? Stream.concat(spec.podNames(reference.name(), resources).stream(), members.names().stream())
+                        .distinct()
+                        .toList()
                 : chosen.stream().map(PodRole::pod).toList();
         PodOwner owner = podOwner(cluster, set, layout);
         List<Pod> pods = resources.members(names, this::isMember);
         Pod expectedPod = expectedPod(set, pods, names.getFirst(), owner, spec);
-        EtcdSettings etcd = OperatorSpec.settings(expectedPod, CONTAINER, resources);
+        EtcdSettings etcd = members.all().isEmpty()
+                ? OperatorSpec.settings(expectedPod, CONTAINER, resources)
+                : EtcdMembers.settings(reference, pods, resources);
         OptionalLong requested = set.flatMap(found ->
                         found.getSpec().getVolumeClaimTemplates().stream().findFirst())
                 .map(DataVolume::requested)
@@ -139,7 +149,9 @@ record OperatorTarget(TargetReader reader, TargetReference reference, EtcdCluste
                 resources.claims(),
                 requested,
                 claim -> isOfAnEarlierCluster(claim, cluster));
-        Set<String> initial = OperatorSpec.initialMembers(set, etcd, reference.name());
+        Set<String> initial = members.all().isEmpty()
+                ? OperatorSpec.initialMembers(set, etcd, reference.name())
+                : Set.copyOf(members.names());
         List<PodRole> roles =
                 chosen.isEmpty() ? roles(layout, names, initial, DataVolume.podsWithData(volumes, pods)) : chosen;
         return new ObservedTarget(
@@ -159,7 +171,17 @@ record OperatorTarget(TargetReader reader, TargetReference reference, EtcdCluste
                 volumes,
                 etcd,
                 spec.image(expectedPod, CONTAINER),
-                cluster.flatMap(TargetReader::lock));
+                cluster.flatMap(TargetReader::lock),
+                Stream.concat(members.hazards(pods).stream(), cluster.stream().flatMap(OperatorTarget::quorumRecovery))
+                        .toList());
+    }
+
+    private static Stream<String> quorumRecovery(GenericKubernetesResource cluster) {
+        return cluster.get("status", "quorumRecovery") == null
+                        && !cluster.getMetadata().getAnnotations().containsKey("operator.etcd.io/recover-cluster-from")
+                ? Stream.empty()
+                : Stream.of(
+                        "the operator is asked to recover the quorum, which deletes the volumes of all members but one; wait for that, or restore into a new cluster");
     }
 
     /** Derives a pod's claim name from the expected pod, if possible. Empty if the data is not on a claim. */
@@ -177,6 +199,12 @@ record OperatorTarget(TargetReader reader, TargetReference reference, EtcdCluste
     }
 
     private boolean isOfAnEarlierCluster(HasMetadata object, Optional<GenericKubernetesResource> cluster) {
+        if (cluster.isEmpty()
+                && PodOwners.controller(object)
+                        .filter(owner -> EtcdClusters.isMember(owner, reference.name()))
+                        .isPresent()) {
+            return true;
+        }
         return TargetReader.isOwnedBy(object, TargetReader.ETCD_CLUSTER, reference.name())
                 && cluster.filter(alive ->
                                 object.hasOwnerReferenceFor(alive.getMetadata().getUid()))
@@ -184,15 +212,19 @@ record OperatorTarget(TargetReader reader, TargetReference reference, EtcdCluste
     }
 
     private boolean isMember(Pod pod) {
-        return TargetReader.controller(pod)
-                .filter(owner -> owner.getName().equals(reference.name())
-                        && (owner.getKind().equals(STATEFUL_SET)
-                                || owner.getKind().equals(TargetReader.ETCD_CLUSTER)))
+        return PodOwners.controller(pod)
+                .filter(owner -> EtcdClusters.isMember(owner, reference.name())
+                        || (owner.getName().equals(reference.name())
+                                && (owner.getKind().equals(STATEFUL_SET)
+                                        || owner.getKind().equals(TargetReader.ETCD_CLUSTER))))
                 .isPresent();
     }
 
     private PodOwner podOwner(
             Optional<GenericKubernetesResource> cluster, Optional<StatefulSet> set, OwnerLayout layout) {
+        if (layout == OwnerLayout.OPERATOR_MEMBERS) {
+            return EtcdMembers.podOwner(reference);
+        }
         Optional<? extends HasMetadata> owner = layout == OwnerLayout.OPERATOR_BARE_PODS ? cluster : set;
         return new PodOwner(
                 layout == OwnerLayout.OPERATOR_BARE_PODS ? TargetReader.ETCD_CLUSTER : STATEFUL_SET,
@@ -206,7 +238,7 @@ record OperatorTarget(TargetReader reader, TargetReference reference, EtcdCluste
             return ExpectedPod.of(set.get(), 0);
         }
         return pods.stream()
-                .filter(pod -> TargetReader.controller(pod)
+                .filter(pod -> PodOwners.controller(pod)
                         .filter(found -> found.getKind().equals(owner.kind()))
                         .isPresent())
                 .findFirst()
@@ -222,6 +254,11 @@ record OperatorTarget(TargetReader reader, TargetReference reference, EtcdCluste
 
     private static List<PodRole> roles(
             OwnerLayout layout, List<String> names, Set<String> initial, Set<String> withData) {
+        if (layout == OwnerLayout.OPERATOR_MEMBERS && !initial.isEmpty()) {
+            // A joiner would list every EtcdMember, and etcd would reject it for that.
+            return RoleAssignment.ofStaticSet(
+                    names.stream().filter(initial::contains).toList());
+        }
         return layout == OwnerLayout.OPERATOR_BARE_PODS
                 ? RoleAssignment.ofBarePods(names, withData)
                 : RoleAssignment.ofOperatorSet(names, initial, withData);
@@ -233,41 +270,6 @@ record OperatorTarget(TargetReader reader, TargetReference reference, EtcdCluste
             return TargetPresence.NEW;
         }
         return pods.isEmpty() && initial.isEmpty() ? TargetPresence.LEFTOVER_VOLUMES : TargetPresence.IN_PLACE;
-    }
-
-    /** Rejects the etcd-operator layout in which an EtcdMember owns each pod and claim. Restores do not support it. */
-    static final class EtcdMemberLayout {
-        private static final String KIND = "EtcdMember";
-
-        private EtcdMemberLayout() {}
-
-        /** Fails if one of the pods or claims belongs to an EtcdMember of the target. */
-        static void rejectIfOwned(TargetReference target, Stream<? extends HasMetadata> objects)
-                throws ProblemException {
-            if (objects.flatMap(object -> TargetReader.controller(object).stream())
-                    .anyMatch(owner -> isMemberOf(target, owner))) {
-                throw unsupported(target);
-            }
-        }
-
-        /** Fails for a cluster without pods if the EtcdMember CRD is installed. The cluster would start empty. */
-        static void rejectIfServed(TargetReference target, TargetReader reads) throws ProblemException {
-            if (reads.servesEtcdMembers()) {
-                throw unsupported(target);
-            }
-        }
-
-        private static boolean isMemberOf(TargetReference target, OwnerReference owner) {
-            return EtcdClusters.isMember(owner, target.name())
-                    || (target.kind().equals(KIND)
-                            && owner.getKind().equals(KIND)
-                            && owner.getName().equals(target.name())
-                            && owner.getApiVersion().startsWith("operator.etcd.io/"));
-        }
-
-        private static ProblemException unsupported(TargetReference target) {
-            return new ProblemException(Reason.TARGET_UNKNOWN, Targets.whyEtcdMembersAreRefused(target.text()));
-        }
     }
 
     /**

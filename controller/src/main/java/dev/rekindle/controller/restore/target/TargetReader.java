@@ -3,14 +3,15 @@ package dev.rekindle.controller.restore.target;
 import dev.rekindle.api.restore.StatedSettings;
 import dev.rekindle.controller.etcd.EtcdContainer;
 import dev.rekindle.controller.kube.EtcdClusters;
+import dev.rekindle.controller.kube.PodOwners;
 import dev.rekindle.controller.restore.target.DataVolume.DataMount;
 import dev.rekindle.controller.restore.target.Targets.RestoreLock;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
-import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -69,7 +70,27 @@ final class TargetReader {
     }
 
     Optional<GenericKubernetesResource> resource(String apiVersion, String kind, String namespace, String name) {
-        return Optional.ofNullable(client.genericKubernetesResources(apiVersion, kind)
+        return PodOwners.read(client, apiVersion, kind, namespace, name);
+    }
+
+    /** Returns the EtcdMembers of a cluster of either operator, by name. */
+    List<GenericKubernetesResource> membersOf(HasMetadata cluster) {
+        return client
+                .genericKubernetesResources(
+                        PodOwners.resource(cluster.getApiVersion(), PodOwners.ETCD_MEMBER, "etcdmembers", true))
+                .inNamespace(cluster.getMetadata().getNamespace())
+                .list()
+                .getItems()
+                .stream()
+                .filter(member ->
+                        member.hasOwnerReferenceFor(cluster.getMetadata().getUid()))
+                .sorted(Comparator.comparing(member -> member.getMetadata().getName()))
+                .toList();
+    }
+
+    Optional<Deployment> deployment(String namespace, String name) {
+        return Optional.ofNullable(client.apps()
+                .deployments()
                 .inNamespace(namespace)
                 .withName(name)
                 .get());
@@ -114,12 +135,6 @@ final class TargetReader {
     static Optional<String> lock(HasMetadata object) {
         return Optional.ofNullable(object.getMetadata().getAnnotations())
                 .flatMap(annotations -> Optional.ofNullable(annotations.get(RestoreLock.ANNOTATION)));
-    }
-
-    static Optional<OwnerReference> controller(HasMetadata object) {
-        return object.getMetadata().getOwnerReferences().stream()
-                .filter(owner -> Boolean.TRUE.equals(owner.getController()))
-                .findFirst();
     }
 
     /** Returns true if an object has an owner of this kind and name, whatever its UID. */

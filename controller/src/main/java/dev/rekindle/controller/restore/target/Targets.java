@@ -1,11 +1,16 @@
 package dev.rekindle.controller.restore.target;
 
+import dev.rekindle.api.KnownOwner;
+import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.PodRole;
 import dev.rekindle.api.restore.RestoreTarget;
 import dev.rekindle.api.restore.Role;
 import dev.rekindle.api.restore.StatedSettings;
 import dev.rekindle.controller.status.ProblemException;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.ArrayList;
@@ -40,35 +45,52 @@ public final class Targets {
             return new OperatorTarget(reads, reference, target.etcdCluster()).observe(target.roles());
         }
         if (target.statefulSet() != null) {
-            return new UnownedStatefulSet(reference, target.statefulSet().container(), stated)
+            return new PlainStatefulSet(reference, target.statefulSet().container(), stated)
                     .observe(reads, target.roles());
         }
         if (target.owner() != null) {
-            return new CustomOwnerTarget(reads, reference, target.owner().container(), stated).observe(target.roles());
+            String container = target.owner().container();
+            Optional<KnownOwner> known = KnownOwner.of(reference.apiVersion(), reference.kind());
+            if (known.isPresent() && !target.roles().isEmpty()) {
+                throw new ProblemException(
+                        Reason.BAD_REQUEST,
+                        "the pods of " + reference.text()
+                                + " have random names, and all are restored; remove target.roles");
+            }
+            if (known.isEmpty() && target.roles().isEmpty()) {
+                throw new ProblemException(
+                        Reason.BAD_REQUEST,
+                        reference.kind() + " of " + reference.apiVersion()
+                                + " is not known; correct apiVersion, or set target.roles");
+            }
+            return switch (known.orElse(null)) {
+                case DEPLOYMENT -> new DeploymentTarget(reference, container, stated).observe(reads);
+                case COZYSTACK -> new CozystackTarget(reads, reference).observe();
+                case null -> new CustomOwnerTarget(reads, reference, container, stated).observe(target.roles());
+            };
         }
         throw new IllegalArgumentException("target must set etcdCluster, statefulSet or owner");
     }
 
-    /** Returns a StatefulSet as a target, without reading its pods, claims or ConfigMaps. */
-    public static ObservedTarget declared(StatefulSet set, String container) throws ProblemException {
+    /** Returns a StatefulSet or a Deployment as a target, without reading its pods, claims or ConfigMaps. */
+    public static ObservedTarget declared(HasMetadata workload, String container) throws ProblemException {
         var reference = new TargetReference(
                 "apps/v1",
-                "StatefulSet",
-                set.getMetadata().getNamespace(),
-                set.getMetadata().getName());
-        return new UnownedStatefulSet(reference, container, StatedSettings.NONE)
-                .observe(
-                        set,
-                        new TargetReader.NamespaceResources(List.of(), Map.of(), _ -> Optional.empty()),
-                        List.of());
+                workload.getKind(),
+                workload.getMetadata().getNamespace(),
+                workload.getMetadata().getName());
+        var nothing = new TargetReader.NamespaceResources(List.of(), Map.of(), _ -> Optional.empty());
+        return workload instanceof Deployment deployment
+                ? new DeploymentTarget(reference, container, StatedSettings.NONE).observe(deployment, nothing)
+                : new PlainStatefulSet(reference, container, StatedSettings.NONE)
+                        .observe((StatefulSet) workload, nothing, List.of());
     }
 
-    /** Explains why a cluster of etcd-operator's newest layout is not restored in place, and what works. */
-    public static String whyEtcdMembersAreRefused(String cluster) {
-        return "this etcd-operator manages " + cluster
-                + " through EtcdMembers and may delete the volume of a member that is being restored;"
-                + " restore into a new cluster: create an empty etcd as a plain StatefulSet, name it in target.statefulSet,"
-                + " and set foreignCluster: Allow (docs/how-to/charts.md)";
+    /** Explains why an EtcdCluster of cozystack's operator cannot be restored in place; empty if its spec allows that. */
+    public static Optional<String> cozystackObstacle(GenericKubernetesResource cluster) {
+        return Optional.of(
+                        "with storage.medium: Memory, the operator removes each member whose pod is deleted; restore into a cluster with volumes")
+                .filter(_ -> "Memory".equals(cluster.<Object>get("spec", "storage", "medium")));
     }
 
     /** Returns the target that the spec names, without reading it. */
@@ -97,6 +119,13 @@ public final class Targets {
         /** Formats the target for a status, such as {@code EtcdCluster/prod}. */
         public String text() {
             return kind + "/" + name;
+        }
+
+        ProblemException notFound() {
+            return new ProblemException(
+                    Reason.TARGET_NOT_FOUND,
+                    "there is no " + text() + " in namespace " + namespace
+                            + "; create it with an empty etcd before the restore");
         }
     }
 

@@ -107,7 +107,7 @@ class EntrypointChecksTest {
     }
 
     private static String obstacles(String container) {
-        return StatefulSetPreflight.obstacles(set(container), "etcd").orElse("");
+        return WorkloadPreflight.obstacles(set(container), "etcd").orElse("");
     }
 
     private static ObservedTarget target(String container) throws ProblemException {

@@ -12,7 +12,6 @@ import dev.rekindle.api.restore.InjectionWay;
 import dev.rekindle.api.restore.PreflightReport;
 import dev.rekindle.api.restore.PreflightReport.Obstacle;
 import dev.rekindle.api.restore.RestorePhase;
-import dev.rekindle.controller.InstalledCrds;
 import dev.rekindle.controller.restore.preflight.Preflight.PreflightResult;
 import dev.rekindle.controller.restore.source.ChosenSnapshot;
 import dev.rekindle.controller.status.ProblemException;
@@ -21,6 +20,7 @@ import dev.rekindle.testing.PreparedSnapshot;
 import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.SnapshotShape;
 import dev.rekindle.testing.kubernetes.ApiServer;
+import dev.rekindle.testing.kubernetes.ForeignKind;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;
 import dev.rekindle.testing.store.ObjectStore;
@@ -133,26 +133,52 @@ class PreflightIT {
     }
 
     @Test
-    void rejectsEtcdMemberLayoutWithoutWriting() throws Exception {
+    void namesMissingClientAndOwnerThatWouldStartClients() throws Exception {
+        completeBackup();
+        fixture.create("""
+                apiVersion: apps/v1
+                kind: Deployment
+                metadata: {name: api, ownerReferences: [{apiVersion: kubermatic.k8c.io/v1, kind: Cluster, name: shop, uid: u}]}
+                spec: {selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, spec: {containers: [{name: any, image: any}]}}}
+                """);
+
+        EtcdRestore restore = fixture.restore(
+                "back", SPEC + "clients: [{kind: Deployment, name: api}, {kind: StatefulSet, name: typo}]\n");
+        fixture.create(TargetManifests.statefulSet());
+
+        assertThat(refused(fixture.runPreflight(restore)).obstacles())
+                .asString()
+                .contains("there is no StatefulSet/typo", "set pause: [{\"kind\":\"Cluster\",\"name\":\"shop\"}]");
+    }
+
+    @Test
+    void restoresEtcdMembersInPlaceOnlyWithThePlugin() throws Exception {
         completeBackup();
         HasMetadata cluster = fixture.create(TargetManifests.etcdCluster("etcd"));
         EtcdRestore restore =
                 fixture.restore("back", SPEC.replace("statefulSet", "etcdCluster") + "existingData: Archive\n");
-        assertThat(fixture.runPreflight(restore)).isInstanceOf(PreflightResult.Clear.class);
 
-        try (var _ = InstalledCrds.foreign(fixture.admin(), "operator.etcd.io", "v1alpha1", "EtcdMember")) {
-            assertThat(reasons(refused(fixture.runPreflight(restore))))
+        try (var _ = ForeignKind.install(fixture.admin(), "operator.etcd.io/v1alpha1", "EtcdMember")) {
+            assertThat(fixture.runPreflight(restore))
                     .as("before its first pod")
-                    .containsExactly(Reason.TARGET_UNKNOWN);
-        }
-        fixture.create(TargetManifests.barePod(cluster, 0)
-                .replace("kind: EtcdCluster, name: etcd", "kind: EtcdMember, name: etcd-0"));
-        fixture.requests();
+                    .isInstanceOfSatisfying(
+                            PreflightResult.Clear.class,
+                            clear ->
+                                    assertThat(clear.target().podOwner().kind()).isEqualTo("EtcdMember"));
+            fixture.create("""
+                    apiVersion: operator.etcd.io/v1alpha1
+                    kind: EtcdMember
+                    metadata: {name: etcd-0, ownerReferences: [{apiVersion: operator.etcd.io/v1alpha1, kind: EtcdCluster, name: etcd, uid: %s}]}
+                    """.formatted(cluster.getMetadata().getUid()));
+            fixture.create(TargetManifests.barePod(cluster, 0)
+                    .replace("kind: EtcdCluster, name: etcd", "kind: EtcdMember, name: etcd-0"));
+            fixture.requests();
 
-        assertThat(refused(fixture.runPreflight(restore)).obstacles())
-                .singleElement()
-                .asString()
-                .contains("through EtcdMembers", "restore into a new cluster");
+            assertThat(refused(fixture.runPreflight(restore)).obstacles())
+                    .singleElement()
+                    .asString()
+                    .contains("restore with kubectl rekindle restore", "into a new cluster");
+        }
         assertThat(fixture.requests())
                 .allMatch(request -> request.startsWith("GET ") || request.contains("dryRun=All"));
     }

@@ -79,6 +79,7 @@ class ClusterGuardIT {
                 List.of(),
                 EtcdSettings.UNKNOWN,
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                List.of());
     }
 }

@@ -281,7 +281,8 @@ class MembersInUseIT {
                 List.of(),
                 EtcdSettings.UNKNOWN,
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                List.of());
     }
 
     private EtcdProcess member(String name) {

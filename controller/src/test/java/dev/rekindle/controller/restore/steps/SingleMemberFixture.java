@@ -50,6 +50,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.net.HttpURLConnection;
 import java.time.Clock;
 import java.time.Duration;
@@ -208,6 +209,20 @@ final class SingleMemberFixture {
     /** Creates an EtcdRestore that has passed its preflight. */
     EtcdRestore pinned(String name, String token, String timeout) {
         return pinned(create(name, timeout, false), token);
+    }
+
+    /** Adds these fields, in YAML, to the spec. */
+    EtcdRestore pinnedWith(String fields) {
+        return pinned(
+                installed
+                        .admin()
+                        .resource(Serialization.unmarshal(
+                                """
+                metadata: {name: %s, namespace: %s}
+                spec: {source: {backup: {name: some}}, target: {statefulSet: {name: %s}}, existingData: Archive, %s}
+                """.formatted(RESTORE, installed.namespace(), SET, fields), EtcdRestore.class))
+                        .create(),
+                TOKEN);
     }
 
     EtcdRestore pinnedWithoutRollback() {
@@ -460,7 +475,8 @@ final class SingleMemberFixture {
                 volumes,
                 SETTINGS,
                 Optional.empty(),
-                lock());
+                lock(),
+                List.of());
     }
 
     StatefulSet set() {

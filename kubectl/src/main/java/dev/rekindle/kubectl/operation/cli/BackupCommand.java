@@ -33,7 +33,8 @@ import picocli.CommandLine.Spec;
 public final class BackupCommand implements Subcommand {
     @Parameters(
             paramLabel = "ETCD",
-            description = "statefulset/NAME or etcdcluster/NAME. 'kubectl rekindle status' lists them.")
+            description =
+                    "statefulset/NAME, deployment/NAME, etcdcluster/NAME or cozystack/NAME. 'kubectl rekindle status' lists them.")
     private EtcdRef etcd;
 
     @Option(names = "--wait", description = "Show progress until the backup ends, and fail if it fails.")

@@ -23,6 +23,7 @@ import dev.rekindle.kubectl.operation.ResourceRef;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reports a finished backup or restore, and fails unless it succeeded. */
 final class Outcomes {
@@ -100,6 +101,13 @@ final class Outcomes {
                 .ifPresent(report -> console.line("  Restarts:  "
                         + report.roles().stream().map(PodRole::pod).collect(Collectors.joining(", "))
                         + "; etcd is down meanwhile"));
+        List<String> stopped = Stream.concat(
+                        dryRun.getSpec().pause().stream().map(owner -> owner.kind() + "/" + owner.name()),
+                        dryRun.getSpec().clients().stream().map(client -> client.kind() + "/" + client.name()))
+                .toList();
+        if (!stopped.isEmpty()) {
+            console.line("  Stops:     " + String.join(", ", stopped) + ", until the restore ends");
+        }
         Optional.ofNullable(status.aftermath())
                 .map(AftermathReport::lostSince)
                 .ifPresent(time -> console.line("  Undoes:    all writes after " + time));

@@ -13,13 +13,17 @@ import dev.rekindle.kubectl.console.Invocation;
 import dev.rekindle.kubectl.console.Subcommand;
 import dev.rekindle.kubectl.failure.PluginException;
 import dev.rekindle.kubectl.operation.EtcdAccess;
+import dev.rekindle.kubectl.operation.MemberPods;
 import dev.rekindle.kubectl.operation.NamespaceClient;
 import dev.rekindle.kubectl.operation.PreviousSettings;
 import dev.rekindle.kubectl.operation.ResourceNames;
 import dev.rekindle.kubectl.operation.ResourceRef;
 import dev.rekindle.kubectl.operation.RestoreRequest;
+import dev.rekindle.kubectl.operation.StoppedClients;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -47,7 +51,7 @@ public final class RestoreCommand implements Subcommand {
             names = "--into",
             required = true,
             paramLabel = "ETCD",
-            description = "statefulset/NAME or etcdcluster/NAME.")
+            description = "statefulset/NAME, deployment/NAME, etcdcluster/NAME or cozystack/NAME.")
     private EtcdRef etcd;
 
     @Mixin
@@ -74,6 +78,13 @@ public final class RestoreCommand implements Subcommand {
             description =
                     "Back up the data that is replaced: required, preferred or never. Default: preferred, if you may back up.")
     private @Nullable BackupBefore backupBefore;
+
+    @Option(
+            names = "--stop",
+            paramLabel = "CLIENT",
+            split = ",",
+            description = "Scale deployment/NAME or statefulset/NAME to zero while etcd is restored. Repeatable.")
+    private List<String> clients = new ArrayList<>();
 
     @Mixin
     private SettingsOptions settings;
@@ -164,12 +175,14 @@ public final class RestoreCommand implements Subcommand {
         }
         return new RestoreRequest(
                 source,
-                settings.addTo((resetPassword ? access.withPasswordReset() : access).target(etcd)),
+                settings.addTo(MemberPods.addTo(
+                        (resetPassword ? access.withPasswordReset() : access).target(etcd), context.namespace())),
                 ifEmpty || printedWithoutConsent ? ExistingData.REFUSE : ExistingData.ARCHIVE,
                 noRollback ? Rollback.NEVER : Rollback.AUTOMATIC,
                 allowForeign ? ForeignCluster.ALLOW : ForeignCluster.REFUSE,
                 timeLimit,
-                backupBefore);
+                backupBefore,
+                StoppedClients.of(context.namespace(), clients));
     }
 
     /** Runs the controller's preflight. Only a dry run that did not pass stays in the cluster, for inspection. */

@@ -40,7 +40,9 @@ import picocli.CommandLine.Spec;
         })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields.
 public final class ScheduleCommand implements Subcommand {
-    @Parameters(paramLabel = "ETCD", description = "statefulset/NAME or etcdcluster/NAME.")
+    @Parameters(
+            paramLabel = "ETCD",
+            description = "statefulset/NAME, deployment/NAME, etcdcluster/NAME or cozystack/NAME.")
     private EtcdRef etcd;
 
     @Option(

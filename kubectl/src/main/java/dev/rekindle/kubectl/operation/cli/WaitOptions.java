@@ -1,5 +1,7 @@
 package dev.rekindle.kubectl.operation.cli;
 
+import dev.rekindle.api.restore.EtcdRestore;
+import dev.rekindle.api.restore.RestoreTarget.EtcdClusterTarget;
 import dev.rekindle.kubectl.console.Text;
 import dev.rekindle.kubectl.failure.ExitCode;
 import dev.rekindle.kubectl.failure.PluginException;
@@ -38,8 +40,14 @@ final class WaitOptions {
 
     /** Waits like {@link #awaitEnd}, and first says how to return after Ctrl-C. */
     <T extends HasMetadata> T follow(CommandContext context, T resource) throws InterruptedException {
+        boolean createsPods = resource instanceof EtcdRestore restore
+                && Optional.ofNullable(restore.getSpec().target().etcdCluster())
+                        .map(EtcdClusterTarget::memberPod)
+                        .isPresent();
         context.console()
-                .next("wait here, or press Ctrl-C and return later with: "
+                .next((createsPods
+                                ? "keep this running, because it creates etcd's pods; if it ends early, run: "
+                                : "wait here, or press Ctrl-C and return later with: ")
                         + context.namespace().command("wait " + ResourceRef.of(resource)));
         return awaitEnd(context, resource);
     }

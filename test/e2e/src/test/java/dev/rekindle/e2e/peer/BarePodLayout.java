@@ -1,6 +1,7 @@
 package dev.rekindle.e2e.peer;
 
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -107,12 +108,15 @@ final class BarePodLayout implements Layout {
                             .build())
                     .create();
         }
-        client.resource(pod(cluster, names, ordinal)).create();
+        client.resource(pod(cluster, cluster, ordinal, ordinal == 0 ? "new" : "existing", ordinal + 1))
+                .create();
     }
 
-    private static Pod pod(EtcdCluster cluster, Names names, int ordinal) {
+    /** Builds a pod whose initial cluster has this state and this many members. */
+    static Pod pod(EtcdCluster cluster, HasMetadata owner, int ordinal, String state, int members) {
+        Names names = Names.of(cluster, cluster.getSpec().tls() == null ? "http" : "https");
         EtcdClusterSpec spec = cluster.getSpec();
-        ObjectMeta metadata = Names.owned(cluster, names.pod(ordinal));
+        ObjectMeta metadata = Names.owned(owner, names.pod(ordinal));
         var labels = new TreeMap<>(spec.podLabels());
         labels.putAll(names.labels());
         metadata.setLabels(labels);
@@ -121,15 +125,15 @@ final class BarePodLayout implements Layout {
         metadata.setAnnotations(annotations);
         return new PodBuilder()
                 .withMetadata(metadata)
-                .withSpec(podSpec(spec, names, ordinal))
+                .withSpec(podSpec(spec, names, ordinal, state, members))
                 .build();
     }
 
-    private static PodSpec podSpec(EtcdClusterSpec spec, Names names, int ordinal) {
+    private static PodSpec podSpec(EtcdClusterSpec spec, Names names, int ordinal, String state, int members) {
         ContainerBuilder etcd = EtcdContainer.of(spec, arguments(spec, names))
                 .addToEnv(
-                        EtcdContainer.value("ETCD_INITIAL_CLUSTER_STATE", ordinal == 0 ? "new" : "existing"),
-                        EtcdContainer.value("ETCD_INITIAL_CLUSTER", names.initialCluster(ordinal + 1)),
+                        EtcdContainer.value("ETCD_INITIAL_CLUSTER_STATE", state),
+                        EtcdContainer.value("ETCD_INITIAL_CLUSTER", names.initialCluster(members)),
                         EtcdContainer.value("ETCD_DATA_DIR", EtcdContainer.DATA_DIRECTORY));
         var pod = new PodSpecBuilder().withHostname(names.pod(ordinal)).withSubdomain(names.cluster());
         if (spec.storageSpec() != null) {

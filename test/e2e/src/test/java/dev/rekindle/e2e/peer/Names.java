@@ -1,5 +1,6 @@
 package dev.rekindle.e2e.peer;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.util.Map;
@@ -56,16 +57,16 @@ record Names(String namespace, String cluster, String scheme) {
         return cluster + "-client-tls";
     }
 
-    /** Builds metadata for an object that the cluster owns. */
-    static ObjectMeta owned(EtcdCluster cluster, String name) {
+    /** Builds metadata for an object of this owner. */
+    static ObjectMeta owned(HasMetadata owner, String name) {
         return new ObjectMetaBuilder()
                 .withName(name)
-                .withNamespace(cluster.getMetadata().getNamespace())
+                .withNamespace(owner.getMetadata().getNamespace())
                 .addNewOwnerReference()
-                .withApiVersion(cluster.getApiVersion())
-                .withKind(cluster.getKind())
-                .withName(cluster.getMetadata().getName())
-                .withUid(cluster.getMetadata().getUid())
+                .withApiVersion(owner.getApiVersion())
+                .withKind(owner.getKind())
+                .withName(owner.getMetadata().getName())
+                .withUid(owner.getMetadata().getUid())
                 .withController(true)
                 .withBlockOwnerDeletion(true)
                 .endOwnerReference()

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 
 /** Advances a namespace's clusters by one step per call. Only {@link #lastOutcome()} is thread-safe. */
 final class PeerReconciler implements AutoCloseable {
@@ -62,7 +63,7 @@ final class PeerReconciler implements AutoCloseable {
         if (cluster.getSpec().tls() != null) {
             secrets.ensure(cluster, names);
         }
-        ensureService(cluster, names);
+        ensureService(client, cluster, names, layout.publishesNotReady());
         List<Integer> ordinals = layout.ordinals(cluster);
         if (ordinals.isEmpty()) {
             layout.bootstrap(cluster);
@@ -113,7 +114,8 @@ final class PeerReconciler implements AutoCloseable {
         }
     }
 
-    private void ensureService(EtcdCluster cluster, Names names) {
+    static void ensureService(
+            KubernetesClient client, EtcdCluster cluster, Names names, @Nullable Boolean publishesNotReady) {
         if (client.services()
                         .inNamespace(names.namespace())
                         .withName(names.cluster())
@@ -123,7 +125,7 @@ final class PeerReconciler implements AutoCloseable {
                             .withMetadata(Names.owned(cluster, names.cluster()))
                             .withNewSpec()
                             .withClusterIP("None")
-                            .withPublishNotReadyAddresses(layout.publishesNotReady())
+                            .withPublishNotReadyAddresses(publishesNotReady)
                             .withSelector(names.labels())
                             .endSpec()
                             .build())

@@ -1,24 +1,15 @@
 package dev.rekindle.e2e.restore;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.e2e.plain.PlainEtcd;
 import dev.rekindle.e2e.pods.BackupStore;
-import dev.rekindle.kubectl.KubectlRekindle;
-import dev.rekindle.kubectl.console.Streams;
 import dev.rekindle.testing.CommandResult;
 import dev.rekindle.testing.kubernetes.Cluster;
 import dev.rekindle.testing.kubernetes.TestNamespace;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import java.util.Map;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 class PluginIT {
     private final KubernetesClient client;
     private final String namespace;
-    private final String kubeconfig = HowTo.run("echo \"$KUBECONFIG\"").strip();
+    private final Plugin plugin;
 
     @TempDir
     private Path files;
@@ -36,6 +27,7 @@ class PluginIT {
     PluginIT(KubernetesClient client, TestNamespace namespace) {
         this.client = client;
         this.namespace = namespace.name();
+        this.plugin = new Plugin(namespace.name());
     }
 
     @AfterEach
@@ -53,21 +45,21 @@ class PluginIT {
         String original = etcdctl("get --prefix ''");
         install();
 
-        plugin(next(plugin("backup statefulset/etcd"))).orFail();
-        plugin(next(plugin("backup statefulset/etcd --wait")).replace("SECRET", "root"))
+        plugin.run(next(plugin.run("backup statefulset/etcd"))).orFail();
+        plugin.run(next(plugin.run("backup statefulset/etcd --wait")).replace("SECRET", "root"))
                 .orFail();
         List<String> backUp = documented("back-up");
-        plugin(backUp.getFirst()).orFail();
+        plugin.run(backUp.getFirst()).orFail();
 
         etcdctl("del --prefix key-0000");
         etcdctl("put written-later value");
         restore();
         assertThat(etcdctl("get --prefix ''")).isEqualTo(original).contains("key-00000");
 
-        assertThat(plugin("schedule statefulset/etcd --cron '99 * * * *' --timeout 2m")
+        assertThat(plugin.run("schedule statefulset/etcd --cron '99 * * * *' --timeout 2m")
                         .err())
                 .contains("undone");
-        plugin(backUp.getLast() + " --timeout 2m").orFail();
+        plugin.run(backUp.getLast() + " --timeout 2m").orFail();
         HowTo.run("kubectl -n " + namespace
                 + " wait ebs/etcd --for=jsonpath='{.status.lastSuccess.backup}' --timeout=3m");
         delete(store);
@@ -75,27 +67,28 @@ class PluginIT {
 
     private void restore() {
         String damaged = etcdctl("get --prefix ''");
-        assertThat(plugin("restore typo --into statefulset/typo --dry-run").out())
+        assertThat(plugin.run("restore typo --into statefulset/typo --dry-run").out())
                 .contains("BackupNotFound", "TargetNotFound");
-        assertThat(plugin("restore --latest --into statefulset/etcd --if-empty").out())
+        assertThat(plugin.run("restore --latest --into statefulset/etcd --if-empty")
+                        .out())
                 .contains("TargetNotEmpty");
-        plugin("restore --latest --into statefulset/etcd --replace --auth-secret missing --name stuck --wait=false")
+        plugin.run("restore --latest --into statefulset/etcd --replace --auth-secret missing --name stuck --wait=false")
                 .orFail();
-        plugin("cancel stuck").orFail();
-        assertThat(next(plugin("restore --latest --from offsite --into statefulset/etcd")))
+        plugin.run("cancel stuck").orFail();
+        assertThat(next(plugin.run("restore --latest --from offsite --into statefulset/etcd")))
                 .contains("before-the-accident --replace");
         List<String> commands = documented("restore");
-        assertThat(plugin(commands.getFirst()).orFail().out()).contains("keys lost: 1, recovered: 10");
+        assertThat(plugin.run(commands.getFirst()).orFail().out()).contains("keys lost: 1, recovered: 10");
         assertThat(etcdctl("get --prefix ''")).isEqualTo(damaged);
-        plugin(commands.getLast(), "etcd\n").orFail();
+        plugin.run(commands.getLast(), "etcd\n").orFail();
     }
 
     private void delete(BackupStore store) {
         List<String> stored = store.keys();
         String scheduled = HowTo.run("kubectl -n " + namespace + " get eb -l rekindle.dev/schedule -o name")
                 .strip();
-        plugin("delete schedule/etcd " + scheduled, "yes\n").orFail();
-        plugin("delete before-the-accident --snapshot delete --yes").orFail();
+        plugin.run("delete schedule/etcd " + scheduled, "yes\n").orFail();
+        plugin.run("delete before-the-accident --snapshot delete --yes").orFail();
         assertThat(store.keys())
                 .hasSizeLessThan(stored.size())
                 .isEqualTo(stored.stream()
@@ -126,34 +119,6 @@ class PluginIT {
                 .getLast()
                 .replaceFirst("^next: .*kubectl rekindle ", "")
                 .replace(" -n " + namespace, "");
-    }
-
-    private CommandResult plugin(String arguments) {
-        return plugin(arguments, "");
-    }
-
-    private CommandResult plugin(String arguments, String typed) {
-        List<String> words = Pattern.compile("'[^']*'|\\S+")
-                .matcher(arguments + " -n " + namespace)
-                .results()
-                .map(word -> word.group().replace("'", ""))
-                .toList();
-        // Both streams share one buffer, as on a terminal.
-        var terminal = new ByteArrayOutputStream();
-        Instant start = Instant.now();
-        int exit = KubectlRekindle.run(
-                words,
-                new Streams(
-                        new ByteArrayInputStream(typed.getBytes(UTF_8)),
-                        terminal,
-                        terminal,
-                        Map.of("KUBECONFIG", kubeconfig),
-                        !typed.isEmpty()));
-        String text = terminal.toString(UTF_8);
-        Duration took = Duration.between(start, Instant.now());
-        System.out.printf("$ kubectl rekindle %s%n%s[exit %d, %d s]%n%n", arguments, text, exit, took.toSeconds());
-        assertThat(text.lines()).last().asString().startsWith("next: ");
-        return new CommandResult(words, exit, text, text, took);
     }
 
     private String etcdctl(String arguments) {

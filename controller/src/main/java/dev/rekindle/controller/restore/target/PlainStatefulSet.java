@@ -4,6 +4,7 @@ import dev.rekindle.api.Reason;
 import dev.rekindle.api.internal.PodOwner;
 import dev.rekindle.api.restore.PodRole;
 import dev.rekindle.api.restore.StatedSettings;
+import dev.rekindle.controller.kube.PodOwners;
 import dev.rekindle.controller.restore.target.DataVolume.DataMount;
 import dev.rekindle.controller.restore.target.ObservedTarget.LayoutSource;
 import dev.rekindle.controller.restore.target.ObservedTarget.OwnerLayout;
@@ -20,16 +21,17 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.regex.Pattern;
 
-/** Observes a StatefulSet without an owner, whose members all start from one initial cluster. */
-record UnownedStatefulSet(TargetReference reference, String container, StatedSettings stated) {
+/** Observes a StatefulSet whose members all start from one initial cluster, and whose pods no owner manages. */
+record PlainStatefulSet(TargetReference reference, String container, StatedSettings stated) {
+    /** The API groups of etcd-druid, Kubermatic and HyperShift. They write the StatefulSet, and leave its pods alone. */
+    private static final Pattern PASSIVE_OWNERS =
+            Pattern.compile("(druid\\.gardener\\.cloud|kubermatic\\.k8c\\.io|hypershift\\.openshift\\.io)/.*");
 
     ObservedTarget observe(TargetReader reader, List<PodRole> chosen) throws ProblemException {
-        StatefulSet set = reader.statefulSet(reference.namespace(), reference.name())
-                .orElseThrow(() -> new ProblemException(
-                        Reason.TARGET_NOT_FOUND,
-                        "there is no " + reference.text() + " in namespace " + reference.namespace()
-                                + "; create it with an empty etcd before the restore"));
+        StatefulSet set =
+                reader.statefulSet(reference.namespace(), reference.name()).orElseThrow(reference::notFound);
         return observe(set, NamespaceResources.of(reader, reference.namespace()), chosen);
     }
 
@@ -62,11 +64,13 @@ record UnownedStatefulSet(TargetReference reference, String container, StatedSet
                 volumes,
                 etcd,
                 DataMount.container(expectedPod, container).map(Container::getImage),
-                TargetReader.lock(set));
+                TargetReader.lock(set),
+                List.of());
     }
 
     private void rejectIfOwned(StatefulSet set) throws ProblemException {
-        Optional<OwnerReference> owner = TargetReader.controller(set);
+        Optional<OwnerReference> owner = PodOwners.controller(set)
+                .filter(found -> !PASSIVE_OWNERS.matcher(found.getApiVersion()).matches());
         if (owner.isPresent()) {
             OwnerReference found = owner.get();
             boolean known = found.getKind().equals(TargetReader.ETCD_CLUSTER)
@@ -109,7 +113,7 @@ record UnownedStatefulSet(TargetReference reference, String container, StatedSet
     }
 
     private boolean isMember(Pod pod) {
-        return TargetReader.controller(pod)
+        return PodOwners.controller(pod)
                 .filter(owner -> owner.getKind().equals(reference.kind())
                         && owner.getName().equals(reference.name()))
                 .isPresent();

@@ -1,0 +1,30 @@
+package dev.rekindle.e2e.peer;
+
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/** Runs an operator's pass every second until it is closed. A request that fails is repeated by the next pass. */
+final class Passes implements AutoCloseable {
+    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
+
+    Passes(Runnable pass) {
+        var _ = thread.scheduleWithFixedDelay(
+                () -> {
+                    try {
+                        pass.run();
+                    } catch (MemberUnreachableException | KubernetesClientException _) {
+                        // The next pass starts from live state.
+                    }
+                },
+                0,
+                1,
+                TimeUnit.SECONDS);
+    }
+
+    @Override
+    public void close() {
+        thread.close();
+    }
+}
