@@ -20,6 +20,8 @@ import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -56,7 +58,7 @@ public final class EventRecorder implements AutoCloseable {
     private static final int MAX_QUEUED = 1_000;
 
     private static final List<Condition> NONE = List.of();
-    private static final int MAX_NOTE_LENGTH = 1_024;
+    private static final int MAX_NOTE_BYTES = 1_024;
     private static final int MAX_NAME_LENGTH = 220;
     private static final int HASH_CHARACTERS = 16;
     private static final DateTimeFormatter MICROS = DateTimeFormatter.ofPattern(
@@ -164,8 +166,7 @@ public final class EventRecorder implements AutoCloseable {
                         })
                 .withReason(change.reason())
                 .withAction(action)
-                .withNote(change.note()
-                        .substring(0, Math.min(MAX_NOTE_LENGTH, change.note().length())))
+                .withNote(fitted(change.note()))
                 .withReportingController("rekindle.dev/controller")
                 .withReportingInstance("rekindle-controller")
                 .withRegarding(new ObjectReferenceBuilder()
@@ -186,6 +187,13 @@ public final class EventRecorder implements AutoCloseable {
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("SHA-256 is not available", e);
         }
+    }
+
+    /** The API server counts bytes, although its message says characters. */
+    private static String fitted(String note) {
+        CharBuffer text = CharBuffer.wrap(note);
+        var _ = StandardCharsets.UTF_8.newEncoder().encode(text, ByteBuffer.allocate(MAX_NOTE_BYTES), true);
+        return note.substring(0, text.position());
     }
 
     private void enqueue(Event event) {

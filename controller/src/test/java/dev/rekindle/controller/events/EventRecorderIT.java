@@ -33,7 +33,7 @@ class EventRecorderIT {
             first.observe(one);
             second.observe(other);
             EtcdBackup before = backup(namespace, 7, "Reconciling", "Running", "attempt 1 is running");
-            EtcdBackup now = backup(namespace, 8, "Ready", "Completed", "stored 3.9 GB, " + "x".repeat(2_000));
+            EtcdBackup now = backup(namespace, 8, "Ready", "Completed", "stored 3.9 GB …" + "x".repeat(2_000));
             EtcdBackup later = backup(namespace, 9, "Reconciling", "Deleting", "its object goes");
 
             one.backups().notifyListeners(before, now);
@@ -62,7 +62,7 @@ class EventRecorderIT {
             assertThat(events(api, namespace.name()))
                     .filteredOn(event -> event.getReason().equals("Completed"))
                     .allSatisfy(
-                            event -> assertThat(event.getNote()).hasSize(1_024).startsWith("stored 3.9 GB"));
+                            event -> assertThat(event.getNote()).hasSize(1_022).startsWith("stored 3.9 GB"));
         }
     }
 

@@ -183,7 +183,7 @@ final class AwaitInitContainersStep implements RestoreStep {
     /** Reads the tail of container logs. Logs are only informational, so an unreadable log counts as empty. */
     static final class PodLogs {
 
-        private static final int LAST_LINES = 20;
+        private static final int LAST_LINES = 100;
         private static final int PROGRESS_LINES = 8;
         private static final int MAX_LENGTH = 2000;
 
@@ -203,12 +203,19 @@ final class AwaitInitContainersStep implements RestoreStep {
                         .terminated()
                         .tailingLines(LAST_LINES)
                         .getLog()
-                        .strip()
-                        .replace("\n", " | ");
+                        .transform(PodLogs::withoutInfo);
                 return log.length() <= MAX_LENGTH ? log : "…" + log.substring(log.length() - MAX_LENGTH);
             } catch (KubernetesClientException e) {
                 return "";
             }
+        }
+
+        /** etcd logs its whole shutdown after the error that caused it. */
+        static String withoutInfo(String log) {
+            List<String> problems = log.lines()
+                    .filter(line -> !line.isBlank() && !line.startsWith("{\"level\":\"info\""))
+                    .toList();
+            return String.join(" | ", problems.isEmpty() ? log.strip().lines().toList() : problems);
         }
 
         /** Returns the progress that the init container last logged. */

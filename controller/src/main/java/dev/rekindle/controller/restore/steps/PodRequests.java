@@ -56,7 +56,7 @@ final class PodRequests {
 
     static String advice(RestoreContext context) {
         ObjectMeta restore = context.restore().getMetadata();
-        return "the operator does not create these pods again, so this command must run: kubectl rekindle wait restore/"
+        return "the plugin creates the pods, so run this, or keep it running: kubectl rekindle wait restore/"
                 + restore.getName() + " -n " + restore.getNamespace();
     }
 }
