@@ -20,7 +20,7 @@ import dev.rekindle.controller.restore.guard.GuardReconciler;
 import dev.rekindle.controller.restore.preflight.Preflight;
 import dev.rekindle.controller.restore.preflight.RunningEtcdProbe;
 import dev.rekindle.controller.restore.source.SnapshotSources;
-import dev.rekindle.controller.restore.steps.MemberConnector.PodIpConnector;
+import dev.rekindle.controller.restore.state.MemberConnector.PodIpConnector;
 import dev.rekindle.controller.restore.target.Targets;
 import dev.rekindle.controller.schedule.PolicyAnnotations;
 import dev.rekindle.controller.schedule.ScheduleReconciler;

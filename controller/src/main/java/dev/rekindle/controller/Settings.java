@@ -3,7 +3,7 @@ package dev.rekindle.controller;
 import dev.rekindle.controller.backup.BackupSettings;
 import dev.rekindle.controller.kube.Install;
 import dev.rekindle.controller.kube.Install.Directories;
-import dev.rekindle.controller.restore.steps.LocalizeContainer.LocalizeImages;
+import dev.rekindle.controller.restore.injection.LocalizeContainer.LocalizeImages;
 import dev.rekindle.objectstore.net.AddressPolicy;
 import dev.rekindle.objectstore.net.Cidr;
 import java.io.IOException;

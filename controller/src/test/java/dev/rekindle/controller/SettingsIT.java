@@ -3,7 +3,7 @@ package dev.rekindle.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rekindle.controller.restore.steps.LocalizeContainer.LocalizeImages;
+import dev.rekindle.controller.restore.injection.LocalizeContainer.LocalizeImages;
 import dev.rekindle.objectstore.net.AddressPolicy;
 import dev.rekindle.testing.CommandResult;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;

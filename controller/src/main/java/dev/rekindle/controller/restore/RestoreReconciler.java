@@ -2,8 +2,8 @@ package dev.rekindle.controller.restore;
 
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.controller.kube.NamespaceLimit;
-import dev.rekindle.controller.restore.steps.RestoreStateMachine;
-import dev.rekindle.controller.restore.steps.RestoreStatusStore;
+import dev.rekindle.controller.restore.machine.RestoreStateMachine;
+import dev.rekindle.controller.restore.state.RestoreStatusStore;
 import dev.rekindle.controller.restore.target.Targets;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.client.KubernetesClient;

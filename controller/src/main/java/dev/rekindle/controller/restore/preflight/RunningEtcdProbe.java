@@ -8,7 +8,7 @@ import dev.rekindle.backup.etcd.MemberList;
 import dev.rekindle.backup.etcd.MemberStatus;
 import dev.rekindle.backup.etcd.RangeQuery;
 import dev.rekindle.controller.restore.source.ChosenSnapshot.EtcdState;
-import dev.rekindle.controller.restore.steps.MemberConnector;
+import dev.rekindle.controller.restore.state.MemberConnector;
 import dev.rekindle.controller.restore.target.DataVolume.DataMount;
 import dev.rekindle.controller.restore.target.ObservedTarget;
 import dev.rekindle.controller.status.ProblemException;

@@ -4,7 +4,7 @@ import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.Role;
 import dev.rekindle.controller.kube.PodOwners;
-import dev.rekindle.controller.restore.steps.TemplateInjection.TemplateDryRun;
+import dev.rekindle.controller.restore.injection.TemplateInjection.TemplateDryRun;
 import dev.rekindle.controller.restore.target.ExpectedPod.QuorumProbe;
 import dev.rekindle.controller.restore.target.ObservedTarget;
 import dev.rekindle.controller.restore.target.ObservedTarget.OwnerLayout;

@@ -1,10 +1,20 @@
 package dev.rekindle.controller.restore.steps;
 
+import dev.rekindle.controller.restore.state.ClusterGuard;
+import dev.rekindle.controller.restore.state.InjectedPod;
+import dev.rekindle.controller.restore.injection.InjectionDryRun;
+import dev.rekindle.controller.restore.state.MemberData;
+import dev.rekindle.controller.restore.state.MemberPodState;
+import dev.rekindle.controller.restore.state.PodDeleter;
+import dev.rekindle.controller.restore.state.RestoreContext;
+import dev.rekindle.controller.restore.state.RestoreStatusDraft;
+import dev.rekindle.controller.restore.state.RestoreStep;
+
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.PodRole;
-import dev.rekindle.controller.restore.steps.PodDeleter.GracePeriod;
-import dev.rekindle.controller.restore.steps.RestoreStep.StepResult;
-import dev.rekindle.controller.restore.steps.RollbackProgress.RollbackInstructions;
+import dev.rekindle.controller.restore.state.PodDeleter.GracePeriod;
+import dev.rekindle.controller.restore.state.RestoreStep.StepResult;
+import dev.rekindle.controller.restore.rollback.RollbackProgress.RollbackInstructions;
 import dev.rekindle.controller.status.ProblemException;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
@@ -15,14 +25,14 @@ import java.util.stream.Collectors;
  * Cleans up after a failed or cancelled restore and reports the state of the target. If an in-place restore changed no
  * volume, the pods are recreated without the init container and serve the old data again.
  */
-final class AbortStep implements RestoreStep {
+public final class AbortStep implements RestoreStep {
     private final BackupBeforeStep backup;
     private final ClusterGuard guard;
     private final InjectionDryRun dryRun;
     private final PodDeleter deleter;
     private final RestoreCleanup cleanup;
 
-    AbortStep(
+    public AbortStep(
             BackupBeforeStep backup,
             ClusterGuard guard,
             InjectionDryRun dryRun,
@@ -72,7 +82,7 @@ final class AbortStep implements RestoreStep {
     }
 
     /** Ends the restore although its target cannot be read, so that it does not block other restores. */
-    StepResult onProblem(EtcdRestore restore, RestoreStatusDraft draft, ProblemException problem) {
+    public StepResult onProblem(EtcdRestore restore, RestoreStatusDraft draft, ProblemException problem) {
         cleanup.removeAll(restore);
         new EndingRestore(restore, draft)
                 .finish(draft.phase(), "The state of its target could not be read: " + problem.userMessage());

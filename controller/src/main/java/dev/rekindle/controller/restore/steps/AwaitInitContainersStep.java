@@ -1,14 +1,20 @@
 package dev.rekindle.controller.restore.steps;
 
+import dev.rekindle.controller.restore.state.InjectedPod;
+import dev.rekindle.controller.restore.state.MemberPodState;
+import dev.rekindle.controller.restore.state.RestoreContext;
+import dev.rekindle.controller.restore.state.RestoreStep;
+import dev.rekindle.controller.restore.state.RestoredMemberBuilder;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.rekindle.api.Progress;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.RestoredMember;
 import dev.rekindle.controller.kube.PodStartProblem;
-import dev.rekindle.controller.restore.steps.InjectedPod.InitContainerResult;
-import dev.rekindle.controller.restore.steps.MemberPodState.MemberState;
-import dev.rekindle.controller.restore.steps.RestoreStatusDraft.AftermathReports;
-import dev.rekindle.controller.restore.steps.RestoreStep.StepResult;
+import dev.rekindle.controller.restore.state.InjectedPod.InitContainerResult;
+import dev.rekindle.controller.restore.state.MemberPodState.MemberState;
+import dev.rekindle.controller.restore.state.RestoreStatusDraft.AftermathReports;
+import dev.rekindle.controller.restore.state.RestoreStep.StepResult;
 import dev.rekindle.controller.status.RecordedTime;
 import dev.rekindle.controller.status.StatusText;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
@@ -28,7 +34,7 @@ import java.util.Optional;
  * Copies the pods' progress into the status until the init container has finished on every member that gets the
  * snapshot.
  */
-final class AwaitInitContainersStep implements RestoreStep {
+public final class AwaitInitContainersStep implements RestoreStep {
     /** Time for peers to find each other before etcd crashes are blamed on the data. */
     private static final Duration SETTLE_TIME = Duration.ofMinutes(1);
 
@@ -38,7 +44,7 @@ final class AwaitInitContainersStep implements RestoreStep {
     private final PodLogs logs;
     private final Clock clock;
 
-    AwaitInitContainersStep(PodLogs logs, Clock clock) {
+    public AwaitInitContainersStep(PodLogs logs, Clock clock) {
         this.logs = logs;
         this.clock = clock;
     }
@@ -146,7 +152,7 @@ final class AwaitInitContainersStep implements RestoreStep {
     }
 
     /** Describes the state of each member for a status message. */
-    static String describe(List<MemberPodState> open) {
+    public static String describe(List<MemberPodState> open) {
         return StatusText.grouped(open, podState -> podState.role().pod(), AwaitInitContainersStep::describe);
     }
 
@@ -181,7 +187,7 @@ final class AwaitInitContainersStep implements RestoreStep {
     }
 
     /** Reads the tail of container logs. Logs are only informational, so an unreadable log counts as empty. */
-    static final class PodLogs {
+    public static final class PodLogs {
 
         private static final int LAST_LINES = 100;
         private static final int PROGRESS_LINES = 8;
@@ -190,7 +196,7 @@ final class AwaitInitContainersStep implements RestoreStep {
         private final KubernetesClient client;
         private final Clock clock;
 
-        PodLogs(KubernetesClient client, Clock clock) {
+        public PodLogs(KubernetesClient client, Clock clock) {
             this.client = client;
             this.clock = clock;
         }

@@ -1,5 +1,13 @@
 package dev.rekindle.controller.restore.steps;
 
+import dev.rekindle.controller.restore.state.ArchiveReports;
+import dev.rekindle.controller.restore.state.MemberConnector;
+import dev.rekindle.controller.restore.state.RestoreContext;
+import dev.rekindle.controller.restore.injection.RestoreInjections;
+import dev.rekindle.controller.restore.state.RestoreStatusDraft;
+import dev.rekindle.controller.restore.state.RestoreStep;
+import dev.rekindle.controller.restore.state.RunningMembers;
+
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.BackupPhase;
 import dev.rekindle.api.backup.DeletionPolicy;
@@ -16,7 +24,7 @@ import dev.rekindle.backup.etcd.EtcdException;
 import dev.rekindle.controller.backup.BackupReconciler;
 import dev.rekindle.controller.backup.BeforeRestoreLabel;
 import dev.rekindle.controller.kube.PagedList;
-import dev.rekindle.controller.restore.steps.RestoreStep.StepResult;
+import dev.rekindle.controller.restore.state.RestoreStep.StepResult;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.status.Problems.ApiRejection;
 import dev.rekindle.controller.status.StatusText;
@@ -42,7 +50,7 @@ import java.util.Optional;
  * Backs up the etcd whose data the restore will replace. An archive shares the fate of its volume, and an entrypoint may delete it. The
  * backup is an EtcdBackup with the settings of the etcd's last one.
  */
-final class BackupBeforeStep implements RestoreStep {
+public final class BackupBeforeStep implements RestoreStep {
     private static final String RUNNING = "Running";
     private static final String NOT_TAKEN = "NotTaken";
     private static final int MAX_PREFIX_LENGTH = 47;
@@ -54,7 +62,7 @@ final class BackupBeforeStep implements RestoreStep {
     private final RestoreInjections injections;
     private final Clock clock;
 
-    BackupBeforeStep(KubernetesClient client, MemberConnector etcd, RestoreInjections injections, Clock clock) {
+    public BackupBeforeStep(KubernetesClient client, MemberConnector etcd, RestoreInjections injections, Clock clock) {
         this.client = client;
         this.etcd = etcd;
         this.injections = injections;
@@ -222,7 +230,7 @@ final class BackupBeforeStep implements RestoreStep {
     }
 
     /** Deletes the backup with its stored object, once the archives are deleted. */
-    void deleteWithArchives(RestoreContext context) {
+    public void deleteWithArchives(RestoreContext context) {
         if (describe(context.draft()).isPresent()) {
             delete(context);
             context.status().backupBefore(new BackupBeforeReport(ArchiveReports.DELETED, name(context), null));

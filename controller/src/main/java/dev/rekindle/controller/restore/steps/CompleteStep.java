@@ -1,5 +1,14 @@
 package dev.rekindle.controller.restore.steps;
 
+import dev.rekindle.controller.restore.state.ClusterGuard;
+import dev.rekindle.controller.restore.state.MemberConnector;
+import dev.rekindle.controller.restore.state.PodDeleter;
+import dev.rekindle.controller.restore.state.PodWatches;
+import dev.rekindle.controller.restore.state.RestoreContext;
+import dev.rekindle.controller.restore.injection.RestoreInjections;
+import dev.rekindle.controller.restore.state.RestoreStep;
+import dev.rekindle.controller.restore.state.RestoredMemberBuilder;
+
 import com.google.protobuf.ByteString;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.RestorePhase;
@@ -13,11 +22,11 @@ import dev.rekindle.backup.etcd.MemberStatus;
 import dev.rekindle.backup.etcd.RangeQuery;
 import dev.rekindle.controller.etcd.InitialClusterFlag;
 import dev.rekindle.controller.restore.source.ChosenSnapshot.EtcdState;
-import dev.rekindle.controller.restore.steps.MemberPodState.MemberState;
+import dev.rekindle.controller.restore.state.MemberPodState.MemberState;
 import dev.rekindle.controller.restore.steps.MemberVerifier.MemberVerification.Hash;
-import dev.rekindle.controller.restore.steps.PodDeleter.GracePeriod;
-import dev.rekindle.controller.restore.steps.RestoreStatusDraft.AftermathReports;
-import dev.rekindle.controller.restore.steps.RestoreStep.StepResult;
+import dev.rekindle.controller.restore.state.PodDeleter.GracePeriod;
+import dev.rekindle.controller.restore.state.RestoreStatusDraft.AftermathReports;
+import dev.rekindle.controller.restore.state.RestoreStep.StepResult;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.snapshot.RowChecksums;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -32,7 +41,7 @@ import java.util.stream.Collectors;
  * Finishes a restore whose members are verified: creates the guard, deletes the injection, waits for the cluster to
  * reach its full size and for Ready pods, and unlocks the target. From here on, a lost volume cannot bring the old data back.
  */
-final class CompleteStep implements RestoreStep {
+public final class CompleteStep implements RestoreStep {
     private final ClusterHealthCheck health;
     private final ClusterGuard guard;
     private final RestoreInjections injections;
@@ -42,7 +51,7 @@ final class CompleteStep implements RestoreStep {
     private final RestoreCleanup cleanup;
     private final PodReadiness readiness;
 
-    CompleteStep(
+    public CompleteStep(
             MemberConnector etcd,
             PodReadiness readiness,
             ClusterGuard guard,

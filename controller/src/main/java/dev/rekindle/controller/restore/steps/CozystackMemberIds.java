@@ -1,5 +1,7 @@
 package dev.rekindle.controller.restore.steps;
 
+import dev.rekindle.controller.restore.state.RestoreStatusDraft;
+
 import dev.rekindle.api.KnownOwner;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.RestoredMember;
@@ -20,10 +22,10 @@ import java.util.Optional;
  * Clears the member IDs that cozystack's operator has recorded, so that it looks them up again. A restore changes them, and the operator
  * would never finish removing a member under its old ID.
  */
-record CozystackMemberIds(KubernetesClient client) {
+public record CozystackMemberIds(KubernetesClient client) {
 
     /** Clears them for a restore that is about to be written as ended, if it has recreated pods. */
-    void clear(EtcdRestore restore, RestoreStatusDraft draft) {
+    public void clear(EtcdRestore restore, RestoreStatusDraft draft) {
         TargetReference target = Targets.reference(restore);
         if (!KnownOwner.of(target.apiVersion(), target.kind()).equals(Optional.of(KnownOwner.COZYSTACK))) {
             return;

@@ -1,18 +1,23 @@
 package dev.rekindle.controller.restore.steps;
 
+import dev.rekindle.controller.restore.state.ClusterGuard;
+import dev.rekindle.controller.restore.state.RestoreContext;
+import dev.rekindle.controller.restore.injection.RestoreInjections;
+import dev.rekindle.controller.restore.state.RestoreStep;
+
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.internal.RestoreInjection;
-import dev.rekindle.controller.restore.steps.RestoreStep.StepResult;
+import dev.rekindle.controller.restore.state.RestoreStep.StepResult;
 import dev.rekindle.controller.status.ProblemException;
 import java.util.Optional;
 
 /** Creates the RestoreInjection. From then on, every new pod of the target is restored. */
-final class CreateInjectionStep implements RestoreStep {
+public final class CreateInjectionStep implements RestoreStep {
 
     private final RestoreInjections injections;
     private final ClusterGuard guard;
 
-    CreateInjectionStep(RestoreInjections injections, ClusterGuard guard) {
+    public CreateInjectionStep(RestoreInjections injections, ClusterGuard guard) {
 
         this.injections = injections;
         this.guard = guard;

@@ -1,5 +1,7 @@
 package dev.rekindle.controller.restore.steps;
 
+import dev.rekindle.controller.restore.state.RestoreStatusDraft;
+
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.api.schema.DurationText;
@@ -11,7 +13,7 @@ import java.util.regex.Pattern;
  * The deadline and message of a restore that rolls back or cleans up. The message is the cause followed by the progress,
  * and the cause is parsed from there.
  */
-record EndingRestore(EtcdRestore restore, RestoreStatusDraft draft) {
+public record EndingRestore(EtcdRestore restore, RestoreStatusDraft draft) {
     private static final String ROLLING_BACK = ". Rolling back: ";
     private static final String CLEANING_UP = ". Cleaning up: ";
     private static final Pattern SEPARATOR =
@@ -22,22 +24,22 @@ record EndingRestore(EtcdRestore restore, RestoreStatusDraft draft) {
     private static final Duration MIN_TIMEOUT = Duration.ofMinutes(5);
 
     /** A cleanup gets one {@code spec.timeout}. A rollback gets a second one for its pod rollout. */
-    boolean isOverdue() {
+    public boolean isOverdue() {
         Duration timeout = DurationText.parse(restore.getSpec().timeout()).multipliedBy(isRollback() ? 2 : 1);
         return draft.isStepOlderThan(timeout.compareTo(MIN_TIMEOUT) < 0 ? MIN_TIMEOUT : timeout);
     }
 
     /** Returns the message while the restore waits for this. */
-    String waiting(String progress) {
+    public String waiting(String progress) {
         return withCause(separator() + progress);
     }
 
-    String separator() {
+    public String separator() {
         return isRollback() ? ROLLING_BACK : CLEANING_UP;
     }
 
     /** Ends the restore with its cause and a sentence about the target. */
-    void finish(RestorePhase phase, String sentence) {
+    public void finish(RestorePhase phase, String sentence) {
         String backup = isRollback() && phase == RestorePhase.FAILED
                 ? BackupBeforeStep.describe(draft).map(kept -> "; " + kept).orElse("")
                 : "";
@@ -45,7 +47,7 @@ record EndingRestore(EtcdRestore restore, RestoreStatusDraft draft) {
         draft.finish(phase, draft.reason(), withCause(backup + ". " + sentence));
     }
 
-    boolean isRollback() {
+    public boolean isRollback() {
         return draft.phase() == RestorePhase.ROLLING_BACK;
     }
 

@@ -1,5 +1,7 @@
 package dev.rekindle.controller.restore.steps;
 
+import dev.rekindle.controller.restore.state.InjectedPod;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import dev.rekindle.api.Reason;
@@ -8,7 +10,7 @@ import dev.rekindle.backup.etcd.EtcdConnection;
 import dev.rekindle.backup.etcd.EtcdException;
 import dev.rekindle.backup.etcd.MemberStatus;
 import dev.rekindle.backup.etcd.RangeQuery;
-import dev.rekindle.controller.restore.steps.InjectedPod.InitContainerResult;
+import dev.rekindle.controller.restore.state.InjectedPod.InitContainerResult;
 import dev.rekindle.controller.restore.steps.MemberVerifier.MemberVerification.Hash;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -22,7 +24,7 @@ import java.util.OptionalLong;
  *
  * @param clusterId the ID that the init container computed; empty if it is no longer reported
  */
-record MemberVerifier(ExpectedData expected, Optional<String> clusterId) {
+public record MemberVerifier(ExpectedData expected, Optional<String> clusterId) {
     private static final Duration LEASE = Duration.ofMinutes(1);
 
     /** Verifies the first or only member. */
@@ -117,7 +119,7 @@ record MemberVerifier(ExpectedData expected, Optional<String> clusterId) {
     }
 
     /** The result of verifying one member. */
-    sealed interface MemberVerification {
+    public sealed interface MemberVerification {
 
         /**
          * The member belongs to the restored cluster, accepts writes and has the snapshot's data.

@@ -1,5 +1,7 @@
 package dev.rekindle.controller.restore.steps;
 
+import dev.rekindle.controller.restore.state.RestoreContext;
+
 import dev.rekindle.controller.status.StatusText;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Probe;
@@ -14,7 +16,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Tells which restored pods are not Ready, and why. A Service sends no client to them, however well their etcd works. */
-final class PodReadiness {
+public final class PodReadiness {
     /** Time for a kubelet to report, and for a script to finish its work after etcd has started. */
     private static final Duration MARGIN = Duration.ofMinutes(1);
 
@@ -22,7 +24,7 @@ final class PodReadiness {
 
     private final KubernetesClient client;
 
-    PodReadiness(KubernetesClient client) {
+    public PodReadiness(KubernetesClient client) {
         this.client = client;
     }
 

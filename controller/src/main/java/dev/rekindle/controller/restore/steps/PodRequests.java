@@ -1,9 +1,12 @@
 package dev.rekindle.controller.restore.steps;
 
+import dev.rekindle.controller.restore.state.InjectedPod;
+import dev.rekindle.controller.restore.state.RestoreContext;
+
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.PodRequest;
 import dev.rekindle.api.restore.PodRole;
-import dev.rekindle.controller.restore.steps.RestoreStep.StepResult;
+import dev.rekindle.controller.restore.state.RestoreStep.StepResult;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.List;
 
@@ -11,18 +14,18 @@ import java.util.List;
  * Asks {@code kubectl rekindle} for the pods that a paused etcd-operator does not create. The controller may create no such pod itself
  * (docs/decisions/0031).
  */
-final class PodRequests {
+public final class PodRequests {
     private PodRequests() {}
 
     /** Waits before the first change until the plugin follows the restore. Otherwise etcd would stay down. */
-    static StepResult awaitCreator(RestoreContext context) {
+    public static StepResult awaitCreator(RestoreContext context) {
         return context.attempts() > 0 || isConfirmed(context)
                 ? new StepResult.Done()
                 : new StepResult.Wait(Reason.WAITING_FOR_PODS, "nothing was touched yet; " + advice(context));
     }
 
     /** Returns whether pods may be deleted, and asks for the confirmation if not. An undo changes the generation, and so asks again. */
-    static boolean isConfirmed(RestoreContext context) {
+    public static boolean isConfirmed(RestoreContext context) {
         ObjectMeta restore = context.restore().getMetadata();
         String wanted = String.valueOf(restore.getGeneration());
         boolean isConfirmed = !context.needsPodCreator()
@@ -32,7 +35,7 @@ final class PodRequests {
     }
 
     /** Lists the missing pods once all others are the restore's, or the rollback's. Old and new members never run side by side. */
-    static StepResult update(RestoreContext context, StepResult result) {
+    public static StepResult update(RestoreContext context, StepResult result) {
         if (!context.needsPodCreator() || context.attempts() == 0) {
             return result;
         }
@@ -54,7 +57,7 @@ final class PodRequests {
         return result;
     }
 
-    static String advice(RestoreContext context) {
+    public static String advice(RestoreContext context) {
         ObjectMeta restore = context.restore().getMetadata();
         return "the plugin creates the pods, so run this, or keep it running: kubectl rekindle wait restore/"
                 + restore.getName() + " -n " + restore.getNamespace();

@@ -1,7 +1,12 @@
 package dev.rekindle.controller.restore.steps;
 
+import dev.rekindle.controller.restore.state.InjectedPod;
+import dev.rekindle.controller.restore.injection.InjectionDryRun;
+import dev.rekindle.controller.restore.state.PodDeleter;
+import dev.rekindle.controller.restore.state.RestoreContext;
+
 import dev.rekindle.api.restore.InjectionWay;
-import dev.rekindle.controller.restore.steps.PodDeleter.GracePeriod;
+import dev.rekindle.controller.restore.state.PodDeleter.GracePeriod;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 import java.util.Optional;
@@ -11,17 +16,17 @@ import java.util.stream.Collectors;
  * Recreates, one at a time, the pods that differ from their owner's spec once the injections are deleted. These pods
  * had a probe removed or got the init container from their template. Progress is read from the pods.
  */
-final class PodRollout {
+public final class PodRollout {
     private final InjectionDryRun dryRun;
     private final PodDeleter deleter;
 
-    PodRollout(InjectionDryRun dryRun, PodDeleter deleter) {
+    public PodRollout(InjectionDryRun dryRun, PodDeleter deleter) {
         this.dryRun = dryRun;
         this.deleter = deleter;
     }
 
     /** Returns this restore's pods that differ from their owner's spec, by ordinal. */
-    static List<Pod> outdated(RestoreContext context) {
+    public static List<Pod> outdated(RestoreContext context) {
         return context.pods()
                 .filter(pod -> InjectedPod.hasToken(pod, context.token()))
                 .filter(pod -> context.injectionMethod() == InjectionWay.TEMPLATE
@@ -30,7 +35,7 @@ final class PodRollout {
     }
 
     /** Describes the outdated pods for the final message. Empty if there are none. */
-    static String describeOutdated(RestoreContext context) {
+    public static String describeOutdated(RestoreContext context) {
         String names = names(outdated(context));
         if (names.isEmpty()) {
             return "";
@@ -47,7 +52,7 @@ final class PodRollout {
      * @param outdated the outdated pods; not empty
      * @return what to wait for
      */
-    String recreateNext(RestoreContext context, List<Pod> outdated) throws InterruptedException {
+    public String recreateNext(RestoreContext context, List<Pod> outdated) throws InterruptedException {
         List<Pod> terminating = context.pods().filter(Pod::isMarkedForDeletion).toList();
         if (!terminating.isEmpty()) {
             return "recreating pods from their owner's spec, one at a time; now " + names(terminating);
@@ -76,7 +81,7 @@ final class PodRollout {
                         .isEmpty();
     }
 
-    static String names(List<Pod> pods) {
+    public static String names(List<Pod> pods) {
         return pods.stream().map(pod -> pod.getMetadata().getName()).collect(Collectors.joining(", "));
     }
 }

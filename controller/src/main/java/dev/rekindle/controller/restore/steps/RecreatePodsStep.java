@@ -1,5 +1,14 @@
 package dev.rekindle.controller.restore.steps;
 
+import dev.rekindle.controller.restore.state.InjectedPod;
+import dev.rekindle.controller.restore.injection.InjectionDryRun;
+import dev.rekindle.controller.restore.state.PodDeleter;
+import dev.rekindle.controller.restore.state.PodWatches;
+import dev.rekindle.controller.restore.state.RestoreContext;
+import dev.rekindle.controller.restore.injection.RestoreInjections;
+import dev.rekindle.controller.restore.state.RestoreStep;
+import dev.rekindle.controller.restore.injection.TemplateInjection;
+
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.internal.OrderedRole;
 import dev.rekindle.api.internal.RestoreInjection;
@@ -7,8 +16,8 @@ import dev.rekindle.api.restore.EtcdClusterTemplate;
 import dev.rekindle.api.restore.RestoreTarget.EtcdClusterTarget;
 import dev.rekindle.api.restore.Role;
 import dev.rekindle.api.restore.TargetMode;
-import dev.rekindle.controller.restore.steps.PodDeleter.GracePeriod;
-import dev.rekindle.controller.restore.steps.RestoreStep.StepResult;
+import dev.rekindle.controller.restore.state.PodDeleter.GracePeriod;
+import dev.rekindle.controller.restore.state.RestoreStep.StepResult;
 import dev.rekindle.controller.restore.target.Targets.RestoreLock;
 import dev.rekindle.controller.restore.target.Targets.TargetReference;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
@@ -25,7 +34,7 @@ import java.util.Optional;
  * Replaces the target's pods with injected ones. Once the API servers apply the injection, it deletes every pod without
  * this restore's token, both old pods and pods that slipped through, and the owner recreates them.
  */
-final class RecreatePodsStep implements RestoreStep {
+public final class RecreatePodsStep implements RestoreStep {
     /**
      * A pod occasionally wins the race against the injection. Retrying cannot beat a webhook that removes the init
      * container.
@@ -39,7 +48,7 @@ final class RecreatePodsStep implements RestoreStep {
     private final PodWatches watches;
     private final PodDeleter deleter;
 
-    RecreatePodsStep(
+    public RecreatePodsStep(
             KubernetesClient client,
             RestoreInjections injections,
             TemplateInjection template,

@@ -1,7 +1,14 @@
 package dev.rekindle.controller.restore.steps;
 
+import dev.rekindle.controller.restore.state.PodWatches;
+import dev.rekindle.controller.restore.state.RestoreContext;
+import dev.rekindle.controller.restore.injection.RestoreInjections;
+import dev.rekindle.controller.restore.state.TargetLock;
+import dev.rekindle.controller.restore.injection.TemplateInjection;
+import dev.rekindle.controller.restore.injection.TicketSecret;
+
 import dev.rekindle.api.restore.EtcdRestore;
-import dev.rekindle.controller.restore.steps.TrialStep.TrialPods;
+import dev.rekindle.controller.restore.trial.TrialStep.TrialPods;
 import dev.rekindle.controller.restore.target.Targets;
 import dev.rekindle.controller.restore.target.Targets.TargetReference;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -10,7 +17,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
  * Removes what a restore added, in this order: template patch, injections, trial pods, ticket, lock. Objects of other
  * restores are left alone.
  */
-final class RestoreCleanup {
+public final class RestoreCleanup {
     private final RestoreInjections injections;
     private final TrialPods trials;
     private final TicketSecret tickets;
@@ -18,7 +25,7 @@ final class RestoreCleanup {
     private final TargetLock locks;
     private final PodWatches watches;
 
-    RestoreCleanup(
+    public RestoreCleanup(
             RestoreInjections injections,
             TrialPods trials,
             TicketSecret tickets,
@@ -33,13 +40,13 @@ final class RestoreCleanup {
         this.watches = watches;
     }
 
-    void removeAll(EtcdRestore restore) {
+    public void removeAll(EtcdRestore restore) {
         removeInjection(restore);
         unlock(restore, Targets.reference(restore));
     }
 
     /** Returns false if a request fails. The ticket goes first, so that an injection that stays cannot restore a pod. */
-    boolean tryRemoveAll(EtcdRestore restore) {
+    public boolean tryRemoveAll(EtcdRestore restore) {
         try {
             watches.stop(restore);
             tickets.remove(restore);
@@ -51,7 +58,7 @@ final class RestoreCleanup {
     }
 
     /** Removes everything except the lock. */
-    void removeInjection(EtcdRestore restore) {
+    public void removeInjection(EtcdRestore restore) {
         // The template goes first: while the injections exist, the gate holds back pods without the init container.
         template.revert(restore);
         injections.deleteAll(restore);

@@ -1,5 +1,11 @@
 package dev.rekindle.controller.restore.steps;
 
+import dev.rekindle.controller.restore.state.InjectedPod;
+import dev.rekindle.controller.restore.state.MemberData;
+import dev.rekindle.controller.restore.state.RestoreContext;
+import dev.rekindle.controller.restore.state.RestoreStatusDraft;
+import dev.rekindle.controller.restore.state.RestoreStep;
+
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.RestorePhase;
@@ -7,9 +13,9 @@ import dev.rekindle.api.restore.RestoredMember;
 import dev.rekindle.api.restore.StopReport;
 import dev.rekindle.controller.restore.clients.PausableOwner;
 import dev.rekindle.controller.restore.clients.Stoppable;
-import dev.rekindle.controller.restore.steps.MemberPodState.MemberState;
-import dev.rekindle.controller.restore.steps.RestoreStatusDraft.AftermathReports;
-import dev.rekindle.controller.restore.steps.RestoreStep.StepResult;
+import dev.rekindle.controller.restore.state.MemberPodState.MemberState;
+import dev.rekindle.controller.restore.state.RestoreStatusDraft.AftermathReports;
+import dev.rekindle.controller.restore.state.RestoreStep.StepResult;
 import dev.rekindle.controller.restore.target.ObservedTarget.OwnerLayout;
 import dev.rekindle.controller.restore.target.Targets;
 import dev.rekindle.controller.status.Problems.ApiRejection;
@@ -30,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * Pauses owners and scales clients to zero before etcd stops, and reverts both when the restore ends. The status records what an object
  * had before it is changed, so any controller can revert it.
  */
-final class StopClientsStep implements RestoreStep {
+public final class StopClientsStep implements RestoreStep {
     private static final String STOPPING = "Stopping";
     private static final String STOPPED = "Stopped";
     private static final String RESUMED = "Resumed";
@@ -40,7 +46,7 @@ final class StopClientsStep implements RestoreStep {
     private final KubernetesClient client;
     private final Clock clock;
 
-    StopClientsStep(KubernetesClient client, Clock clock) {
+    public StopClientsStep(KubernetesClient client, Clock clock) {
         this.client = client;
         this.clock = clock;
     }
@@ -110,7 +116,7 @@ final class StopClientsStep implements RestoreStep {
     }
 
     /** Makes an undo look again at what the restore found stopped, since it may run by now. */
-    static void forgetUnchanged(RestoreStatusDraft draft) {
+    public static void forgetUnchanged(RestoreStatusDraft draft) {
         draft.status()
                 .stopped(draft.status().stopped().stream()
                         .filter(report -> !report.state().equals(UNCHANGED))
@@ -118,7 +124,7 @@ final class StopClientsStep implements RestoreStep {
     }
 
     /** Resumes etcd-operator once the members are verified, so that it adds those that are missing. */
-    StepResult resumeOperator(RestoreContext context) {
+    public StepResult resumeOperator(RestoreContext context) {
         Stoppable operator = operator(context.restore());
         report(context.draft(), operator)
                 .filter(StopClientsStep::isHeld)
@@ -131,7 +137,7 @@ final class StopClientsStep implements RestoreStep {
      *
      * @param mayRetry whether to throw if a request fails for a passing reason
      */
-    void resumeAll(EtcdRestore restore, RestoreStatusDraft draft, boolean mayRetry) {
+    public void resumeAll(EtcdRestore restore, RestoreStatusDraft draft, boolean mayRetry) {
         var left = new ArrayList<String>();
         for (Stoppable object : objects(restore, true).reversed()) {
             report(draft, object).filter(StopClientsStep::isHeld).ifPresent(report -> {

@@ -1,18 +1,26 @@
 package dev.rekindle.controller.restore.steps;
 
+import dev.rekindle.controller.restore.state.InjectedPod;
+import dev.rekindle.controller.restore.state.MemberConnector;
+import dev.rekindle.controller.restore.state.MemberPodState;
+import dev.rekindle.controller.restore.state.RestoreContext;
+import dev.rekindle.controller.restore.state.RestoreStep;
+import dev.rekindle.controller.restore.state.RestoredMemberBuilder;
+import dev.rekindle.controller.restore.state.RestoreTimingsBuilder;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.SnapshotReport;
 import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.api.restore.RestoredMember;
 import dev.rekindle.backup.etcd.EtcdException;
-import dev.rekindle.controller.restore.steps.InjectedPod.InitContainerResult;
-import dev.rekindle.controller.restore.steps.MemberPodState.MemberState;
+import dev.rekindle.controller.restore.state.InjectedPod.InitContainerResult;
+import dev.rekindle.controller.restore.state.MemberPodState.MemberState;
 import dev.rekindle.controller.restore.steps.MemberVerifier.ExpectedData;
 import dev.rekindle.controller.restore.steps.MemberVerifier.MemberVerification;
 import dev.rekindle.controller.restore.steps.MemberVerifier.MemberVerification.Hash;
-import dev.rekindle.controller.restore.steps.RestoreStatusDraft.AftermathReports;
-import dev.rekindle.controller.restore.steps.RestoreStep.StepResult;
+import dev.rekindle.controller.restore.state.RestoreStatusDraft.AftermathReports;
+import dev.rekindle.controller.restore.state.RestoreStep.StepResult;
 import dev.rekindle.controller.status.ProblemException;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -27,10 +35,10 @@ import org.jspecify.annotations.Nullable;
  * Verifies each restored member, checks that all agree, and records their IDs and hashes. The phase {@code Proving}
  * starts after this step has succeeded.
  */
-final class VerifyMembersStep implements RestoreStep {
+public final class VerifyMembersStep implements RestoreStep {
     private final MemberConnector etcd;
 
-    VerifyMembersStep(MemberConnector etcd) {
+    public VerifyMembersStep(MemberConnector etcd) {
         this.etcd = etcd;
     }
 

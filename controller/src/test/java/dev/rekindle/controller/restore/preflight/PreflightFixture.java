@@ -28,7 +28,7 @@ import dev.rekindle.controller.kube.Install;
 import dev.rekindle.controller.restore.preflight.Preflight.PreflightResult;
 import dev.rekindle.controller.restore.source.SnapshotSources;
 import dev.rekindle.controller.restore.steps.InstalledApi;
-import dev.rekindle.controller.restore.steps.MemberConnector.PodIpConnector;
+import dev.rekindle.controller.restore.state.MemberConnector.PodIpConnector;
 import dev.rekindle.controller.restore.target.Targets;
 import dev.rekindle.controller.status.Conditions;
 import dev.rekindle.controller.status.ProblemException;

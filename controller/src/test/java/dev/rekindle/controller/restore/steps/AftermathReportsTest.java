@@ -7,7 +7,7 @@ import dev.rekindle.api.backup.StoredObjectReport;
 import dev.rekindle.api.restore.AftermathReport;
 import dev.rekindle.controller.restore.source.ChosenSnapshot;
 import dev.rekindle.controller.restore.source.ChosenSnapshot.EtcdState;
-import dev.rekindle.controller.restore.steps.RestoreStatusDraft.AftermathReports;
+import dev.rekindle.controller.restore.state.RestoreStatusDraft.AftermathReports;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;

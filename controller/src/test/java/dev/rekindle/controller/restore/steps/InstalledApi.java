@@ -2,7 +2,7 @@ package dev.rekindle.controller.restore.steps;
 
 import dev.rekindle.api.internal.RestoreInjection;
 import dev.rekindle.controller.InstalledCrds;
-import dev.rekindle.controller.restore.steps.LocalizeContainer.LocalizeImages;
+import dev.rekindle.controller.restore.injection.LocalizeContainer.LocalizeImages;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.Command;
 import dev.rekindle.testing.TestCache;

@@ -1,5 +1,12 @@
 package dev.rekindle.controller.restore.steps;
 
+import dev.rekindle.controller.restore.state.InjectedPod;
+import dev.rekindle.controller.restore.state.PodWatches;
+import dev.rekindle.controller.restore.state.RestoreStatusDraft;
+import dev.rekindle.controller.restore.state.RestoreStatusStore;
+import dev.rekindle.controller.restore.state.EtcdRestoreStatusBuilder;
+import dev.rekindle.controller.restore.state.AftermathReportBuilder;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.restore.ArchiveReport;

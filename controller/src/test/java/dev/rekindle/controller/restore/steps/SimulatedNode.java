@@ -1,6 +1,9 @@
 package dev.rekindle.controller.restore.steps;
 
-import dev.rekindle.controller.restore.steps.TrialStep.TrialTimeouts;
+import dev.rekindle.controller.restore.trial.TrialPod;
+import dev.rekindle.controller.restore.trial.TrialState;
+
+import dev.rekindle.controller.restore.trial.TrialStep.TrialTimeouts;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodStatus;
@@ -17,7 +20,7 @@ public record SimulatedNode(KubernetesClient admin, String namespace) {
     public static final String NAME = "node-1";
 
     /** The state of a trial that read the snapshot or found enough space. */
-    static final String PASSED = """
+    public static final String PASSED = """
             {"terminated": {"exitCode": 0, "reason": "Completed", "message": "{\\"event\\":\\"end\\",\\"reason\\":\\"Completed\\",\\"freeBytes\\":1000000000,\\"exitCode\\":0}"}}""";
 
     /** Finishes terminating pods. A scheduled pod remains until its kubelet does this. */

@@ -1,5 +1,11 @@
 package dev.rekindle.controller.restore.steps;
 
+import dev.rekindle.controller.restore.state.MemberConnector;
+import dev.rekindle.controller.restore.state.PodWatches;
+import dev.rekindle.controller.restore.machine.RestoreStateMachine;
+import dev.rekindle.controller.restore.state.RestoreStatusDraft;
+import dev.rekindle.controller.restore.state.RestoreStatusStore;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.Reason;
@@ -16,7 +22,7 @@ import dev.rekindle.backup.etcd.Endpoint;
 import dev.rekindle.backup.etcd.EtcdConnection;
 import dev.rekindle.backup.etcd.EtcdException;
 import dev.rekindle.controller.restore.source.SnapshotSources.IssuedTicket;
-import dev.rekindle.controller.restore.steps.TrialStep.TrialTimeouts;
+import dev.rekindle.controller.restore.trial.TrialStep.TrialTimeouts;
 import dev.rekindle.controller.restore.target.ObservedTarget;
 import dev.rekindle.controller.restore.target.Targets;
 import dev.rekindle.controller.status.ProblemException;

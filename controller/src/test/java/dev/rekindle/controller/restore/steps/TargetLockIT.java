@@ -1,11 +1,16 @@
 package dev.rekindle.controller.restore.steps;
 
+import dev.rekindle.controller.restore.state.RestoreContext;
+import dev.rekindle.controller.restore.state.RestoreStatusDraft;
+import dev.rekindle.controller.restore.state.RestoreStatusStore;
+import dev.rekindle.controller.restore.state.TargetLock;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.RestorePhase;
-import dev.rekindle.controller.restore.steps.TargetLock.LockOutcome;
+import dev.rekindle.controller.restore.state.TargetLock.LockOutcome;
 import dev.rekindle.controller.restore.target.Targets.RestoreLock;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;

@@ -1,5 +1,10 @@
 package dev.rekindle.controller.restore.steps;
 
+import dev.rekindle.controller.restore.state.InjectedPod;
+import dev.rekindle.controller.restore.injection.RestoreInjections;
+import dev.rekindle.controller.restore.state.RestoreStatusDraft;
+import dev.rekindle.controller.restore.injection.TemplateInjection;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.internal.OrderedRole;

@@ -1,9 +1,12 @@
 package dev.rekindle.controller.restore.steps;
 
+import dev.rekindle.controller.restore.trial.TrialMessages;
+import dev.rekindle.controller.restore.trial.TrialPod;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.restore.EtcdRestore;
-import dev.rekindle.controller.restore.steps.TrialPod.MemberVolume;
+import dev.rekindle.controller.restore.trial.TrialPod.MemberVolume;
 import dev.rekindle.testing.kubernetes.ApiServer;
 import dev.rekindle.testing.kubernetes.KubernetesApi;
 import dev.rekindle.testing.kubernetes.TestNamespace;

@@ -1,5 +1,7 @@
 package dev.rekindle.controller.restore.steps;
 
+import dev.rekindle.controller.restore.state.PodWatches;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.restore.RestorePhase;

@@ -16,7 +16,7 @@ import dev.rekindle.backup.etcd.EtcdException;
 import dev.rekindle.backup.etcd.RangeQuery;
 import dev.rekindle.controller.etcd.PodMemberResolver;
 import dev.rekindle.controller.kube.PrivateFiles;
-import dev.rekindle.controller.restore.steps.MemberConnector;
+import dev.rekindle.controller.restore.state.MemberConnector;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.e2e.EtcdPods;
 import dev.rekindle.e2e.peer.EtcdCluster;

@@ -1,0 +1,139 @@
+package dev.rekindle.controller.restore.injection;
+
+import dev.rekindle.controller.restore.state.MemberPodState;
+import dev.rekindle.controller.restore.state.RestoreContext;
+
+import dev.rekindle.api.Reason;
+import dev.rekindle.api.restore.EtcdRestore;
+import dev.rekindle.controller.restore.source.SnapshotSources.IssuedTicket;
+import dev.rekindle.controller.restore.state.RestoreContext.RestoreOwnership;
+import dev.rekindle.controller.restore.state.RestoreStep.StepResult;
+import dev.rekindle.controller.status.ProblemException;
+import dev.rekindle.controller.status.RecordedTime;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
+import java.util.Map;
+import java.util.Optional;
+
+/** Manages the Secret {@code NAME-ticket}, which gives a restore's pods the snapshot's short-lived URL and metadata. */
+public final class TicketSecret {
+    /** The annotation with the URL's expiry time. */
+    static final String EXPIRES = "rekindle.dev/ticket-good-until";
+
+    private static final String ISSUED = "rekindle.dev/ticket-issued";
+
+    /** Limits renewals, because credentials that are about to expire give ever shorter tickets. */
+    private static final Duration MIN_RENEWAL_INTERVAL = Duration.ofSeconds(10);
+
+    /** The requested lifetime. Temporary credentials may grant less. */
+    static final Duration LIFETIME = Duration.ofHours(1);
+
+    private final KubernetesClient client;
+    private final TicketProvider issuer;
+    private final Clock clock;
+
+    public TicketSecret(KubernetesClient client, TicketProvider issuer, Clock clock) {
+        this.client = client;
+        this.issuer = issuer;
+        this.clock = clock;
+    }
+
+    public static String nameOf(EtcdRestore restore) {
+        return restore.getMetadata().getName() + "-ticket";
+    }
+
+    /** Keeps a valid ticket in place for as long as a pod may still need it. */
+    public StepResult issueTicket(RestoreContext context) throws ProblemException {
+        if (!context.podStates().stream().allMatch(MemberPodState::isDone)) {
+            ensure(context.restore());
+        }
+        return new StepResult.Done();
+    }
+
+    /** Creates the Secret, or renews it if less than half of its lifetime is left. */
+    private void ensure(EtcdRestore restore) throws ProblemException {
+        Optional<Secret> found = Optional.ofNullable(resource(restore).get());
+        if (found.isPresent() && !RestoreOwnership.owns(restore, found.get())) {
+            throw new ProblemException(
+                    Reason.BAD_REQUEST,
+                    "Secret " + nameOf(restore) + " exists and does not belong to this restore; delete it, or create an"
+                            + " EtcdRestore with another name");
+        }
+        Instant now = clock.instant();
+        if (found.filter(ticket -> isFresh(time(ticket, ISSUED), time(ticket, EXPIRES), now))
+                .isPresent()) {
+            return;
+        }
+        IssuedTicket ticket = issuer.ticket(restore, LIFETIME);
+        Secret wanted = new SecretBuilder()
+                .withMetadata(RestoreOwnership.metadata(restore, nameOf(restore)))
+                .editMetadata()
+                .addToAnnotations(ISSUED, now.truncatedTo(ChronoUnit.SECONDS).toString())
+                .addToAnnotations(
+                        EXPIRES,
+                        now.plus(ticket.lifetime())
+                                .truncatedTo(ChronoUnit.SECONDS)
+                                .toString())
+                .endMetadata()
+                .withStringData(ticket.files())
+                .build();
+        if (found.isPresent()) {
+            wanted.getMetadata().setResourceVersion(found.get().getMetadata().getResourceVersion());
+            client.resource(wanted).update();
+        } else {
+            client.resource(wanted).create();
+        }
+    }
+
+    /**
+     * Returns whether more than half of the lifetime is left. A ticket from the future is stale, because stores reject
+     * its URL.
+     */
+    static boolean isFresh(Instant issued, Instant expires, Instant now) {
+        Duration half = Duration.between(issued, expires).dividedBy(2);
+        Duration use = half.compareTo(MIN_RENEWAL_INTERVAL) < 0 ? MIN_RENEWAL_INTERVAL : half;
+        return now.isBefore(expires)
+                && new RecordedTime(issued).remaining(use, now).isPositive();
+    }
+
+    /** Deletes the Secret if this restore owns it. */
+    public void remove(EtcdRestore restore) {
+        Secret found = resource(restore).get();
+        if (found != null && RestoreOwnership.owns(restore, found)) {
+            resource(restore)
+                    .lockResourceVersion(found.getMetadata().getResourceVersion())
+                    .delete();
+        }
+    }
+
+    private Resource<Secret> resource(EtcdRestore restore) {
+        return client.secrets()
+                .inNamespace(restore.getMetadata().getNamespace())
+                .withName(nameOf(restore));
+    }
+
+    private static Instant time(Secret secret, String annotation) {
+        String text = Optional.ofNullable(secret.getMetadata().getAnnotations())
+                .orElse(Map.of())
+                .getOrDefault(annotation, "");
+        try {
+            return Instant.parse(text);
+        } catch (DateTimeParseException e) {
+            return Instant.EPOCH;
+        }
+    }
+
+    /** Issues tickets. */
+    @FunctionalInterface
+    public interface TicketProvider {
+        /** Issues a ticket whose URL should be valid for {@code life}. */
+        IssuedTicket ticket(EtcdRestore restore, Duration life) throws ProblemException;
+    }
+}
