@@ -1,5 +1,10 @@
 package dev.rekindle.localize;
 
+import dev.rekindle.localize.datadir.DataDirectoryState;
+import dev.rekindle.localize.datadir.RestorePaths;
+import dev.rekindle.localize.request.RestoreRequest;
+import dev.rekindle.localize.datadir.WorkDirectory;
+
 import dev.rekindle.localize.disk.Disk;
 import dev.rekindle.localize.disk.DiskEntry;
 import dev.rekindle.localize.failure.Reason;

@@ -1,5 +1,7 @@
 package dev.rekindle.localize;
 
+import dev.rekindle.localize.request.Progress;
+
 import dev.rekindle.localize.json.JsonObject;
 import dev.rekindle.localize.json.JsonWriter;
 import java.io.PrintStream;

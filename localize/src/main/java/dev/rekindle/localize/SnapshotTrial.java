@@ -1,5 +1,9 @@
 package dev.rekindle.localize;
 
+import dev.rekindle.localize.request.Acceptance;
+import dev.rekindle.localize.request.ExpectationCheck;
+import dev.rekindle.localize.request.Progress;
+
 import dev.rekindle.localize.decode.DecodedSource;
 import dev.rekindle.localize.decode.UnpackedSource;
 import dev.rekindle.localize.failure.RestoreException;

@@ -1,5 +1,9 @@
 package dev.rekindle.localize;
 
+import dev.rekindle.localize.datadir.KeptData;
+import dev.rekindle.localize.restore.RestoreResult;
+import dev.rekindle.localize.restore.RollbackResult;
+
 import dev.rekindle.localize.failure.ExitCode;
 import dev.rekindle.localize.failure.Failure;
 import dev.rekindle.localize.json.JsonArray;

@@ -1,5 +1,9 @@
 package dev.rekindle.localize;
 
+import dev.rekindle.localize.request.Acceptance;
+import dev.rekindle.localize.request.ExistingData;
+import dev.rekindle.localize.request.Expectations;
+
 import dev.rekindle.localize.decode.DecodedSource;
 import dev.rekindle.localize.decode.Encoding;
 import dev.rekindle.localize.decode.UnpackedSource;

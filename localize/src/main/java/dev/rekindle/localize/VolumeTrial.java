@@ -1,5 +1,8 @@
 package dev.rekindle.localize;
 
+import dev.rekindle.localize.datadir.KeptData;
+import dev.rekindle.localize.restore.MemberStaging;
+
 import dev.rekindle.localize.disk.Disk;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Optional;
 
 /** A forwarding disk, for tests that override one operation. */
-class DelegatingDisk implements Disk {
+public class DelegatingDisk implements Disk {
     private final Disk disk;
 
-    DelegatingDisk(Disk disk) {
+    public DelegatingDisk(Disk disk) {
         this.disk = disk;
     }
 

@@ -12,11 +12,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Compares, copies and deletes directory trees. */
-final class DirectoryTrees {
+public final class DirectoryTrees {
     private DirectoryTrees() {}
 
     /** Maps each relative path to a file's length and hash, or to {@code "directory"}. Empty if the root is missing. */
-    static Map<String, String> of(Path root) throws IOException {
+    public static Map<String, String> of(Path root) throws IOException {
         Map<String, String> tree = new TreeMap<>();
         if (!Files.exists(root)) {
             return tree;
@@ -38,7 +38,7 @@ final class DirectoryTrees {
         return tree;
     }
 
-    static void copy(Path from, Path to) throws IOException {
+    public static void copy(Path from, Path to) throws IOException {
         Files.walkFileTree(from, new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes)
@@ -55,7 +55,7 @@ final class DirectoryTrees {
         });
     }
 
-    static void delete(Path root) throws IOException {
+    public static void delete(Path root) throws IOException {
         if (!Files.exists(root)) {
             return;
         }

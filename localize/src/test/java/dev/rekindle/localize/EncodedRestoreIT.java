@@ -1,5 +1,16 @@
 package dev.rekindle.localize;
 
+import dev.rekindle.localize.request.Acceptance;
+import dev.rekindle.localize.request.Content;
+import dev.rekindle.localize.request.ExistingData;
+import dev.rekindle.localize.request.MemberPlan;
+import dev.rekindle.localize.request.Ownership;
+import dev.rekindle.localize.request.Progress;
+import dev.rekindle.localize.restore.Restore;
+import dev.rekindle.localize.request.RestoreRequest;
+import dev.rekindle.localize.request.Target;
+import dev.rekindle.localize.restore.CrashScenario;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 

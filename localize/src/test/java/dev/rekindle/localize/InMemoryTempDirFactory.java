@@ -8,7 +8,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDirFactory;
 
 /** Creates temporary directories in memory if possible, because the tests create thousands of small trees. */
-final class InMemoryTempDirFactory implements TempDirFactory {
+public final class InMemoryTempDirFactory implements TempDirFactory {
     private static final Path SHARED_MEMORY = Path.of("/dev/shm");
 
     @Override

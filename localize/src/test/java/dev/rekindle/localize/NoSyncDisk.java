@@ -1,5 +1,7 @@
 package dev.rekindle.localize;
 
+import dev.rekindle.localize.restore.CrashScenario;
+
 import dev.rekindle.localize.disk.Disk;
 import dev.rekindle.localize.disk.DiskFile;
 import dev.rekindle.localize.disk.PosixDisk;
@@ -8,7 +10,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
 /** The real disk without syncs, for speed. Can also simulate a file system without atomic exchange. */
-final class NoSyncDisk extends DelegatingDisk {
+public final class NoSyncDisk extends DelegatingDisk {
     private final Exchanges exchanges;
 
     /** Whether names can be exchanged. */
@@ -22,7 +24,7 @@ final class NoSyncDisk extends DelegatingDisk {
         this.exchanges = exchanges;
     }
 
-    static NoSyncDisk of(CrashScenario scenario) {
+    public static NoSyncDisk of(CrashScenario scenario) {
         return new NoSyncDisk(scenario.canExchange() ? Exchanges.POSSIBLE : Exchanges.UNSUPPORTED);
     }
 

@@ -1,5 +1,9 @@
 package dev.rekindle.localize;
 
+import dev.rekindle.localize.datadir.KeptData;
+import dev.rekindle.localize.datadir.OldData;
+import dev.rekindle.localize.restore.CrashScenario;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.localize.disk.PosixDisk;

@@ -25,13 +25,13 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  * @param later that etcd's hash at the snapshot's revision, after a later compaction
  * @param neverWritten the data directory of the other etcd, stopped
  */
-record SmallSnapshot(
+public record SmallSnapshot(
         Path directory, Path file, List<EtcdKeyValue> keys, SnapshotFacts facts, KvHash later, Path neverWritten)
         implements AutoCloseable {
-    static final EtcdVersion VERSION = EtcdVersion.V3_6;
+    public static final EtcdVersion VERSION = EtcdVersion.V3_6;
 
     /** A placeholder until the snapshot is injected. */
-    static final SmallSnapshot NONE = new SmallSnapshot(
+    public static final SmallSnapshot NONE = new SmallSnapshot(
             Path.of(""),
             Path.of(""),
             List.of(),
@@ -40,7 +40,7 @@ record SmallSnapshot(
             Path.of(""));
 
     /** Returns etcd's revision at the time of the snapshot. */
-    long revision() {
+    public long revision() {
         return facts.revision();
     }
 
@@ -79,7 +79,7 @@ record SmallSnapshot(
     }
 
     /** Injects the snapshot as a test parameter. */
-    static final class Resolver implements ParameterResolver {
+    public static final class Resolver implements ParameterResolver {
         @Override
         public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
             return parameter.getParameter().getType() == SmallSnapshot.class;

@@ -1,5 +1,9 @@
 package dev.rekindle.localize;
 
+import dev.rekindle.localize.request.Acceptance;
+import dev.rekindle.localize.request.ExistingData;
+import dev.rekindle.localize.request.Expectations;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 

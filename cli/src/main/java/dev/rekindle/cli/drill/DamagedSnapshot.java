@@ -1,7 +1,7 @@
 package dev.rekindle.cli.drill;
 
 import dev.rekindle.cli.failure.ErrorReport;
-import dev.rekindle.localize.Expectations;
+import dev.rekindle.localize.request.Expectations;
 import dev.rekindle.localize.failure.ExitCode;
 import dev.rekindle.localize.failure.Reason;
 import java.io.IOException;

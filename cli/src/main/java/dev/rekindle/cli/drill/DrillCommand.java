@@ -14,7 +14,7 @@ import dev.rekindle.cli.store.DecryptKeyOptions;
 import dev.rekindle.cli.store.OtherToolOptions;
 import dev.rekindle.cli.store.StoreArgument;
 import dev.rekindle.cli.store.TrustOptions;
-import dev.rekindle.localize.Expectations;
+import dev.rekindle.localize.request.Expectations;
 import dev.rekindle.localize.decode.UnpackedSource;
 import dev.rekindle.localize.failure.ExitCode;
 import dev.rekindle.localize.source.FileSource;

@@ -7,7 +7,7 @@ import dev.rekindle.backup.BackupResult;
 import dev.rekindle.backup.SnapshotSave;
 import dev.rekindle.backup.SnapshotSaveRequest;
 import dev.rekindle.backup.etcd.Endpoint;
-import dev.rekindle.localize.Expectations;
+import dev.rekindle.localize.request.Expectations;
 import dev.rekindle.snapshot.SnapshotReport;
 import java.nio.file.Path;
 import java.time.InstantSource;

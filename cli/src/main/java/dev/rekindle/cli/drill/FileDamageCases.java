@@ -1,6 +1,6 @@
 package dev.rekindle.cli.drill;
 
-import dev.rekindle.localize.Expectations;
+import dev.rekindle.localize.request.Expectations;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package dev.rekindle.cli.drill;
 import dev.rekindle.backup.BackupResult;
 import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.cli.snapshot.RestoreSource;
-import dev.rekindle.localize.Expectations;
+import dev.rekindle.localize.request.Expectations;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.rekindle.cli.drill;
 
-import dev.rekindle.localize.Expectations;
+import dev.rekindle.localize.request.Expectations;
 import dev.rekindle.localize.failure.RestoreException;
 import dev.rekindle.localize.source.SnapshotSource;
 import dev.rekindle.localize.source.SnapshotStream;

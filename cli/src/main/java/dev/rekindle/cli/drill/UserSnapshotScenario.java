@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.rekindle.backup.etcd.EtcdException;
 import dev.rekindle.backup.etcd.Login;
-import dev.rekindle.localize.Expectations;
+import dev.rekindle.localize.request.Expectations;
 import dev.rekindle.snapshot.HashKv;
 import dev.rekindle.snapshot.Row;
 import dev.rekindle.snapshot.SnapshotFile;

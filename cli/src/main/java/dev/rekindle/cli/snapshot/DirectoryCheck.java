@@ -1,7 +1,7 @@
 package dev.rekindle.cli.snapshot;
 
-import dev.rekindle.localize.MemberFiles;
-import dev.rekindle.localize.Target;
+import dev.rekindle.localize.datadir.MemberFiles;
+import dev.rekindle.localize.request.Target;
 import dev.rekindle.localize.failure.Reason;
 import dev.rekindle.localize.failure.TargetRefusedException;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package dev.rekindle.cli.snapshot;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.rekindle.localize.MemberFiles;
+import dev.rekindle.localize.datadir.MemberFiles;
 import dev.rekindle.localize.failure.Reason;
 import dev.rekindle.localize.failure.TargetRefusedException;
 import dev.rekindle.localize.identity.ClusterIdentity;

@@ -3,7 +3,7 @@ package dev.rekindle.cli.snapshot;
 import dev.rekindle.cli.console.Console;
 import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.cli.failure.ErrorReport;
-import dev.rekindle.localize.MemberPlan;
+import dev.rekindle.localize.request.MemberPlan;
 import dev.rekindle.localize.failure.UsageException;
 import dev.rekindle.localize.materialize.PasswordReset;
 import java.nio.charset.StandardCharsets;

@@ -2,7 +2,7 @@ package dev.rekindle.cli.snapshot;
 
 import dev.rekindle.cli.console.Console;
 import dev.rekindle.cli.console.ProgressBar;
-import dev.rekindle.localize.Progress;
+import dev.rekindle.localize.request.Progress;
 import java.util.OptionalLong;
 
 /** Shows a restore's steps on stderr. */

@@ -4,7 +4,7 @@ import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.cli.console.Console;
 import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.cli.failure.ErrorReport;
-import dev.rekindle.localize.Expectations;
+import dev.rekindle.localize.request.Expectations;
 import dev.rekindle.localize.decode.UnpackedSource;
 import dev.rekindle.localize.failure.ExitCode;
 import dev.rekindle.localize.failure.UsageException;

@@ -4,7 +4,7 @@ import dev.rekindle.cli.console.Console;
 import dev.rekindle.cli.console.Subcommand;
 import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.cli.failure.ErrorReport;
-import dev.rekindle.localize.Expectations;
+import dev.rekindle.localize.request.Expectations;
 import dev.rekindle.localize.source.SnapshotSource;
 import dev.rekindle.objectstore.url.StoreUrl;
 import dev.rekindle.snapshot.TrailerPolicy;

@@ -8,7 +8,7 @@ import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.cli.failure.ErrorReport;
 import dev.rekindle.cli.snapshot.RestoreFlags;
 import dev.rekindle.cli.snapshot.RestoreSource;
-import dev.rekindle.localize.Expectations;
+import dev.rekindle.localize.request.Expectations;
 import dev.rekindle.localize.source.SnapshotSource;
 import dev.rekindle.localize.source.TlsPreloader;
 import dev.rekindle.objectstore.url.StoreUrl;

@@ -1,15 +1,15 @@
 package dev.rekindle.engine;
 
-import dev.rekindle.localize.Acceptance;
-import dev.rekindle.localize.Content;
-import dev.rekindle.localize.ExistingData;
-import dev.rekindle.localize.Expectations;
-import dev.rekindle.localize.Ownership;
-import dev.rekindle.localize.Progress;
-import dev.rekindle.localize.Restore;
-import dev.rekindle.localize.RestoreRequest;
-import dev.rekindle.localize.RestoreResult;
-import dev.rekindle.localize.Target;
+import dev.rekindle.localize.request.Acceptance;
+import dev.rekindle.localize.request.Content;
+import dev.rekindle.localize.request.ExistingData;
+import dev.rekindle.localize.request.Expectations;
+import dev.rekindle.localize.request.Ownership;
+import dev.rekindle.localize.request.Progress;
+import dev.rekindle.localize.restore.Restore;
+import dev.rekindle.localize.request.RestoreRequest;
+import dev.rekindle.localize.restore.RestoreResult;
+import dev.rekindle.localize.request.Target;
 import dev.rekindle.localize.disk.PosixDisk;
 import dev.rekindle.localize.source.FileSource;
 import dev.rekindle.snapshot.TrailerPolicy;
@@ -47,7 +47,7 @@ public final class InProcessRestore {
                 options.expectations(), TrailerPolicy.OPTIONAL, Acceptance.EmptyKeyspace.ALLOWED, Optional.empty());
         var content = new Content.FromSnapshot(
                 new FileSource(snapshot),
-                new dev.rekindle.localize.MemberPlan(
+                new dev.rekindle.localize.request.MemberPlan(
                         member.name(), cluster.initialCluster(), member.advertisedPeerUrls(), cluster.token()),
                 acceptance,
                 options.bump());

@@ -12,7 +12,7 @@ import dev.rekindle.backup.etcd.Endpoint;
 import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.cli.snapshot.RestoreSource;
 import dev.rekindle.engine.InProcessRestore;
-import dev.rekindle.localize.Expectations;
+import dev.rekindle.localize.request.Expectations;
 import dev.rekindle.testing.ClusterPlan;
 import dev.rekindle.testing.EtcdBuilder;
 import dev.rekindle.testing.EtcdCluster;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.rekindle.engine.InProcessRestore;
-import dev.rekindle.localize.Expectations;
+import dev.rekindle.localize.request.Expectations;
 import dev.rekindle.localize.failure.Failure;
 import dev.rekindle.localize.failure.Reason;
 import dev.rekindle.testing.BboltCli;
