@@ -1,10 +1,10 @@
 package dev.rekindle.cli;
 
 import dev.rekindle.cli.archive.ArchiveCommand;
-import dev.rekindle.cli.console.CommandGroup;
-import dev.rekindle.cli.console.OutputOptions;
-import dev.rekindle.cli.console.PathConverter;
-import dev.rekindle.cli.console.ToolVersion;
+import dev.rekindle.cli.terminal.CommandGroup;
+import dev.rekindle.cli.terminal.OutputOptions;
+import dev.rekindle.cli.terminal.PathConverter;
+import dev.rekindle.cli.terminal.ToolVersion;
 import dev.rekindle.cli.drill.DrillCommand;
 import dev.rekindle.cli.keep.KeepCommand;
 import dev.rekindle.cli.snapshot.SnapshotCommand;

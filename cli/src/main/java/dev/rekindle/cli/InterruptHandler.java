@@ -1,6 +1,6 @@
 package dev.rekindle.cli;
 
-import dev.rekindle.cli.console.Subcommand.InterruptBehavior;
+import dev.rekindle.cli.terminal.Subcommand.InterruptBehavior;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;

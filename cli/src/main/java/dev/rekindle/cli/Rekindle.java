@@ -1,11 +1,11 @@
 package dev.rekindle.cli;
 
-import dev.rekindle.cli.console.Console;
-import dev.rekindle.cli.console.OutputClosedException;
-import dev.rekindle.cli.console.OutputOptions;
-import dev.rekindle.cli.console.Streams;
-import dev.rekindle.cli.console.Subcommand;
-import dev.rekindle.cli.console.Subcommand.InterruptBehavior;
+import dev.rekindle.cli.terminal.Console;
+import dev.rekindle.cli.terminal.OutputClosedException;
+import dev.rekindle.cli.terminal.OutputOptions;
+import dev.rekindle.cli.terminal.Streams;
+import dev.rekindle.cli.terminal.Subcommand;
+import dev.rekindle.cli.terminal.Subcommand.InterruptBehavior;
 import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.cli.failure.ErrorReport;
 import dev.rekindle.cli.failure.ErrorReports;

@@ -1,7 +1,7 @@
 package dev.rekindle.cli;
 
-import dev.rekindle.cli.console.OutputOptions;
-import dev.rekindle.cli.console.ToolVersion;
+import dev.rekindle.cli.terminal.OutputOptions;
+import dev.rekindle.cli.terminal.ToolVersion;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import picocli.CommandLine.Command;

@@ -2,7 +2,7 @@ package dev.rekindle.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rekindle.cli.console.OutputOptions;
+import dev.rekindle.cli.terminal.OutputOptions;
 import java.io.Writer;
 import java.util.List;
 import java.util.stream.Stream;

@@ -6,7 +6,7 @@ import dev.rekindle.console.page.Site;
 import dev.rekindle.console.session.Sessions;
 import dev.rekindle.console.session.SignIn;
 import dev.rekindle.kubectl.cluster.Cluster;
-import dev.rekindle.kubectl.console.Text;
+import dev.rekindle.kubectl.terminal.Text;
 import dev.rekindle.kubectl.failure.ExitCode;
 import java.io.IOException;
 import java.net.InetSocketAddress;

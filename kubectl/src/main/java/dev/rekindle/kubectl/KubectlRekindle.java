@@ -1,10 +1,10 @@
 package dev.rekindle.kubectl;
 
-import dev.rekindle.kubectl.console.GlobalOptions;
-import dev.rekindle.kubectl.console.Invocation;
-import dev.rekindle.kubectl.console.PluginVersion;
-import dev.rekindle.kubectl.console.Streams;
-import dev.rekindle.kubectl.console.Subcommand;
+import dev.rekindle.kubectl.terminal.GlobalOptions;
+import dev.rekindle.kubectl.terminal.Invocation;
+import dev.rekindle.kubectl.terminal.PluginVersion;
+import dev.rekindle.kubectl.terminal.Streams;
+import dev.rekindle.kubectl.terminal.Subcommand;
 import dev.rekindle.kubectl.failure.ExitCode;
 import dev.rekindle.kubectl.failure.PluginException;
 import io.fabric8.kubernetes.client.KubernetesClientException;

@@ -2,7 +2,7 @@ package dev.rekindle.kubectl;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.rekindle.kubectl.console.Streams;
+import dev.rekindle.kubectl.terminal.Streams;
 import dev.rekindle.kubectl.training.TrainingServer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

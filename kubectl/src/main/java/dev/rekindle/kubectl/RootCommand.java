@@ -1,9 +1,9 @@
 package dev.rekindle.kubectl;
 
 import dev.rekindle.kubectl.cluster.EtcdRef;
-import dev.rekindle.kubectl.console.DurationConverter;
-import dev.rekindle.kubectl.console.GlobalOptions;
-import dev.rekindle.kubectl.console.Subcommand;
+import dev.rekindle.kubectl.terminal.DurationConverter;
+import dev.rekindle.kubectl.terminal.GlobalOptions;
+import dev.rekindle.kubectl.terminal.Subcommand;
 import dev.rekindle.kubectl.install.InstallCommand;
 import dev.rekindle.kubectl.install.UninstallCommand;
 import dev.rekindle.kubectl.operation.cli.BackupCommand;

@@ -3,7 +3,7 @@ package dev.rekindle.kubectl;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rekindle.kubectl.console.GlobalOptions;
+import dev.rekindle.kubectl.terminal.GlobalOptions;
 import dev.rekindle.kubectl.failure.ExitCode;
 import dev.rekindle.kubectl.view.EtcdState;
 import java.io.IOException;

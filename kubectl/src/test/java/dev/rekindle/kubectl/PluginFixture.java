@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rekindle.kubectl.cluster.Cluster;
-import dev.rekindle.kubectl.console.Streams;
+import dev.rekindle.kubectl.terminal.Streams;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.Command;
 import dev.rekindle.testing.CommandResult;

@@ -1,11 +1,11 @@
 package dev.rekindle.cli.archive;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.rekindle.cli.console.ByteSize;
-import dev.rekindle.cli.console.CommandOutput;
-import dev.rekindle.cli.console.Console;
-import dev.rekindle.cli.console.Subcommand;
-import dev.rekindle.cli.console.TextOutput;
+import dev.rekindle.cli.terminal.ByteSize;
+import dev.rekindle.cli.terminal.CommandOutput;
+import dev.rekindle.cli.terminal.Console;
+import dev.rekindle.cli.terminal.Subcommand;
+import dev.rekindle.cli.terminal.TextOutput;
 import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.cli.failure.ErrorReport;
 import dev.rekindle.cli.failure.ErrorReports;

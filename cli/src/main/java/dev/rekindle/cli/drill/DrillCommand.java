@@ -2,9 +2,9 @@ package dev.rekindle.cli.drill;
 
 import dev.rekindle.backup.etcd.Login;
 import dev.rekindle.backup.manifest.ManifestJson;
-import dev.rekindle.cli.console.Console;
-import dev.rekindle.cli.console.Format;
-import dev.rekindle.cli.console.Subcommand;
+import dev.rekindle.cli.terminal.Console;
+import dev.rekindle.cli.terminal.Format;
+import dev.rekindle.cli.terminal.Subcommand;
 import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.cli.failure.CommandHints;
 import dev.rekindle.cli.failure.ErrorReport;

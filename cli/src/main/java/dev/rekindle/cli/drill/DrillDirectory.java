@@ -1,7 +1,7 @@
 package dev.rekindle.cli.drill;
 
 import dev.rekindle.backup.BackupKeys;
-import dev.rekindle.cli.console.Console;
+import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.cli.failure.ErrorReport;
 import dev.rekindle.cli.snapshot.RestoreSource;

@@ -1,8 +1,8 @@
 package dev.rekindle.cli.drill;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.rekindle.cli.console.CommandOutput;
-import dev.rekindle.cli.console.TextOutput;
+import dev.rekindle.cli.terminal.CommandOutput;
+import dev.rekindle.cli.terminal.TextOutput;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

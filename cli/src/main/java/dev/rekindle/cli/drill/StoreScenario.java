@@ -8,7 +8,7 @@ import dev.rekindle.backup.BackupRequest;
 import dev.rekindle.backup.BackupResult;
 import dev.rekindle.backup.etcd.Endpoint;
 import dev.rekindle.backup.manifest.Manifest;
-import dev.rekindle.cli.console.Console;
+import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.store.BackupFinder;
 import dev.rekindle.objectstore.StoreProbe;
 import dev.rekindle.objectstore.StoredObject;

@@ -1,7 +1,7 @@
 package dev.rekindle.cli.drill;
 
 import dev.rekindle.backup.encoding.DataKey;
-import dev.rekindle.cli.console.Console;
+import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.snapshot.RestoreSource;
 import dev.rekindle.cli.store.BackupFinder;
 import dev.rekindle.cli.store.DecryptKeyOptions;

@@ -1,6 +1,6 @@
 package dev.rekindle.cli.failure;
 
-import dev.rekindle.cli.console.PathConverter;
+import dev.rekindle.cli.terminal.PathConverter;
 import dev.rekindle.localize.failure.ExitCode;
 import dev.rekindle.objectstore.url.StoreUrl;
 import java.nio.file.Files;

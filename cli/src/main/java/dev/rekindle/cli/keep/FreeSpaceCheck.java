@@ -1,6 +1,6 @@
 package dev.rekindle.cli.keep;
 
-import dev.rekindle.cli.console.ByteSize;
+import dev.rekindle.cli.terminal.ByteSize;
 import dev.rekindle.cli.failure.ErrorReport;
 import dev.rekindle.localize.failure.ExitCode;
 import java.io.IOException;

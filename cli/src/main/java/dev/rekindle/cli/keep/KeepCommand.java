@@ -2,9 +2,9 @@ package dev.rekindle.cli.keep;
 
 import dev.rekindle.backup.retention.RetentionPolicy;
 import dev.rekindle.backup.timetable.Timetable;
-import dev.rekindle.cli.console.Console;
-import dev.rekindle.cli.console.SizeConverter;
-import dev.rekindle.cli.console.Subcommand;
+import dev.rekindle.cli.terminal.Console;
+import dev.rekindle.cli.terminal.SizeConverter;
+import dev.rekindle.cli.terminal.Subcommand;
 import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.cli.failure.ErrorReport;
 import dev.rekindle.cli.snapshot.EtcdOptions;

@@ -1,6 +1,6 @@
 package dev.rekindle.cli.snapshot;
 
-import dev.rekindle.cli.console.Printable;
+import dev.rekindle.cli.terminal.Printable;
 import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.cli.failure.ErrorReport;
 import java.util.Base64;

@@ -1,9 +1,9 @@
 package dev.rekindle.cli.snapshot;
 
-import dev.rekindle.cli.console.ByteSize;
-import dev.rekindle.cli.console.KeyValueList;
-import dev.rekindle.cli.console.Printable;
-import dev.rekindle.cli.console.TextOutput;
+import dev.rekindle.cli.terminal.ByteSize;
+import dev.rekindle.cli.terminal.KeyValueList;
+import dev.rekindle.cli.terminal.Printable;
+import dev.rekindle.cli.terminal.TextOutput;
 import dev.rekindle.snapshot.Alarm;
 import dev.rekindle.snapshot.HashKv;
 import dev.rekindle.snapshot.KeyCounts;

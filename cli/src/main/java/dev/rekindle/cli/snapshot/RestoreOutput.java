@@ -1,11 +1,11 @@
 package dev.rekindle.cli.snapshot;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.rekindle.cli.console.ByteSize;
-import dev.rekindle.cli.console.CommandOutput;
-import dev.rekindle.cli.console.Elapsed;
-import dev.rekindle.cli.console.KeyValueList;
-import dev.rekindle.cli.console.TextOutput;
+import dev.rekindle.cli.terminal.ByteSize;
+import dev.rekindle.cli.terminal.CommandOutput;
+import dev.rekindle.cli.terminal.Elapsed;
+import dev.rekindle.cli.terminal.KeyValueList;
+import dev.rekindle.cli.terminal.TextOutput;
 import dev.rekindle.localize.request.Progress.Step;
 import dev.rekindle.localize.restore.RestoreResult;
 import dev.rekindle.localize.restore.RestoreResult.Restored;

@@ -1,7 +1,7 @@
 package dev.rekindle.cli.snapshot;
 
-import dev.rekindle.cli.console.Console;
-import dev.rekindle.cli.console.ProgressBar;
+import dev.rekindle.cli.terminal.Console;
+import dev.rekindle.cli.terminal.ProgressBar;
 import dev.rekindle.localize.request.Progress;
 import java.util.OptionalLong;
 

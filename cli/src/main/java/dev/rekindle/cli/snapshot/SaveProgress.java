@@ -3,8 +3,8 @@ package dev.rekindle.cli.snapshot;
 import dev.rekindle.backup.BackupEvent;
 import dev.rekindle.backup.BackupListener;
 import dev.rekindle.backup.member.MemberChoice.Candidate;
-import dev.rekindle.cli.console.Console;
-import dev.rekindle.cli.console.ProgressBar;
+import dev.rekindle.cli.terminal.Console;
+import dev.rekindle.cli.terminal.ProgressBar;
 import java.util.OptionalLong;
 
 /** Shows a backup's steps on stderr. */

@@ -1,14 +1,14 @@
 package dev.rekindle.cli.snapshot;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.rekindle.cli.console.ByteSize;
-import dev.rekindle.cli.console.CommandOutput;
-import dev.rekindle.cli.console.Console;
-import dev.rekindle.cli.console.OutputOptions.Detail;
-import dev.rekindle.cli.console.Subcommand;
-import dev.rekindle.cli.console.Table;
-import dev.rekindle.cli.console.Table.Column;
-import dev.rekindle.cli.console.TextOutput;
+import dev.rekindle.cli.terminal.ByteSize;
+import dev.rekindle.cli.terminal.CommandOutput;
+import dev.rekindle.cli.terminal.Console;
+import dev.rekindle.cli.terminal.OutputOptions.Detail;
+import dev.rekindle.cli.terminal.Subcommand;
+import dev.rekindle.cli.terminal.Table;
+import dev.rekindle.cli.terminal.Table.Column;
+import dev.rekindle.cli.terminal.TextOutput;
 import dev.rekindle.snapshot.KeyCounts;
 import dev.rekindle.snapshot.SnapshotReport;
 import dev.rekindle.snapshot.TrailerPolicy;

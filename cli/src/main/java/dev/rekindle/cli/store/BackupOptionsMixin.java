@@ -13,7 +13,7 @@ import dev.rekindle.backup.etcd.Endpoint;
 import dev.rekindle.backup.etcd.StreamLimits;
 import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.backup.manifest.ManifestSigner;
-import dev.rekindle.cli.console.ToolVersion;
+import dev.rekindle.cli.terminal.ToolVersion;
 import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.cli.failure.ErrorReport;
 import dev.rekindle.cli.snapshot.TimeConverter;

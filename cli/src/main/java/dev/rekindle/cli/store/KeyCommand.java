@@ -1,6 +1,6 @@
 package dev.rekindle.cli.store;
 
-import dev.rekindle.cli.console.CommandGroup;
+import dev.rekindle.cli.terminal.CommandGroup;
 import java.util.List;
 import picocli.CommandLine.Command;
 

@@ -2,7 +2,7 @@ package dev.rekindle.cli.store;
 
 import dev.rekindle.backup.catalogue.CatalogueReader;
 import dev.rekindle.backup.catalogue.DruidDeltas;
-import dev.rekindle.cli.console.Console;
+import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.cli.failure.ErrorReport;
 import dev.rekindle.cli.snapshot.IncrementsOption;

@@ -5,7 +5,7 @@ import dev.rekindle.backup.catalogue.BackupState;
 import dev.rekindle.backup.catalogue.CatalogueEntry;
 import dev.rekindle.backup.catalogue.OtherTool;
 import dev.rekindle.bbolt.SnapshotCorruptException;
-import dev.rekindle.cli.console.Console;
+import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.store.BackupVerdict.Validity;
 import dev.rekindle.localize.decode.UnpackedSource;
 import dev.rekindle.localize.failure.RestoreException;

@@ -2,8 +2,8 @@ package dev.rekindle.cli.store;
 
 import dev.rekindle.backup.manifest.ManifestJson;
 import dev.rekindle.backup.manifest.ManifestVerifier;
-import dev.rekindle.cli.console.Console;
-import dev.rekindle.cli.console.Subcommand;
+import dev.rekindle.cli.terminal.Console;
+import dev.rekindle.cli.terminal.Subcommand;
 import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.cli.failure.ErrorReport;
 import dev.rekindle.cli.snapshot.RestoreFlags;

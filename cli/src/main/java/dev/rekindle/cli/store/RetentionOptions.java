@@ -4,7 +4,7 @@ import dev.rekindle.backup.retention.RetentionPolicy;
 import dev.rekindle.backup.retention.RetentionPolicy.Guards;
 import dev.rekindle.backup.retention.RetentionPolicy.Keep;
 import dev.rekindle.backup.retention.RetentionPolicy.Limits;
-import dev.rekindle.cli.console.SizeConverter;
+import dev.rekindle.cli.terminal.SizeConverter;
 import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.cli.failure.ErrorReport;
 import dev.rekindle.cli.snapshot.AgeConverter;

@@ -1,7 +1,7 @@
 package dev.rekindle.cli.store;
 
-import dev.rekindle.cli.console.Console;
-import dev.rekindle.cli.console.PathConverter;
+import dev.rekindle.cli.terminal.Console;
+import dev.rekindle.cli.terminal.PathConverter;
 import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.cli.failure.CommandHints;
 import dev.rekindle.cli.failure.ErrorReport;

@@ -2,7 +2,7 @@ package dev.rekindle.cli.store;
 
 import dev.rekindle.backup.encoding.DataKey;
 import dev.rekindle.backup.encoding.TicketValues;
-import dev.rekindle.cli.console.Console;
+import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.localize.Ticket;
 import dev.rekindle.localize.source.HttpSource;
 import dev.rekindle.localize.source.SnapshotSource;

@@ -3,9 +3,9 @@ package dev.rekindle.cli.drill;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rekindle.cli.console.Console;
-import dev.rekindle.cli.console.OutputOptions;
-import dev.rekindle.cli.console.Streams;
+import dev.rekindle.cli.terminal.Console;
+import dev.rekindle.cli.terminal.OutputOptions;
+import dev.rekindle.cli.terminal.Streams;
 import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.objectstore.url.StoreUrl;
 import java.io.ByteArrayOutputStream;

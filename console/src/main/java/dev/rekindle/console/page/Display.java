@@ -1,7 +1,7 @@
 package dev.rekindle.console.page;
 
 import dev.rekindle.api.Reason;
-import dev.rekindle.kubectl.console.Text;
+import dev.rekindle.kubectl.terminal.Text;
 import dev.rekindle.kubectl.view.Resource;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,7 +2,7 @@ package dev.rekindle.console.page;
 
 import dev.rekindle.console.http.Response;
 import dev.rekindle.console.session.Session;
-import dev.rekindle.kubectl.console.Text;
+import dev.rekindle.kubectl.terminal.Text;
 import gg.jte.ContentType;
 import gg.jte.TemplateEngine;
 import gg.jte.output.StringOutput;

@@ -1,7 +1,7 @@
 package dev.rekindle.kubectl.install;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.rekindle.kubectl.console.Text;
+import dev.rekindle.kubectl.terminal.Text;
 import dev.rekindle.kubectl.failure.ExitCode;
 import dev.rekindle.kubectl.failure.PluginException;
 import dev.rekindle.kubectl.images.RegistryAddress;

@@ -1,6 +1,6 @@
 package dev.rekindle.kubectl.install;
 
-import dev.rekindle.kubectl.console.Invocation;
+import dev.rekindle.kubectl.terminal.Invocation;
 import dev.rekindle.kubectl.failure.ExitCode;
 import dev.rekindle.kubectl.failure.PluginException;
 import dev.rekindle.kubectl.images.ImageException;

@@ -2,9 +2,9 @@ package dev.rekindle.kubectl.install;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rekindle.kubectl.cluster.Cluster;
-import dev.rekindle.kubectl.console.Console;
-import dev.rekindle.kubectl.console.Invocation;
-import dev.rekindle.kubectl.console.Subcommand;
+import dev.rekindle.kubectl.terminal.Console;
+import dev.rekindle.kubectl.terminal.Invocation;
+import dev.rekindle.kubectl.terminal.Subcommand;
 import dev.rekindle.kubectl.images.ImageName;
 import dev.rekindle.kubectl.images.RegistryAddress;
 import java.io.IOException;

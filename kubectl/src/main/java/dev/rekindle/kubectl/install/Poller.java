@@ -1,7 +1,7 @@
 package dev.rekindle.kubectl.install;
 
-import dev.rekindle.kubectl.console.Console;
-import dev.rekindle.kubectl.console.Text;
+import dev.rekindle.kubectl.terminal.Console;
+import dev.rekindle.kubectl.terminal.Text;
 import dev.rekindle.kubectl.failure.ExitCode;
 import dev.rekindle.kubectl.failure.PluginException;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package dev.rekindle.kubectl.install;
 
 import dev.rekindle.kubectl.cluster.Cluster;
-import dev.rekindle.kubectl.console.Console;
-import dev.rekindle.kubectl.console.Invocation;
-import dev.rekindle.kubectl.console.Subcommand;
-import dev.rekindle.kubectl.console.Table;
+import dev.rekindle.kubectl.terminal.Console;
+import dev.rekindle.kubectl.terminal.Invocation;
+import dev.rekindle.kubectl.terminal.Subcommand;
+import dev.rekindle.kubectl.terminal.Table;
 import dev.rekindle.kubectl.failure.PluginException;
 import java.io.IOException;
 import java.time.Duration;

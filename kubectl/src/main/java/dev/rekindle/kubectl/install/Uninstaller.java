@@ -1,7 +1,7 @@
 package dev.rekindle.kubectl.install;
 
 import dev.rekindle.kubectl.cluster.Cluster;
-import dev.rekindle.kubectl.console.Console;
+import dev.rekindle.kubectl.terminal.Console;
 import dev.rekindle.kubectl.failure.PluginException;
 import java.util.List;
 import java.util.Optional;

@@ -2,11 +2,11 @@ package dev.rekindle.kubectl.status;
 
 import dev.rekindle.kubectl.cluster.Cluster;
 import dev.rekindle.kubectl.cluster.EtcdRef;
-import dev.rekindle.kubectl.console.Console;
-import dev.rekindle.kubectl.console.Invocation;
-import dev.rekindle.kubectl.console.Subcommand;
-import dev.rekindle.kubectl.console.Table;
-import dev.rekindle.kubectl.console.Text;
+import dev.rekindle.kubectl.terminal.Console;
+import dev.rekindle.kubectl.terminal.Invocation;
+import dev.rekindle.kubectl.terminal.Subcommand;
+import dev.rekindle.kubectl.terminal.Table;
+import dev.rekindle.kubectl.terminal.Text;
 import dev.rekindle.kubectl.view.BackupSummary;
 import java.time.Duration;
 import java.time.Instant;

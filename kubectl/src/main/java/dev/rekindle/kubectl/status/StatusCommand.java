@@ -1,10 +1,10 @@
 package dev.rekindle.kubectl.status;
 
-import dev.rekindle.kubectl.console.Console;
-import dev.rekindle.kubectl.console.Invocation;
-import dev.rekindle.kubectl.console.Subcommand;
-import dev.rekindle.kubectl.console.Table;
-import dev.rekindle.kubectl.console.Text;
+import dev.rekindle.kubectl.terminal.Console;
+import dev.rekindle.kubectl.terminal.Invocation;
+import dev.rekindle.kubectl.terminal.Subcommand;
+import dev.rekindle.kubectl.terminal.Table;
+import dev.rekindle.kubectl.terminal.Text;
 import dev.rekindle.kubectl.view.BackupSummary;
 import dev.rekindle.kubectl.view.ClusterStatus;
 import dev.rekindle.kubectl.view.StatusQuery;

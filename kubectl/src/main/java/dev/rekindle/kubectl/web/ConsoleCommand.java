@@ -1,7 +1,7 @@
 package dev.rekindle.kubectl.web;
 
-import dev.rekindle.kubectl.console.Invocation;
-import dev.rekindle.kubectl.console.Subcommand;
+import dev.rekindle.kubectl.terminal.Invocation;
+import dev.rekindle.kubectl.terminal.Subcommand;
 import dev.rekindle.kubectl.failure.PluginException;
 import java.io.IOException;
 import java.time.Duration;

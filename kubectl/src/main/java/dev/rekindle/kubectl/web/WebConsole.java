@@ -1,6 +1,6 @@
 package dev.rekindle.kubectl.web;
 
-import dev.rekindle.kubectl.console.Invocation;
+import dev.rekindle.kubectl.terminal.Invocation;
 import java.io.IOException;
 import java.time.Duration;
 

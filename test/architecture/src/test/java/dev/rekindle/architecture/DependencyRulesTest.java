@@ -124,7 +124,7 @@ class DependencyRulesTest {
                     "dev.rekindle.kubectl.failure..")
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("picocli..", "dev.rekindle.kubectl.console..");
+            .resideInAnyPackage("picocli..", "dev.rekindle.kubectl.terminal..");
 
     /** The code that checks the product must be independent of it. */
     @ArchTest

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 import dev.rekindle.api.schedule.BackupTemplate;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.kubectl.cluster.EtcdRef;
-import dev.rekindle.kubectl.console.Text;
+import dev.rekindle.kubectl.terminal.Text;
 import dev.rekindle.kubectl.operation.BackupRequest;
 import dev.rekindle.kubectl.operation.DestinationChoice;
 import dev.rekindle.kubectl.operation.NamespaceClient;

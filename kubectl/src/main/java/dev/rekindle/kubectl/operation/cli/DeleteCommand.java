@@ -2,9 +2,9 @@ package dev.rekindle.kubectl.operation.cli;
 
 import dev.rekindle.api.backup.DeletionPolicy;
 import dev.rekindle.api.backup.EtcdBackup;
-import dev.rekindle.kubectl.console.Console;
-import dev.rekindle.kubectl.console.Invocation;
-import dev.rekindle.kubectl.console.Subcommand;
+import dev.rekindle.kubectl.terminal.Console;
+import dev.rekindle.kubectl.terminal.Invocation;
+import dev.rekindle.kubectl.terminal.Subcommand;
 import dev.rekindle.kubectl.operation.Deletion;
 import dev.rekindle.kubectl.operation.ResourceRef;
 import java.io.IOException;

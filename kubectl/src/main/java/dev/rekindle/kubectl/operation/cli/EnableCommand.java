@@ -1,8 +1,8 @@
 package dev.rekindle.kubectl.operation.cli;
 
-import dev.rekindle.kubectl.console.Console;
-import dev.rekindle.kubectl.console.Invocation;
-import dev.rekindle.kubectl.console.Subcommand;
+import dev.rekindle.kubectl.terminal.Console;
+import dev.rekindle.kubectl.terminal.Invocation;
+import dev.rekindle.kubectl.terminal.Subcommand;
 import dev.rekindle.kubectl.failure.PluginException;
 import dev.rekindle.kubectl.operation.DestinationChoice;
 import dev.rekindle.kubectl.operation.NamespaceClient;

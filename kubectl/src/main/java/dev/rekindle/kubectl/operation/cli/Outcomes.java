@@ -16,7 +16,7 @@ import dev.rekindle.api.restore.PodRole;
 import dev.rekindle.api.restore.PreflightReport;
 import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.api.restore.Rollback;
-import dev.rekindle.kubectl.console.Console;
+import dev.rekindle.kubectl.terminal.Console;
 import dev.rekindle.kubectl.operation.EtcdAccess;
 import dev.rekindle.kubectl.operation.OperationState;
 import dev.rekindle.kubectl.operation.ResourceRef;

@@ -1,7 +1,7 @@
 package dev.rekindle.kubectl.operation.cli;
 
 import dev.rekindle.kubectl.cluster.Cluster;
-import dev.rekindle.kubectl.console.Text;
+import dev.rekindle.kubectl.terminal.Text;
 import dev.rekindle.kubectl.operation.OperationState;
 import dev.rekindle.kubectl.operation.ResourceFollower;
 import java.time.Duration;

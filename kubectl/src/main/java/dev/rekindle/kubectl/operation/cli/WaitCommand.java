@@ -2,8 +2,8 @@ package dev.rekindle.kubectl.operation.cli;
 
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.restore.EtcdRestore;
-import dev.rekindle.kubectl.console.Invocation;
-import dev.rekindle.kubectl.console.Subcommand;
+import dev.rekindle.kubectl.terminal.Invocation;
+import dev.rekindle.kubectl.terminal.Subcommand;
 import dev.rekindle.kubectl.failure.PluginException;
 import dev.rekindle.kubectl.operation.ResourceRef;
 import io.fabric8.kubernetes.api.model.HasMetadata;

@@ -2,7 +2,7 @@ package dev.rekindle.kubectl.operation.cli;
 
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.RestoreTarget.EtcdClusterTarget;
-import dev.rekindle.kubectl.console.Text;
+import dev.rekindle.kubectl.terminal.Text;
 import dev.rekindle.kubectl.failure.ExitCode;
 import dev.rekindle.kubectl.failure.PluginException;
 import dev.rekindle.kubectl.operation.OperationState;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.kubectl.KubectlRekindle;
-import dev.rekindle.kubectl.console.Streams;
+import dev.rekindle.kubectl.terminal.Streams;
 import dev.rekindle.testing.CommandResult;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -1,0 +1,24 @@
+package dev.rekindle.cli.terminal;
+
+/** A runnable command. picocli injects its options, then it runs once. */
+public interface Subcommand {
+    /**
+     * Runs the command and prints its result.
+     *
+     * @throws Exception on failure; the caller turns it into an error message and exit code
+     */
+    void run(Console console) throws Exception;
+
+    /** Returns how this command reacts to Ctrl-C. */
+    default InterruptBehavior interruptBehavior() {
+        return InterruptBehavior.EXIT_IMMEDIATELY;
+    }
+
+    /** The reaction to Ctrl-C. */
+    enum InterruptBehavior {
+        /** Exit immediately. For read-only commands. */
+        EXIT_IMMEDIATELY,
+        /** Interrupt the worker thread and give it time to clean up. */
+        CLEAN_UP
+    }
+}

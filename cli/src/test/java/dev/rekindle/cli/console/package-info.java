@@ -1,4 +1,0 @@
-@NullMarked
-package dev.rekindle.cli.console;
-
-import org.jspecify.annotations.NullMarked;

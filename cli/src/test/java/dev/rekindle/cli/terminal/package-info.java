@@ -1,0 +1,4 @@
+@NullMarked
+package dev.rekindle.cli.terminal;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-package dev.rekindle.kubectl.console;
-
-import java.io.IOException;
-
-/** A command of the plugin. */
-public interface Subcommand {
-    /** Runs the command. The caller reports a PluginException, and translates a KubernetesClientException. */
-    void run(Invocation invocation) throws IOException, InterruptedException;
-}

@@ -1,0 +1,8 @@
+package dev.rekindle.kubectl.terminal;
+
+/** The values of {@code -o}. */
+public enum Format {
+    TEXT,
+    JSON,
+    YAML
+}
