@@ -21,6 +21,8 @@
   <modules>
     <module>test/support</module>
     <module>bbolt-reader</module>
+    <module>common</module>
+    <module>timetable</module>
     <module>localize</module>
     <module>objectstore</module>
     <module>backup</module>
@@ -161,6 +163,16 @@
       <dependency>
         <groupId>dev.rekindle</groupId>
         <artifactId>rekindle-bbolt-reader</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.rekindle</groupId>
+        <artifactId>rekindle-common</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.rekindle</groupId>
+        <artifactId>rekindle-timetable</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

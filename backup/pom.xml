@@ -17,6 +17,10 @@
   <dependencies>
     <dependency>
       <groupId>dev.rekindle</groupId>
+      <artifactId>rekindle-common</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.rekindle</groupId>
       <artifactId>rekindle-bbolt-reader</artifactId>
     </dependency>
     <dependency>
@@ -34,10 +38,6 @@
     <dependency>
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.cronutils</groupId>
-      <artifactId>cron-utils</artifactId>
     </dependency>
     <dependency>
       <groupId>com.google.crypto.tink</groupId>

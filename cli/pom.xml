@@ -22,6 +22,14 @@
   <dependencies>
     <dependency>
       <groupId>dev.rekindle</groupId>
+      <artifactId>rekindle-timetable</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.rekindle</groupId>
+      <artifactId>rekindle-common</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.rekindle</groupId>
       <artifactId>rekindle-backup</artifactId>
     </dependency>
     <dependency>

@@ -22,22 +22,15 @@
   <dependencies>
     <dependency>
       <groupId>dev.rekindle</groupId>
-      <artifactId>rekindle-kubectl</artifactId>
+      <artifactId>rekindle-timetable</artifactId>
     </dependency>
-    <!-- Only its timetables, so that a preview shows the controller's own times. They need neither gRPC nor a store. -->
     <dependency>
       <groupId>dev.rekindle</groupId>
-      <artifactId>rekindle-backup</artifactId>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
+      <artifactId>rekindle-common</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.cronutils</groupId>
-      <artifactId>cron-utils</artifactId>
+      <groupId>dev.rekindle</groupId>
+      <artifactId>rekindle-kubectl</artifactId>
     </dependency>
     <dependency>
       <groupId>gg.jte</groupId>

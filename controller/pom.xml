@@ -24,6 +24,14 @@
   <dependencies>
     <dependency>
       <groupId>dev.rekindle</groupId>
+      <artifactId>rekindle-timetable</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.rekindle</groupId>
+      <artifactId>rekindle-common</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.rekindle</groupId>
       <artifactId>rekindle-api</artifactId>
     </dependency>
     <dependency>

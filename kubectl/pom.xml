@@ -22,6 +22,10 @@
   <dependencies>
     <dependency>
       <groupId>dev.rekindle</groupId>
+      <artifactId>rekindle-common</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.rekindle</groupId>
       <artifactId>rekindle-api</artifactId>
     </dependency>
     <dependency>

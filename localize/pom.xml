@@ -12,9 +12,13 @@
 
   <artifactId>rekindle-localize</artifactId>
   <name>Rekindle: localize</name>
-  <description>The restore engine: a ticket in, a member directory out. JDK and bbolt-reader only.</description>
+  <description>The restore engine: a ticket in, a member directory out. JDK, common and bbolt-reader only.</description>
 
   <dependencies>
+    <dependency>
+      <groupId>dev.rekindle</groupId>
+      <artifactId>rekindle-common</artifactId>
+    </dependency>
     <dependency>
       <groupId>dev.rekindle</groupId>
       <artifactId>rekindle-bbolt-reader</artifactId>
@@ -49,7 +53,7 @@
 
   <build>
     <plugins>
-      <!-- java -jar works beside bbolt-reader's jar; native access is renameat2 alone. -->
+      <!-- java -jar works beside the jars of common and bbolt-reader; native access is renameat2 alone. -->
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>

@@ -16,6 +16,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>dev.rekindle</groupId>
+      <artifactId>rekindle-common</artifactId>
+    </dependency>
+    <dependency>
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>s3</artifactId>
       <exclusions>

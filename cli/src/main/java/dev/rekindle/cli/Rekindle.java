@@ -11,7 +11,7 @@ import dev.rekindle.cli.failure.ErrorReport;
 import dev.rekindle.cli.failure.ErrorReports;
 import dev.rekindle.cli.failure.UsageErrors;
 import dev.rekindle.localize.ProcessExit;
-import dev.rekindle.localize.failure.ExitCode;
+import dev.rekindle.common.process.ExitCode;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.Writer;

@@ -1,6 +1,6 @@
 package dev.rekindle.cli;
 
-import dev.rekindle.objectstore.text.UserInput;
+import dev.rekindle.common.text.UserInput;
 import java.util.Map;
 
 /** Cleans up environment variables that the AWS SDK reads verbatim, including any line ending left by an env file. */

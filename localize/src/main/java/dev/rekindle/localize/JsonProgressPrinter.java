@@ -1,9 +1,11 @@
 package dev.rekindle.localize;
 
+import dev.rekindle.bench.Step;
+
 import dev.rekindle.localize.request.Progress;
 
-import dev.rekindle.localize.json.JsonObject;
-import dev.rekindle.localize.json.JsonWriter;
+import dev.rekindle.common.json.JsonObject;
+import dev.rekindle.common.json.JsonWriter;
 import java.io.PrintStream;
 import java.util.OptionalLong;
 

@@ -40,7 +40,7 @@ import java.util.stream.Stream;
 /**
  * Entry point of the init container: {@code restore-localize --token=… --role=… -- etcd …}. Reads the request from
  * options and environment, the member's identity from etcd's own command, and the snapshot's location from the ticket.
- * Prints progress as JSON lines. The exit status ({@link dev.rekindle.localize.failure.ExitCode}) and the last line,
+ * Prints progress as JSON lines. The exit status ({@link dev.rekindle.common.process.ExitCode}) and the last line,
  * which is also written to the termination log, report the result.
  */
 public final class RestoreLocalize {

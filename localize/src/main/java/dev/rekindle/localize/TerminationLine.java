@@ -4,12 +4,12 @@ import dev.rekindle.localize.datadir.KeptData;
 import dev.rekindle.localize.restore.RestoreResult;
 import dev.rekindle.localize.restore.RollbackResult;
 
-import dev.rekindle.localize.failure.ExitCode;
+import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.localize.failure.Failure;
-import dev.rekindle.localize.json.JsonArray;
-import dev.rekindle.localize.json.JsonObject;
-import dev.rekindle.localize.json.JsonValue;
-import dev.rekindle.localize.json.JsonWriter;
+import dev.rekindle.common.json.JsonArray;
+import dev.rekindle.common.json.JsonObject;
+import dev.rekindle.common.json.JsonValue;
+import dev.rekindle.common.json.JsonWriter;
 import dev.rekindle.snapshot.HashKv;
 import dev.rekindle.snapshot.Sizes;
 import dev.rekindle.snapshot.SnapshotReport;

@@ -7,8 +7,8 @@ import dev.rekindle.localize.restore.CrashScenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.localize.disk.PosixDisk;
-import dev.rekindle.localize.json.JsonObject;
-import dev.rekindle.localize.json.JsonReader;
+import dev.rekindle.common.json.JsonObject;
+import dev.rekindle.common.json.JsonReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

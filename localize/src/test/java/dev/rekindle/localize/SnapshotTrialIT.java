@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.rekindle.localize.decode.ReferenceEncoder;
-import dev.rekindle.localize.json.JsonObject;
-import dev.rekindle.localize.json.JsonReader;
+import dev.rekindle.common.json.JsonObject;
+import dev.rekindle.common.json.JsonReader;
 import dev.rekindle.testing.EtcdProcess;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.rekindle.localize.failure.UsageException;
-import dev.rekindle.localize.json.JsonArray;
-import dev.rekindle.localize.json.JsonObject;
-import dev.rekindle.localize.json.JsonReader;
+import dev.rekindle.common.json.JsonArray;
+import dev.rekindle.common.json.JsonObject;
+import dev.rekindle.common.json.JsonReader;
 import dev.rekindle.snapshot.Sizes;
 import dev.rekindle.testing.Command;
 import dev.rekindle.testing.CommandResult;

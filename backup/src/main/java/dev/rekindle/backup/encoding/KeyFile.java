@@ -3,7 +3,7 @@ package dev.rekindle.backup.encoding;
 import com.google.crypto.tink.AccessesPartialKey;
 import com.google.crypto.tink.hybrid.HpkePublicKey;
 import dev.rekindle.backup.encoding.EncodingException.Reason;
-import dev.rekindle.objectstore.text.UserInput;
+import dev.rekindle.common.text.UserInput;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

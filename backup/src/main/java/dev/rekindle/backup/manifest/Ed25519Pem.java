@@ -1,6 +1,6 @@
 package dev.rekindle.backup.manifest;
 
-import dev.rekindle.objectstore.text.UserInput;
+import dev.rekindle.common.text.UserInput;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package dev.rekindle.cli.drill;
 
 import dev.rekindle.cli.failure.ErrorReport;
 import dev.rekindle.cli.failure.ErrorReports;
-import dev.rekindle.localize.failure.ExitCode;
+import dev.rekindle.common.process.ExitCode;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -8,7 +8,7 @@ import dev.rekindle.cli.snapshot.RestoreSource;
 import dev.rekindle.cli.store.BackupFinder;
 import dev.rekindle.cli.store.StoreArgument;
 import dev.rekindle.cli.store.TicketSource;
-import dev.rekindle.localize.failure.ExitCode;
+import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.objectstore.Metadata;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectPrefix;

@@ -2,7 +2,7 @@ package dev.rekindle.cli.drill;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.rekindle.localize.failure.ExitCode;
+import dev.rekindle.common.process.ExitCode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.rekindle.cli.drill;
 
-import dev.rekindle.cli.terminal.ByteSize;
+import dev.rekindle.common.text.ByteSize;
 import java.util.Locale;
 
 /** Formats numbers for the report. */

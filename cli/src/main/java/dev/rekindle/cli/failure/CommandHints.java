@@ -1,7 +1,7 @@
 package dev.rekindle.cli.failure;
 
 import dev.rekindle.cli.terminal.PathConverter;
-import dev.rekindle.localize.failure.ExitCode;
+import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.objectstore.url.StoreUrl;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.rekindle.cli.failure;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.rekindle.localize.failure.ExitCode;
+import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.localize.failure.Reason;
 import java.io.IOException;
 

@@ -6,7 +6,7 @@ import dev.rekindle.backup.encoding.EncodingException;
 import dev.rekindle.backup.etcd.EtcdException;
 import dev.rekindle.backup.manifest.ManifestException;
 import dev.rekindle.bbolt.SnapshotCorruptException;
-import dev.rekindle.localize.failure.ExitCode;
+import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.localize.failure.Failure;
 import dev.rekindle.localize.failure.Reason;
 import dev.rekindle.objectstore.ObjectStoreException;

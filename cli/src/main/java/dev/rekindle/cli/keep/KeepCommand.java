@@ -1,7 +1,9 @@
 package dev.rekindle.cli.keep;
 
+import dev.rekindle.cli.terminal.Subcommand.InterruptBehavior;
+
 import dev.rekindle.backup.retention.RetentionPolicy;
-import dev.rekindle.backup.timetable.Timetable;
+import dev.rekindle.timetable.Timetable;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.SizeConverter;
 import dev.rekindle.cli.terminal.Subcommand;
@@ -10,7 +12,7 @@ import dev.rekindle.cli.failure.ErrorReport;
 import dev.rekindle.cli.snapshot.EtcdOptions;
 import dev.rekindle.cli.store.BackupOptionsMixin;
 import dev.rekindle.cli.store.RetentionOptions;
-import dev.rekindle.localize.failure.ExitCode;
+import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.localize.failure.Reason;
 import dev.rekindle.objectstore.url.StoreUrl;
 import java.nio.file.Path;

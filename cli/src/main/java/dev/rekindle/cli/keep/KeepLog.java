@@ -5,7 +5,7 @@ import dev.rekindle.backup.BackupResult;
 import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.backup.retention.PruneOutcome;
 import dev.rekindle.backup.retention.PruneReport.Pruned;
-import dev.rekindle.cli.terminal.ByteSize;
+import dev.rekindle.common.text.ByteSize;
 import dev.rekindle.cli.terminal.CommandOutput;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.Console.JsonContent;

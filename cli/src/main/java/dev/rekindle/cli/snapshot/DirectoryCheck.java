@@ -1,5 +1,7 @@
 package dev.rekindle.cli.snapshot;
 
+import dev.rekindle.common.text.ShellWord;
+
 import dev.rekindle.localize.datadir.MemberFiles;
 import dev.rekindle.localize.request.Target;
 import dev.rekindle.localize.failure.Reason;

@@ -2,7 +2,7 @@ package dev.rekindle.cli.snapshot;
 
 import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.cli.failure.ErrorReport;
-import dev.rekindle.objectstore.text.UserInput;
+import dev.rekindle.common.text.UserInput;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package dev.rekindle.cli.snapshot;
 import dev.rekindle.backup.catalogue.DruidDeltas;
 import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.cli.failure.ErrorReport;
-import dev.rekindle.localize.failure.ExitCode;
+import dev.rekindle.common.process.ExitCode;
 import java.util.Collection;
 import java.util.Optional;
 import picocli.CommandLine.Option;

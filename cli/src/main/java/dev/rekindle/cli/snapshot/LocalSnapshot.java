@@ -7,7 +7,7 @@ import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.cli.failure.CommandHints;
 import dev.rekindle.cli.failure.ErrorReport;
 import dev.rekindle.cli.failure.ErrorReports;
-import dev.rekindle.localize.failure.ExitCode;
+import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.localize.failure.Reason;
 import dev.rekindle.localize.source.SnapshotSource;
 import dev.rekindle.snapshot.SnapshotFile;

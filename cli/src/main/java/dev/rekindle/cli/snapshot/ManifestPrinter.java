@@ -3,7 +3,7 @@ package dev.rekindle.cli.snapshot;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.backup.manifest.Manifest.SeenMember;
-import dev.rekindle.cli.terminal.ByteSize;
+import dev.rekindle.common.text.ByteSize;
 import dev.rekindle.cli.terminal.Elapsed;
 import dev.rekindle.cli.terminal.KeyValueList;
 import dev.rekindle.cli.terminal.TextOutput;

@@ -1,5 +1,7 @@
 package dev.rekindle.cli.snapshot;
 
+import dev.rekindle.common.text.ShellWord;
+
 import static java.util.stream.Collectors.joining;
 
 import dev.rekindle.localize.datadir.MemberFiles;

@@ -3,7 +3,7 @@ package dev.rekindle.cli.snapshot;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.failure.ErrorReport;
 import dev.rekindle.cli.failure.ErrorReports;
-import dev.rekindle.objectstore.text.UserInput;
+import dev.rekindle.common.text.UserInput;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package dev.rekindle.cli.snapshot;
 
-import dev.rekindle.cli.terminal.ByteSize;
+import dev.rekindle.common.text.ByteSize;
 import dev.rekindle.cli.terminal.KeyValueList;
 import dev.rekindle.cli.terminal.Printable;
 import dev.rekindle.cli.terminal.TextOutput;

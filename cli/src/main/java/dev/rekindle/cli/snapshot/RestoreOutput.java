@@ -1,7 +1,9 @@
 package dev.rekindle.cli.snapshot;
 
+import dev.rekindle.common.text.ShellWord;
+
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.rekindle.cli.terminal.ByteSize;
+import dev.rekindle.common.text.ByteSize;
 import dev.rekindle.cli.terminal.CommandOutput;
 import dev.rekindle.cli.terminal.Elapsed;
 import dev.rekindle.cli.terminal.KeyValueList;

@@ -2,7 +2,7 @@ package dev.rekindle.cli.snapshot;
 
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.failure.ErrorReport;
-import dev.rekindle.localize.failure.ExitCode;
+import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.localize.source.SnapshotSource;
 import dev.rekindle.localize.source.SnapshotStream;
 import dev.rekindle.snapshot.AlignedBuffers;

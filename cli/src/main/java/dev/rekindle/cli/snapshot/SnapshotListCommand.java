@@ -1,5 +1,7 @@
 package dev.rekindle.cli.snapshot;
 
+import dev.rekindle.common.text.ShellWord;
+
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.rekindle.cli.terminal.CommandOutput;
 import dev.rekindle.cli.terminal.Console;

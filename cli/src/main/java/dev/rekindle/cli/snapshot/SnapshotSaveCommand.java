@@ -1,5 +1,7 @@
 package dev.rekindle.cli.snapshot;
 
+import dev.rekindle.cli.terminal.Subcommand.InterruptBehavior;
+
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.rekindle.backup.BackupOptions;
 import dev.rekindle.backup.BackupOptions.Comparison;
@@ -20,7 +22,7 @@ import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.cli.failure.CommandHints;
 import dev.rekindle.cli.failure.ErrorReport;
 import dev.rekindle.cli.failure.ErrorReports;
-import dev.rekindle.localize.failure.ExitCode;
+import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.objectstore.ObjectKey;
 import java.io.IOException;
 import java.io.OutputStream;

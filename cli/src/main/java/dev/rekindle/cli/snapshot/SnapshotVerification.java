@@ -5,7 +5,7 @@ import dev.rekindle.backup.manifest.Manifest.Difference;
 import dev.rekindle.bbolt.SnapshotCorruptException;
 import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.cli.failure.ErrorReport;
-import dev.rekindle.localize.failure.ExitCode;
+import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.localize.failure.Reason;
 import dev.rekindle.localize.materialize.RestoredDatabase;
 import dev.rekindle.snapshot.HashKv;

@@ -1,6 +1,6 @@
 package dev.rekindle.cli.snapshot;
 
-import dev.rekindle.backup.timetable.DurationParser;
+import dev.rekindle.common.text.DurationParser;
 import java.time.Duration;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;

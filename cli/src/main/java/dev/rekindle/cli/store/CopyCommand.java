@@ -1,5 +1,7 @@
 package dev.rekindle.cli.store;
 
+import dev.rekindle.cli.terminal.Subcommand.InterruptBehavior;
+
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.rekindle.backup.BackupKeys;
 import dev.rekindle.backup.copy.BackupCopy;
@@ -10,7 +12,7 @@ import dev.rekindle.backup.copy.CopySignature;
 import dev.rekindle.backup.manifest.ManifestSigner;
 import dev.rekindle.backup.manifest.ManifestVerifier;
 import dev.rekindle.bbolt.SnapshotCorruptException;
-import dev.rekindle.cli.terminal.ByteSize;
+import dev.rekindle.common.text.ByteSize;
 import dev.rekindle.cli.terminal.CommandOutput;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.Subcommand;

@@ -10,7 +10,7 @@ import dev.rekindle.cli.terminal.TextOutput;
 import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.cli.failure.ErrorReport;
 import dev.rekindle.cli.failure.ErrorReports;
-import dev.rekindle.localize.failure.ExitCode;
+import dev.rekindle.common.process.ExitCode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

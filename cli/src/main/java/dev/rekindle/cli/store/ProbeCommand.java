@@ -1,5 +1,7 @@
 package dev.rekindle.cli.store;
 
+import dev.rekindle.cli.terminal.Subcommand.InterruptBehavior;
+
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.rekindle.cli.terminal.CommandOutput;
 import dev.rekindle.cli.terminal.Console;
@@ -8,7 +10,7 @@ import dev.rekindle.cli.terminal.Table;
 import dev.rekindle.cli.terminal.Table.Column;
 import dev.rekindle.cli.terminal.TextOutput;
 import dev.rekindle.cli.failure.ErrorReport;
-import dev.rekindle.localize.failure.ExitCode;
+import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.StoreProbe;

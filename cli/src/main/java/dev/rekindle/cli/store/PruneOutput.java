@@ -8,7 +8,7 @@ import dev.rekindle.backup.retention.PruneReport;
 import dev.rekindle.backup.retention.PruneReport.Pruned;
 import dev.rekindle.backup.retention.RetentionPlan;
 import dev.rekindle.backup.retention.RetentionPlan.PlannedEntry;
-import dev.rekindle.cli.terminal.ByteSize;
+import dev.rekindle.common.text.ByteSize;
 import dev.rekindle.cli.terminal.CommandOutput;
 import dev.rekindle.cli.terminal.Table;
 import dev.rekindle.cli.terminal.Table.Column;

@@ -18,7 +18,7 @@ import dev.rekindle.cli.terminal.TextOutput;
 import dev.rekindle.cli.failure.ErrorReport;
 import dev.rekindle.cli.failure.ErrorReports;
 import dev.rekindle.cli.store.BackupVerdict.Validity;
-import dev.rekindle.localize.failure.ExitCode;
+import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.objectstore.ObjectPrefix;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.ObjectStoreException;

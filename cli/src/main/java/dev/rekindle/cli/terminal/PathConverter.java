@@ -1,6 +1,6 @@
 package dev.rekindle.cli.terminal;
 
-import dev.rekindle.objectstore.text.UserInput;
+import dev.rekindle.common.text.UserInput;
 import dev.rekindle.objectstore.url.StoreUrl;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;

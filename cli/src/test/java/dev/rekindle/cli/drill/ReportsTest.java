@@ -2,7 +2,7 @@ package dev.rekindle.cli.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rekindle.localize.failure.ExitCode;
+import dev.rekindle.common.process.ExitCode;
 import java.io.StringReader;
 import java.time.Duration;
 import java.time.Instant;

@@ -8,7 +8,7 @@ import dev.rekindle.backup.etcd.ConnectionOptions;
 import dev.rekindle.backup.etcd.Endpoint;
 import dev.rekindle.backup.retention.RetentionPolicy;
 import dev.rekindle.backup.retention.RetentionPolicy.Keep;
-import dev.rekindle.backup.timetable.Timetable;
+import dev.rekindle.timetable.Timetable;
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.terminal.OutputOptions;
 import dev.rekindle.cli.terminal.Streams;

@@ -2,7 +2,7 @@ package dev.rekindle.cli.keep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rekindle.backup.timetable.Timetable;
+import dev.rekindle.timetable.Timetable;
 import dev.rekindle.cli.keep.BackupLoop.StaggeredSchedule;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,5 +1,7 @@
 package dev.rekindle.cli.terminal;
 
+import dev.rekindle.common.text.ByteSize;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.cli.terminal.Table.Column;

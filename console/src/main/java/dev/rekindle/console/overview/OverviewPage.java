@@ -1,6 +1,6 @@
 package dev.rekindle.console.overview;
 
-import dev.rekindle.backup.timetable.Timetable;
+import dev.rekindle.timetable.Timetable;
 import dev.rekindle.console.http.Response;
 import dev.rekindle.console.page.Display;
 import dev.rekindle.console.page.Links;

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.rekindle.api.schedule.Retention;
 import dev.rekindle.api.schema.DurationText;
-import dev.rekindle.backup.timetable.Timetable;
+import dev.rekindle.timetable.Timetable;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;

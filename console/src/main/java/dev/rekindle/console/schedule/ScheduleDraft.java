@@ -2,7 +2,7 @@ package dev.rekindle.console.schedule;
 
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.api.schedule.Retention;
-import dev.rekindle.backup.timetable.Timetable;
+import dev.rekindle.timetable.Timetable;
 import dev.rekindle.console.backup.BackupDefaults;
 import dev.rekindle.console.http.Request;
 import dev.rekindle.console.page.Display;

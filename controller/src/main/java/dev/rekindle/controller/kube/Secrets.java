@@ -2,7 +2,7 @@ package dev.rekindle.controller.kube;
 
 import dev.rekindle.api.Reason;
 import dev.rekindle.controller.status.ProblemException;
-import dev.rekindle.objectstore.text.UserInput;
+import dev.rekindle.common.text.UserInput;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;

@@ -3,7 +3,7 @@ package dev.rekindle.controller.schedule;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.api.schedule.EtcdBackupScheduleSpec;
 import dev.rekindle.api.schedule.EtcdBackupScheduleStatus;
-import dev.rekindle.backup.timetable.Timetable;
+import dev.rekindle.timetable.Timetable;
 import dev.rekindle.controller.status.RecordedTime;
 import java.time.Duration;
 import java.time.Instant;

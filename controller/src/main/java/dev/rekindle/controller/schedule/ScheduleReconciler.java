@@ -6,7 +6,7 @@ import dev.rekindle.api.schedule.EtcdBackupSchedule;
 import dev.rekindle.api.schedule.EtcdBackupScheduleSpec;
 import dev.rekindle.api.schedule.EtcdBackupScheduleStatus;
 import dev.rekindle.api.schema.DurationText;
-import dev.rekindle.backup.timetable.Timetable;
+import dev.rekindle.timetable.Timetable;
 import dev.rekindle.controller.destination.Destinations;
 import dev.rekindle.controller.schedule.ScheduleClient.ScheduleId;
 import dev.rekindle.controller.schedule.ScheduleDecision.ScheduleCursor;

@@ -2,7 +2,7 @@ package dev.rekindle.controller.schedule;
 
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.schedule.EtcdBackupScheduleSpec;
-import dev.rekindle.backup.timetable.Timetable;
+import dev.rekindle.timetable.Timetable;
 import dev.rekindle.controller.status.ProblemException;
 import java.time.DateTimeException;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package dev.rekindle.controller.schedule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rekindle.backup.timetable.Timetable;
+import dev.rekindle.timetable.Timetable;
 import dev.rekindle.controller.schedule.ScheduleDecision.Missed;
 import dev.rekindle.controller.schedule.ScheduleDecision.ScheduleState;
 import dev.rekindle.controller.schedule.ScheduleDecision.Step;

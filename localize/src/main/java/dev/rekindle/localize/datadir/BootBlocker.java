@@ -1,9 +1,9 @@
 package dev.rekindle.localize.datadir;
 
-import dev.rekindle.localize.json.JsonException;
-import dev.rekindle.localize.json.JsonObject;
-import dev.rekindle.localize.json.JsonReader;
-import dev.rekindle.localize.json.JsonWriter;
+import dev.rekindle.common.json.JsonException;
+import dev.rekindle.common.json.JsonObject;
+import dev.rekindle.common.json.JsonReader;
+import dev.rekindle.common.json.JsonWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -8,7 +8,7 @@ import dev.rekindle.localize.disk.Disk;
 import dev.rekindle.localize.disk.DiskEntry;
 import dev.rekindle.localize.failure.Reason;
 import dev.rekindle.localize.failure.TargetRefusedException;
-import dev.rekindle.localize.json.JsonException;
+import dev.rekindle.common.json.JsonException;
 import dev.rekindle.localize.receipt.Receipt;
 import dev.rekindle.snapshot.HashKv;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import dev.rekindle.localize.disk.DiskEntry;
 import dev.rekindle.localize.failure.EnvironmentException;
 import dev.rekindle.localize.failure.Reason;
 import dev.rekindle.localize.failure.TargetRefusedException;
-import dev.rekindle.localize.json.JsonException;
+import dev.rekindle.common.json.JsonException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,5 +1,10 @@
 package dev.rekindle.localize.disk;
 
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.StandardCopyOption;
+
+import dev.rekindle.common.posix.Renameat2;
+
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -125,12 +130,14 @@ public final class PosixDisk implements Disk {
 
     @Override
     public void rename(Path from, Path to) throws IOException {
-        Renameat2.noReplace(from, to);
+        if (Renameat2.noReplace(from, to)) { return; }
+if (Files.exists(to, LinkOption.NOFOLLOW_LINKS)) { throw new FileAlreadyExistsException(to.toString()); }
+Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
     }
 
     @Override
     public Exchange exchange(Path one, Path other) throws IOException {
-        return Renameat2.exchange(one, other);
+        return Renameat2.exchange(one, other) ? Exchange.DONE : Exchange.UNSUPPORTED;
     }
 
     @Override

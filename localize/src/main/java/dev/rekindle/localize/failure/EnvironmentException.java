@@ -1,5 +1,7 @@
 package dev.rekindle.localize.failure;
 
+import dev.rekindle.common.process.ExitCode;
+
 /** A failure of the network, disk or permissions. A retry may succeed. */
 public final class EnvironmentException extends RestoreException {
     private static final long serialVersionUID = 1L;

@@ -1,5 +1,7 @@
 package dev.rekindle.localize.failure;
 
+import dev.rekindle.common.process.ExitCode;
+
 import dev.rekindle.bbolt.SnapshotCorruptException;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;

@@ -1,5 +1,7 @@
 package dev.rekindle.localize.failure;
 
+import dev.rekindle.common.process.ExitCode;
+
 /**
  * All reasons why a restore can fail. {@link #toString()} is the stable name used in termination messages and, from
  * there, in resource conditions.

@@ -1,5 +1,7 @@
 package dev.rekindle.localize.failure;
 
+import dev.rekindle.common.process.ExitCode;
+
 /**
  * A restore failure with a {@link Reason}. The message tells the user what failed, where, and what to do next, and
  * never contains a secret. Nothing was published unless the message says so.

@@ -1,5 +1,7 @@
 package dev.rekindle.localize.failure;
 
+import dev.rekindle.common.process.ExitCode;
+
 /** The snapshot is readable, but is not the expected one or must not be restored. A retry never helps. */
 public final class SnapshotRefusedException extends RestoreException {
     private static final long serialVersionUID = 1L;

@@ -1,5 +1,7 @@
 package dev.rekindle.localize.failure;
 
+import dev.rekindle.common.process.ExitCode;
+
 /** The target must not be changed in its current state. The user has to decide. */
 public final class TargetRefusedException extends RestoreException {
     private static final long serialVersionUID = 1L;

@@ -1,5 +1,7 @@
 package dev.rekindle.localize.failure;
 
+import dev.rekindle.common.process.ExitCode;
+
 /** The request is invalid: a ticket, flag or variable is missing, malformed or contradicts another. */
 public final class UsageException extends RestoreException {
     private static final long serialVersionUID = 1L;

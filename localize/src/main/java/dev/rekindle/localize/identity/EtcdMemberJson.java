@@ -1,9 +1,9 @@
 package dev.rekindle.localize.identity;
 
-import dev.rekindle.localize.json.JsonArray;
-import dev.rekindle.localize.json.JsonNumber;
-import dev.rekindle.localize.json.JsonObject;
-import dev.rekindle.localize.json.JsonWriter;
+import dev.rekindle.common.json.JsonArray;
+import dev.rekindle.common.json.JsonNumber;
+import dev.rekindle.common.json.JsonObject;
+import dev.rekindle.common.json.JsonWriter;
 import java.nio.charset.StandardCharsets;
 
 /**

@@ -5,10 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rekindle.bbolt.SnapshotCorruptException;
 import dev.rekindle.bbolt.SnapshotCorruptException.Kind;
-import dev.rekindle.localize.json.JsonException;
-import dev.rekindle.localize.json.JsonLiteral;
-import dev.rekindle.localize.json.JsonObject;
-import dev.rekindle.localize.json.JsonReader;
+import dev.rekindle.common.json.JsonException;
+import dev.rekindle.common.json.JsonLiteral;
+import dev.rekindle.common.json.JsonObject;
+import dev.rekindle.common.json.JsonReader;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.util.Optional;

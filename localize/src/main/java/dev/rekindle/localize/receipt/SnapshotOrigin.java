@@ -1,7 +1,7 @@
 package dev.rekindle.localize.receipt;
 
-import dev.rekindle.localize.json.JsonException;
-import dev.rekindle.localize.json.JsonObject;
+import dev.rekindle.common.json.JsonException;
+import dev.rekindle.common.json.JsonObject;
 import dev.rekindle.snapshot.HashKv;
 import java.util.Optional;
 

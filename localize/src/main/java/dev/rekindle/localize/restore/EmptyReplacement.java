@@ -10,8 +10,8 @@ import dev.rekindle.localize.datadir.RestorePaths;
 import dev.rekindle.localize.datadir.StagingFiles;
 
 import dev.rekindle.localize.failure.EnvironmentException;
-import dev.rekindle.localize.json.JsonObject;
-import dev.rekindle.localize.json.JsonWriter;
+import dev.rekindle.common.json.JsonObject;
+import dev.rekindle.common.json.JsonWriter;
 import dev.rekindle.localize.stream.PipelineSizes;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -3,10 +3,10 @@ package dev.rekindle.localize.snap;
 import dev.rekindle.localize.identity.ClusterIdentity;
 import dev.rekindle.localize.identity.EtcdMemberJson;
 import dev.rekindle.localize.identity.MemberIdentity;
-import dev.rekindle.localize.json.JsonLiteral;
-import dev.rekindle.localize.json.JsonObject;
-import dev.rekindle.localize.json.JsonValue;
-import dev.rekindle.localize.json.JsonWriter;
+import dev.rekindle.common.json.JsonLiteral;
+import dev.rekindle.common.json.JsonObject;
+import dev.rekindle.common.json.JsonValue;
+import dev.rekindle.common.json.JsonWriter;
 
 /**
  * The smallest v2 store that etcd accepts: the members under {@code /0/members/<id>/raftAttributes}, and the empty directory {@code /1}.

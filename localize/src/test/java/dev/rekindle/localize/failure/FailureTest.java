@@ -1,5 +1,7 @@
 package dev.rekindle.localize.failure;
 
+import dev.rekindle.common.process.ExitCode;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.bbolt.SnapshotCorruptException;

@@ -3,7 +3,7 @@ package dev.rekindle.localize.receipt;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rekindle.localize.json.JsonException;
+import dev.rekindle.common.json.JsonException;
 import dev.rekindle.snapshot.HashKv;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import com.google.auth.Credentials;
 import com.google.auth.http.HttpTransportFactory;
 import com.google.auth.oauth2.ServiceAccountCredentials;
 import dev.rekindle.objectstore.ObjectStoreException.Kind;
-import dev.rekindle.objectstore.text.UserInput;
+import dev.rekindle.common.text.UserInput;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;

@@ -1,5 +1,7 @@
 package dev.rekindle.objectstore.net;
 
+import dev.rekindle.common.tls.PemCertificates;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;

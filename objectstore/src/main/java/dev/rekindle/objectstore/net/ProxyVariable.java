@@ -1,6 +1,6 @@
 package dev.rekindle.objectstore.net;
 
-import dev.rekindle.objectstore.text.UserInput;
+import dev.rekindle.common.text.UserInput;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.URISyntaxException;

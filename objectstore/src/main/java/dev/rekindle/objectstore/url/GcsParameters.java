@@ -7,7 +7,7 @@ import dev.rekindle.objectstore.gcs.GcsEncryption;
 import dev.rekindle.objectstore.gcs.GcsOptions;
 import dev.rekindle.objectstore.net.EndpointUrl;
 import dev.rekindle.objectstore.net.ProxyVariable;
-import dev.rekindle.objectstore.text.UserInput;
+import dev.rekindle.common.text.UserInput;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Map;

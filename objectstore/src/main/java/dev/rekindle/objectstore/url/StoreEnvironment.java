@@ -1,6 +1,6 @@
 package dev.rekindle.objectstore.url;
 
-import dev.rekindle.objectstore.text.UserInput;
+import dev.rekindle.common.text.UserInput;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;

@@ -7,7 +7,7 @@ import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.file.FileStore;
 import dev.rekindle.objectstore.gcs.GcsStore;
 import dev.rekindle.objectstore.text.UrlPath;
-import dev.rekindle.objectstore.text.UserInput;
+import dev.rekindle.common.text.UserInput;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -17,7 +17,9 @@ import com.tngtech.archunit.lang.ArchRule;
 class DependencyRulesTest {
     private static final String BBOLT = "dev.rekindle.bbolt..";
     private static final String SNAPSHOT = "dev.rekindle.snapshot..";
-    private static final String LOCALIZE = "dev.rekindle.localize..";
+    private static final String COMMON = "dev.rekindle.common..";
+private static final String TIMETABLE = "dev.rekindle.timetable..";
+private static final String LOCALIZE = "dev.rekindle.localize..";
     private static final String OBJECTSTORE = "dev.rekindle.objectstore..";
     private static final String BACKUP = "dev.rekindle.backup..";
     private static final String API = "dev.rekindle.api..";
@@ -37,8 +39,11 @@ class DependencyRulesTest {
             classes().that().resideInAPackage(SNAPSHOT).should().onlyDependOnClassesThat(in(BBOLT, SNAPSHOT));
 
     @ArchTest
-    static final ArchRule LOCALIZE_USES_ONLY_THE_READER =
-            classes().that().resideInAPackage(LOCALIZE).should().onlyDependOnClassesThat(in(BBOLT, SNAPSHOT, LOCALIZE));
+    static final ArchRule COMMON_USES_ONLY_THE_JDK = classes().that().resideInAPackage(COMMON).should().onlyDependOnClassesThat(in(COMMON));
+
+@ArchTest static final ArchRule TIMETABLE_USES_ONLY_COMMON_AND_CRON_UTILS = classes().that().resideInAPackage(TIMETABLE).should().onlyDependOnClassesThat(in(COMMON, TIMETABLE, "com.cronutils.."));
+
+@ArchTest static final ArchRule LOCALIZE_USES_ONLY_COMMON_AND_THE_READER = classes().that().resideInAPackage(LOCALIZE).should().onlyDependOnClassesThat(in(BBOLT, SNAPSHOT, COMMON, LOCALIZE));
 
     @ArchTest
     static final ArchRule OBJECTSTORE_DOES_NOT_USE_ETCD = noClasses()
@@ -89,12 +94,12 @@ class DependencyRulesTest {
 
     /** The plugin talks to the API server. It never contacts etcd or a store. */
     @ArchTest
-    static final ArchRule PLUGIN_USES_ONLY_THE_API_MODULE = noClasses()
+    static final ArchRule PLUGIN_USES_ONLY_API_AND_COMMON = noClasses()
             .that()
             .resideInAPackage(KUBECTL)
             .should()
             .dependOnClassesThat(Predicates.resideInAPackage("dev.rekindle..")
-                    .and(Predicates.resideOutsideOfPackages(KUBECTL, API)));
+                    .and(Predicates.resideOutsideOfPackages(KUBECTL, API, COMMON)));
 
     @ArchTest
     static final ArchRule ONLY_THE_CONSOLE_USES_THE_PLUGIN = noClasses()
@@ -104,14 +109,14 @@ class DependencyRulesTest {
             .dependOnClassesThat()
             .resideInAPackage(KUBECTL);
 
-    /** Its class path lacks what the rest of the module backup needs. */
+    
     @ArchTest
     static final ArchRule CONSOLE_USES_ONLY_PLUGIN_API_AND_TIMETABLES = noClasses()
             .that()
             .resideInAPackage(CONSOLE)
             .should()
             .dependOnClassesThat(Predicates.resideInAPackage("dev.rekindle..")
-                    .and(Predicates.resideOutsideOfPackages(CONSOLE, KUBECTL, API, "dev.rekindle.backup.timetable")));
+                    .and(Predicates.resideOutsideOfPackages(CONSOLE, KUBECTL, API, COMMON, TIMETABLE)));
 
     /** Other front ends can reuse the connection and the views. */
     @ArchTest

@@ -1,5 +1,7 @@
 package dev.rekindle.architecture.stores;
 
+import dev.rekindle.common.process.ExitCode;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchIllegalArgumentException;
@@ -172,7 +174,7 @@ class StoreOptionsIT {
         Command.java()
                 .with(List.of(
                         "--limit-modules=java.base", "-XX:TieredStopAtLevel=1", "--enable-native-access=ALL-UNNAMED"))
-                .with(List.of("-cp", home(RestoreLocalize.class) + File.pathSeparator + home(SnapshotReport.class)))
+                .with(List.of("-cp", home(RestoreLocalize.class) + File.pathSeparator + home(ExitCode.class) + File.pathSeparator + home(SnapshotReport.class)))
                 .with(List.of(RestoreLocalize.class.getName()))
                 .with(memberArguments(mount(ticket(url)), data))
                 .run()

@@ -1,5 +1,0 @@
-/** Computes when backups are due from a cron schedule and a time zone. */
-@NullMarked
-package dev.rekindle.backup.timetable;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.rekindle.backup.timetable;
-
-import org.jspecify.annotations.NullMarked;

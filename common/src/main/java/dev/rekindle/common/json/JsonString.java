@@ -1,0 +1,4 @@
+package dev.rekindle.common.json;
+
+/** A JSON string, unescaped. */
+public record JsonString(String value) implements JsonValue {}

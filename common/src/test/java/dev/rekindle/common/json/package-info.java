@@ -1,0 +1,4 @@
+@NullMarked
+package dev.rekindle.common.json;
+
+import org.jspecify.annotations.NullMarked;

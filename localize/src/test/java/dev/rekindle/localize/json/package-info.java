@@ -1,4 +1,0 @@
-@NullMarked
-package dev.rekindle.localize.json;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.rekindle.objectstore.text;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.rekindle.timetable;
+
+import org.jspecify.annotations.NullMarked;
