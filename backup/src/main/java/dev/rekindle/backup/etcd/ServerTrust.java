@@ -1,5 +1,7 @@
 package dev.rekindle.backup.etcd;
 
+import dev.rekindle.common.tls.Trust;
+
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -49,20 +51,8 @@ final class ServerTrust extends X509ExtendedTrustManager {
     }
 
     /** Trusts the given CAs, or the JDK's if empty. */
-    static ServerTrust of(String host, Optional<List<X509Certificate>> authorities)
-            throws IOException, GeneralSecurityException {
-        KeyStore trusted = null;
-        if (authorities.isPresent()) {
-            trusted = KeyStore.getInstance(KeyStore.getDefaultType());
-            trusted.load(null, null);
-            for (X509Certificate one : authorities.get()) {
-                trusted.setCertificateEntry("authority-" + trusted.size(), one);
-            }
-        }
-        TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        factory.init(trusted);
-        return Arrays.stream(factory.getTrustManagers())
-                .filter(X509ExtendedTrustManager.class::isInstance)
+    static ServerTrust of(String host, Optional<List<X509Certificate>> authorities) throws GeneralSecurityException {
+        return Arrays.stream(authorities.map(Trust::only).orElse(Trust.PUBLIC_CAS).managers()).filter(X509ExtendedTrustManager.class::isInstance)
                 .map(manager -> new ServerTrust((X509ExtendedTrustManager) manager, host))
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("no X.509 trust manager is available"));

@@ -1,5 +1,7 @@
 package dev.rekindle.kubectl.cluster;
 
+import dev.rekindle.common.tls.Trust;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.fabric8.kubernetes.client.Config;
@@ -26,17 +28,8 @@ final class KubeconfigTrust extends JdkHttpClientFactory {
 
     private static TrustManager[] trusting(String pem) {
         try {
-            var store = KeyStore.getInstance(KeyStore.getDefaultType());
-            store.load(null, null);
-            for (var certificate : CertificateFactory.getInstance("X.509")
-                    .generateCertificates(new ByteArrayInputStream(pem.getBytes(UTF_8)))) {
-                store.setCertificateEntry("ca-" + store.size(), certificate);
-            }
-            var factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            factory.init(store);
-            return factory.getTrustManagers();
-        } catch (GeneralSecurityException | IOException e) {
-            throw new IllegalArgumentException("invalid CA", e);
+            return Trust.only(pem.getBytes(UTF_8)).managers(); } catch (GeneralSecurityException e) {
+throw new IllegalArgumentException("invalid CA", e);
         }
     }
 }

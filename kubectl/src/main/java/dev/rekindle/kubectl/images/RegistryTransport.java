@@ -1,5 +1,7 @@
 package dev.rekindle.kubectl.images;
 
+import dev.rekindle.common.tls.Trust;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
@@ -98,25 +100,7 @@ final class RegistryTransport implements AutoCloseable {
 
     /** Keeps the JDK's CAs, because the token service may have a public certificate. */
     private static SSLContext trusting(Path ca) throws ImageException {
-        try (InputStream in = Files.newInputStream(ca)) {
-            var certificates = new ArrayList<Certificate>(
-                    CertificateFactory.getInstance("X.509").generateCertificates(in));
-            if (certificates.isEmpty()) {
-                throw new CertificateException("empty file");
-            }
-            var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            trust.init((KeyStore) null);
-            Collections.addAll(certificates, ((X509TrustManager) trust.getTrustManagers()[0]).getAcceptedIssuers());
-            var store = KeyStore.getInstance(KeyStore.getDefaultType());
-            store.load(null, null);
-            for (Certificate certificate : certificates) {
-                store.setCertificateEntry("ca-" + store.size(), certificate);
-            }
-            trust.init(store);
-            var context = SSLContext.getInstance("TLS");
-            context.init(null, trust.getTrustManagers(), null);
-            return context;
-        } catch (IOException | GeneralSecurityException e) {
+        try { return Trust.only(Files.readAllBytes(ca)).andPublicCas().context(); } catch (IOException | GeneralSecurityException e) {
             throw new ImageException("no certificate could be read from " + ca, "give --registry-ca a PEM file", e);
         }
     }

@@ -1,5 +1,7 @@
 package dev.rekindle.objectstore.net;
 
+import dev.rekindle.common.tls.Trust;
+
 import dev.rekindle.common.tls.PemCertificates;
 
 import java.io.IOException;
@@ -30,17 +32,8 @@ public final class PemTls {
      */
     public static SSLContext trusting(String certificates) {
         try {
-            KeyStore trusted = empty();
-            for (Certificate one : parse(certificates)) {
-                trusted.setCertificateEntry("trusted-" + trusted.size(), one);
-            }
-            TrustManagerFactory managers = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            managers.init(trusted);
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, managers.getTrustManagers(), null);
-            return context;
-        } catch (GeneralSecurityException | IOException e) {
-            throw new IllegalArgumentException("the certificates cannot be used: " + e.getMessage(), e);
+            return Trust.only(parse(certificates)).context(); } catch (GeneralSecurityException e) {
+throw new IllegalArgumentException("the certificates cannot be used: " + e.getMessage(), e);
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.rekindle.objectstore.net;
 
+import dev.rekindle.common.tls.Trust;
+
 import dev.rekindle.objectstore.ObjectStoreException;
 import dev.rekindle.objectstore.ObjectStoreException.Kind;
 import dev.rekindle.objectstore.ReadTicket;
@@ -26,25 +28,11 @@ public record TrustedCas(Path file, PublicCas publicCas) {
 
     /** Fails with {@code DENIED} if the certificates cannot be read. */
     public TrustManager[] managers() throws ObjectStoreException {
-        try {
-            KeyStore trusted = KeyStore.getInstance("PKCS12");
-            trusted.load(null, null);
-            if (publicCas == PublicCas.TRUSTED) {
-                addPublicCas(trusted);
-            }
-            for (Certificate certificate : CertificateFile.read(file)) {
-                trusted.setCertificateEntry("own-" + trusted.size(), certificate);
-            }
-            return managers(trusted);
-        } catch (ObjectStoreException e) {
-            throw e;
-        } catch (IOException | GeneralSecurityException e) {
-            throw new ObjectStoreException(
-                    Kind.DENIED, "cannot read the JDK's CA certificates; check its cacerts file", e);
-        }
-    }
+        Trust own = Trust.only(CertificateFile.read(file));
+try { return (publicCas == PublicCas.TRUSTED ? own.andPublicCas() : own).managers(); } catch (GeneralSecurityException e) {
+throw new ObjectStoreException(Kind.DENIED, "cannot read the JDK's CA certificates; check its cacerts file", e); } }
 
-    /** Returns a client context with {@link #managers}. */
+/** Returns a client context with {@link #managers}. */
     public SSLContext context() throws ObjectStoreException {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
@@ -74,19 +62,4 @@ public record TrustedCas(Path file, PublicCas publicCas) {
         return Optional.of(new ReadTicket.Trust(pem.toString(), cas.get().publicCas));
     }
 
-    private static void addPublicCas(KeyStore trusted) throws GeneralSecurityException {
-        for (TrustManager manager : managers(null)) {
-            if (manager instanceof X509TrustManager known) {
-                for (X509Certificate certificate : known.getAcceptedIssuers()) {
-                    trusted.setCertificateEntry("jdk-" + trusted.size(), certificate);
-                }
-            }
-        }
-    }
-
-    private static TrustManager[] managers(@Nullable KeyStore trusted) throws GeneralSecurityException {
-        TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        factory.init(trusted);
-        return factory.getTrustManagers();
-    }
 }
