@@ -29,7 +29,7 @@ import picocli.CommandLine.ParseResult;
  */
 public final class Rekindle {
     /** The exit code after Ctrl-C: 128 + SIGINT. */
-    public static final int INTERRUPTED = 130;
+    public static final int INTERRUPTED = ExitCode.INTERRUPTED.status();
 
     private static final char UNREADABLE = '\uFFFD';
 

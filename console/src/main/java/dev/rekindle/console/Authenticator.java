@@ -10,7 +10,7 @@ import dev.rekindle.console.page.Site;
 import dev.rekindle.console.session.Session;
 import dev.rekindle.console.session.Sessions;
 import dev.rekindle.console.session.SignIn;
-import dev.rekindle.kubectl.failure.ExitCode;
+import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.kubectl.failure.PluginException;
 import java.util.Optional;
 import java.util.regex.Pattern;

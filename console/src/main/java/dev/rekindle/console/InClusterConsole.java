@@ -7,7 +7,7 @@ import dev.rekindle.console.session.Sessions;
 import dev.rekindle.console.session.SignIn;
 import dev.rekindle.kubectl.cluster.Cluster;
 import dev.rekindle.kubectl.terminal.Text;
-import dev.rekindle.kubectl.failure.ExitCode;
+import dev.rekindle.common.process.ExitCode;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;

@@ -1,5 +1,7 @@
 package dev.rekindle.console;
 
+import dev.rekindle.common.text.ShellWord;
+
 import dev.rekindle.console.http.Origins;
 import dev.rekindle.console.http.WebServer;
 import dev.rekindle.console.page.Site;
@@ -68,10 +70,10 @@ public final class LocalConsole implements WebConsole {
     private static String sshTarget(Map<String, String> environment) {
         List<String> connection =
                 List.of(environment.getOrDefault("SSH_CONNECTION", "").split(" "));
-        String target = Text.shellWord(
+        String target = ShellWord.quote(
                 System.getProperty("user.name") + "@" + (connection.size() == 4 ? connection.get(2) : "THIS-MACHINE"));
         return connection.size() == 4 && !connection.get(3).equals("22")
-                ? "-p " + Text.shellWord(connection.get(3)) + " " + target
+                ? "-p " + ShellWord.quote(connection.get(3)) + " " + target
                 : target;
     }
 }

@@ -5,7 +5,7 @@ import dev.rekindle.kubectl.terminal.Invocation;
 import dev.rekindle.kubectl.terminal.PluginVersion;
 import dev.rekindle.kubectl.terminal.Streams;
 import dev.rekindle.kubectl.terminal.Subcommand;
-import dev.rekindle.kubectl.failure.ExitCode;
+import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.kubectl.failure.PluginException;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;

@@ -11,7 +11,9 @@ public enum ExitCode {
     /** The target must not be changed in its current state. The user has to decide. */
     TARGET(30),
     /** The request is invalid. */
-    USAGE(40);
+    USAGE(40),
+/** The user pressed Ctrl-C. */
+INTERRUPTED(130);
 
     private final int status;
 
@@ -19,7 +21,7 @@ public enum ExitCode {
         this.status = status;
     }
 
-    /** Returns the process exit status, 0 to 40. */
+    /** Returns the process exit status. */
     public int status() {
         return status;
     }

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 /** Parses durations: {@code 500ms}, {@code 90s}, {@code 1h30m}, {@code 1.5h}, {@code 2d}, {@code 0}. */
 public final class DurationParser {
-    private static final Pattern PART = Pattern.compile("([0-9]{1,9}(?:\\.[0-9]{1,9})?)(ms|s|m|h|d|w)");
+    private static final Pattern PART = Pattern.compile("([0-9]{1,9}(?:\\.[0-9]+)?)(ms|s|m|h|d|w)");
     private static final Pattern WHOLE = Pattern.compile("(?:" + PART.pattern() + "){1,6}");
 
     private DurationParser() {}

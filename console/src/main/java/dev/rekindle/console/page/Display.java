@@ -1,5 +1,7 @@
 package dev.rekindle.console.page;
 
+import dev.rekindle.common.text.ByteSize;
+
 import dev.rekindle.api.Reason;
 import dev.rekindle.kubectl.terminal.Text;
 import dev.rekindle.kubectl.view.Resource;
@@ -15,9 +17,8 @@ import java.util.Optional;
 public final class Display {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss 'UTC'", Locale.ROOT)
             .withZone(ZoneOffset.UTC);
-    private static final List<String> UNITS = List.of("kB", "MB", "GB", "TB", "PB", "EB");
-
-    private Display() {}
+    
+private Display() {}
 
     public static String time(Instant time) {
         return TIME.format(time);
@@ -40,18 +41,9 @@ public final class Display {
     }
 
     public static String size(long bytes) {
-        if (bytes < 1000) {
-            return bytes + " B";
-        }
-        double value = bytes / 1000.0;
-        int unit = 0;
-        for (; value >= 999.5; unit++) {
-            value /= 1000;
-        }
-        return String.format(Locale.ROOT, value < 9.95 ? "%.1f %s" : "%.0f %s", value, UNITS.get(unit));
-    }
+        return ByteSize.of(bytes); }
 
-    /** Ends a message with a full stop. It capitalizes only a leading common word, because names are case-sensitive. */
+/** Ends a message with a full stop. It capitalizes only a leading common word, because names are case-sensitive. */
     public static String sentence(String message) {
         String text = message.matches("(?s)(the|there|this|it|its|no|nothing|only|a|an|all|type|choose|cannot) .*")
                 ? Character.toUpperCase(message.charAt(0)) + message.substring(1)

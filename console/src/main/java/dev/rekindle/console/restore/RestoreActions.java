@@ -9,7 +9,7 @@ import dev.rekindle.console.page.Confirmation;
 import dev.rekindle.console.page.Links;
 import dev.rekindle.console.page.Problem;
 import dev.rekindle.console.page.Visit;
-import dev.rekindle.kubectl.failure.ExitCode;
+import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.kubectl.failure.PluginException;
 import dev.rekindle.kubectl.operation.Deletion;
 import dev.rekindle.kubectl.operation.NamespaceClient;

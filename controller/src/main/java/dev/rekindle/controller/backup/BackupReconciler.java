@@ -1,5 +1,7 @@
 package dev.rekindle.controller.backup;
 
+import dev.rekindle.common.names.MetadataKeys;
+
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.backup.Execution;
@@ -28,7 +30,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class BackupReconciler implements Reconciler<EtcdBackup>, AutoCloseable {
     /** Present while a store may hold objects that only this controller deletes. */
-    public static final String FINALIZER = BackupStatuses.FINALIZER;
+    public static final String FINALIZER = MetadataKeys.BACKUP_FINALIZER;
 
     private static final Logger LOG = LoggerFactory.getLogger(BackupReconciler.class);
 
@@ -159,7 +161,7 @@ public final class BackupReconciler implements Reconciler<EtcdBackup>, AutoClose
                 return Optional.of(SHORT_REQUEUE);
             }
         }
-        if (!live.getMetadata().getFinalizers().contains(BackupStatuses.FINALIZER)) {
+        if (!live.getMetadata().getFinalizers().contains(MetadataKeys.BACKUP_FINALIZER)) {
             executor.cancel(id, Task.CancelReason.DELETED);
             copyScheduler.cancel(live);
             return Optional.empty();

@@ -1,5 +1,7 @@
 package dev.rekindle.controller.backup;
 
+import dev.rekindle.common.names.MetadataKeys;
+
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.backup.EtcdBackupStatus;
 import dev.rekindle.controller.status.Conditions;
@@ -23,7 +25,6 @@ import java.util.function.UnaryOperator;
 
 /** Reads EtcdBackups from the API server and updates them with optimistic locking. Thread-safe. */
 final class BackupStatuses {
-    static final String FINALIZER = "rekindle.dev/backup";
 
     private static final int MAX_TRIES = 5;
     private static final EtcdBackupStatus EMPTY =
@@ -116,7 +117,7 @@ final class BackupStatuses {
     void setFinalizer(EtcdBackup read, boolean present) {
         BackupId id = BackupId.of(read);
         Optional<EtcdBackup> live = Optional.of(read);
-        for (int i = 1; live.isPresent() && live.get().hasFinalizer(FINALIZER) != present; i++) {
+        for (int i = 1; live.isPresent() && live.get().hasFinalizer(MetadataKeys.BACKUP_FINALIZER) != present; i++) {
             try {
                 change(live.get(), present);
                 return;
@@ -135,9 +136,9 @@ final class BackupStatuses {
     private void change(EtcdBackup live, boolean present) {
         var finalizers = new ArrayList<>(live.getMetadata().getFinalizers());
         if (present) {
-            finalizers.add(FINALIZER);
+            finalizers.add(MetadataKeys.BACKUP_FINALIZER);
         } else {
-            finalizers.removeIf(FINALIZER::equals);
+            finalizers.removeIf(MetadataKeys.BACKUP_FINALIZER::equals);
         }
         String patch = Serialization.asJson(Map.of(
                 "metadata",

@@ -1,5 +1,7 @@
 package dev.rekindle.controller.discovery;
 
+import dev.rekindle.common.names.MetadataKeys;
+
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.destination.Discovery;
 import dev.rekindle.api.destination.DiscoveryReport;
@@ -275,7 +277,6 @@ final class DiscoveryScan {
      * Caches each result.
      */
     static final class EligibleNamespaces {
-        private static final String ENABLED = "rekindle.dev/restore";
 
         /** A shared store may have any number of top-level directories. */
         private static final int MAX_NAMESPACES = 1000;
@@ -337,10 +338,10 @@ final class DiscoveryScan {
             }
             Map<String, String> labels =
                     Optional.ofNullable(found.getMetadata().getLabels()).orElse(Map.of());
-            return "enabled".equals(labels.get(ENABLED))
+            return "enabled".equals(labels.get(MetadataKeys.RESTORE_LABEL))
                     ? Optional.empty()
                     : Optional.of("namespace " + name + " is not enabled for Rekindle; run: kubectl label namespace "
-                            + name + " " + ENABLED + "=enabled");
+                            + name + " " + MetadataKeys.RESTORE_LABEL + "=enabled");
         }
     }
 }

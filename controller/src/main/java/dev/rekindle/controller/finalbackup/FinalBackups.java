@@ -1,5 +1,7 @@
 package dev.rekindle.controller.finalbackup;
 
+import dev.rekindle.common.names.MetadataKeys;
+
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.controller.events.EventRecorder;
@@ -33,7 +35,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Polls for deleted EtcdClusters with the finalizer {@link #FINALIZER}, creates an EtcdBackup for each, and removes the
+ * Polls for deleted EtcdClusters with the finalizer {@link MetadataKeys#FINAL_BACKUP_FINALIZER}, creates an EtcdBackup for each, and removes the
  * finalizer when it completes.
  *
  * <p>The admission policy in {@code config/final-backup} adds and removes the finalizer with the annotation. Without
@@ -41,8 +43,6 @@ import org.slf4j.LoggerFactory;
  * cluster.
  */
 public final class FinalBackups implements AutoCloseable {
-    /** The name of both the finalizer and the annotation, whose value is a destination. */
-    static final String FINALIZER = "rekindle.dev/final-backup";
 
     private static final Logger LOG = LoggerFactory.getLogger(FinalBackups.class);
 
@@ -116,18 +116,18 @@ public final class FinalBackups implements AutoCloseable {
 
     private static boolean awaitsFinalBackup(HasMetadata cluster) {
         return cluster.getMetadata().getDeletionTimestamp() != null
-                && cluster.getMetadata().getFinalizers().contains(FINALIZER);
+                && cluster.getMetadata().getFinalizers().contains(MetadataKeys.FINAL_BACKUP_FINALIZER);
     }
 
     /** Detects a cluster that was annotated before the policy took effect. */
     private static boolean lacksFinalizer(HasMetadata cluster) {
         return cluster.getMetadata().getDeletionTimestamp() == null
                 && destination(cluster).isPresent()
-                && !cluster.getMetadata().getFinalizers().contains(FINALIZER);
+                && !cluster.getMetadata().getFinalizers().contains(MetadataKeys.FINAL_BACKUP_FINALIZER);
     }
 
     private static Optional<String> destination(HasMetadata cluster) {
-        return Optional.ofNullable(cluster.getMetadata().getAnnotations()).map(all -> all.get(FINALIZER));
+        return Optional.ofNullable(cluster.getMetadata().getAnnotations()).map(all -> all.get(MetadataKeys.FINAL_BACKUP_FINALIZER));
     }
 
     /** Keeps one cluster's failure from blocking the others. */
@@ -272,7 +272,7 @@ public final class FinalBackups implements AutoCloseable {
                 Map.of(
                         "finalizers",
                         cluster.getMetadata().getFinalizers().stream()
-                                .filter(one -> !one.equals(FINALIZER))
+                                .filter(one -> !one.equals(MetadataKeys.FINAL_BACKUP_FINALIZER))
                                 .toList(),
                         "resourceVersion",
                         cluster.getMetadata().getResourceVersion())));
@@ -316,7 +316,7 @@ public final class FinalBackups implements AutoCloseable {
     private static String skipHint(HasMetadata cluster) {
         return "skip the final backup: kubectl -n " + cluster.getMetadata().getNamespace()
                 + " annotate etcdclusters.operator.etcd.io "
-                + cluster.getMetadata().getName() + " " + FINALIZER + "-";
+                + cluster.getMetadata().getName() + " " + MetadataKeys.FINAL_BACKUP_FINALIZER + "-";
     }
 
     private static String name(HasMetadata cluster) {

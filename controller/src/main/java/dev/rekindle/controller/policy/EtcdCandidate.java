@@ -1,5 +1,7 @@
 package dev.rekindle.controller.policy;
 
+import dev.rekindle.common.names.EtcdContainers;
+
 import dev.rekindle.api.KnownOwner;
 import dev.rekindle.api.backup.BackupSource;
 import dev.rekindle.api.backup.BackupSource.EtcdClusterSource;
@@ -130,7 +132,7 @@ record EtcdCandidate(
     static Optional<EtcdCandidate> of(Deployment deployment) {
         PodTemplateSpec template = deployment.getSpec().getTemplate();
         if (template.getSpec().getContainers().stream()
-                .noneMatch(one -> String.valueOf(one.getImage()).matches("(.*/)?etcd([:@][^/]*)?"))) {
+                .noneMatch(one -> EtcdContainers.isPlain(String.valueOf(one.getImage())))) {
             return Optional.empty();
         }
         Integer replicas = deployment.getSpec().getReplicas();
@@ -173,7 +175,7 @@ record EtcdCandidate(
         labels.putAll(labels(workload.getMetadata()));
         String container = container(template.getSpec().getContainers());
         boolean runsEtcd = template.getSpec().getContainers().stream()
-                .anyMatch(one -> one.getName().equals(ETCD) || hasEtcdImage(one));
+                .anyMatch(one -> EtcdContainers.runsEtcd(one.getName(), String.valueOf(one.getImage())));
         State state = state(workload, observed);
         boolean isChecked =
                 runsEtcd && state != State.SCALED_TO_ZERO && state != State.OPTED_OUT && state != State.STATELESS;
@@ -237,15 +239,10 @@ record EtcdCandidate(
                 .filter(one -> one.getName().equals(ETCD))
                 .findFirst()
                 .or(() ->
-                        containers.stream().filter(EtcdCandidate::hasEtcdImage).findFirst())
+                        containers.stream().filter(one -> EtcdContainers.isVariant(String.valueOf(one.getImage()))).findFirst())
                 .or(() -> containers.stream().findFirst())
                 .map(Container::getName)
                 .orElse(ETCD);
-    }
-
-    private static boolean hasEtcdImage(Container container) {
-        String image = Optional.ofNullable(container.getImage()).orElse("");
-        return image.substring(image.lastIndexOf('/') + 1).startsWith(ETCD);
     }
 
     BackupSource source() {

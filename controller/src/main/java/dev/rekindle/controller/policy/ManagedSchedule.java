@@ -1,5 +1,7 @@
 package dev.rekindle.controller.policy;
 
+import dev.rekindle.common.names.MetadataKeys;
+
 import dev.rekindle.api.backup.BackupSource;
 import dev.rekindle.api.backup.DeletionPolicy;
 import dev.rekindle.api.backup.MemberComparison;
@@ -31,20 +33,18 @@ import java.util.zip.CRC32;
 @RecordBuilder.Include(EtcdBackupScheduleSpec.class)
 @RecordBuilder.Options(enableWither = false)
 record ManagedSchedule(EtcdBackupSchedule schedule) {
-    /** Label: the name of the managing policy. */
-    static final String POLICY = "rekindle.dev/policy";
 
     /** Annotation: the spec that the policy last wrote, used to detect edits. */
     static final String WRITTEN = "rekindle.dev/policy-wrote";
 
     /** Returns whether any policy created the schedule. */
     static boolean isManaged(EtcdBackupSchedule schedule) {
-        return labels(schedule).containsKey(POLICY);
+        return labels(schedule).containsKey(MetadataKeys.POLICY_LABEL);
     }
 
     /** Returns whether this policy was the last to manage the schedule. */
     static boolean isManagedBy(EtcdBackupSchedule schedule, String policy) {
-        return policy.equals(labels(schedule).get(POLICY));
+        return policy.equals(labels(schedule).get(MetadataKeys.POLICY_LABEL));
     }
 
     private static Map<String, String> labels(EtcdBackupSchedule schedule) {
@@ -96,7 +96,7 @@ record ManagedSchedule(EtcdBackupSchedule schedule) {
         EtcdBackupScheduleSpec spec = schedule.getSpec();
         if (wanted.isPresent() && isUnedited()) {
             spec = wanted.get().spec();
-            labels.put(POLICY, wanted.get().policy().getMetadata().getName());
+            labels.put(MetadataKeys.POLICY_LABEL, wanted.get().policy().getMetadata().getName());
             annotations.put(WRITTEN, text(spec));
         }
         created.ifPresent(time -> annotations.put(PolicyAnnotations.ETCD_CREATED, time.toString()));
@@ -180,7 +180,7 @@ record ManagedSchedule(EtcdBackupSchedule schedule) {
             schedule.setMetadata(new ObjectMetaBuilder()
                     .withNamespace(etcd.namespace())
                     .withName(name)
-                    .addToLabels(ManagedSchedule.POLICY, policy.getMetadata().getName())
+                    .addToLabels(MetadataKeys.POLICY_LABEL, policy.getMetadata().getName())
                     .addToAnnotations(ManagedSchedule.WRITTEN, ManagedSchedule.text(spec()))
                     .addToAnnotations(
                             PolicyAnnotations.ETCD_CREATED, etcd.created().toString())

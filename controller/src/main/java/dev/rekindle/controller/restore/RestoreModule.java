@@ -1,5 +1,7 @@
 package dev.rekindle.controller.restore;
 
+import dev.rekindle.common.names.MetadataKeys;
+
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.controller.restore.preflight.Preflight.PreflightResult;
 import dev.rekindle.controller.restore.preflight.RunningEtcdProbe;
@@ -66,7 +68,7 @@ public final class RestoreModule implements AutoCloseable {
     public static void configure(ControllerConfigurationOverrider<EtcdRestore> overrider) {
         overrider
                 .withName("etcdrestore")
-                .withFinalizer(RestoreReconciler.FINALIZER)
+                .withFinalizer(MetadataKeys.RESTORE_FINALIZER)
                 .withRetry(new GenericRetry()
                         .withoutMaxAttempts()
                         .setInitialInterval(FIRST_RETRY_MILLIS)

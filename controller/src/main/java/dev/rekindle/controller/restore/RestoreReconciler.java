@@ -24,8 +24,6 @@ import java.util.Optional;
 
 /** Reconciles {@link EtcdRestore} objects. The finalizer ensures that no lock, injection or ticket is left behind. */
 public final class RestoreReconciler implements Reconciler<EtcdRestore>, Cleaner<EtcdRestore> {
-    /** The finalizer's name. */
-    public static final String FINALIZER = "rekindle.dev/restore";
 
     /** The reconcile interval for a restore that a later release started. */
     private static final Duration UNSUPPORTED_RETRY = Duration.ofMinutes(5);

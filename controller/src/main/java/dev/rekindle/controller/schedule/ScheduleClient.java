@@ -1,5 +1,7 @@
 package dev.rekindle.controller.schedule;
 
+import dev.rekindle.common.names.MetadataKeys;
+
 import dev.rekindle.api.backup.DeletionPolicy;
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.backup.EtcdBackupSpec;
@@ -163,7 +165,7 @@ final class ScheduleClient {
      */
     boolean deleteWithObject(ScheduleId schedule, ScheduledBackup backup) {
         return read(schedule, backup)
-                .flatMap(found -> ScheduleLabels.annotation(found, ScheduleLabels.REMOVING)
+                .flatMap(found -> ScheduleLabels.annotation(found, MetadataKeys.REMOVING_ANNOTATION)
                                 .isPresent()
                         ? Optional.of(found)
                         : patch(
@@ -182,7 +184,7 @@ final class ScheduleClient {
                         .flatMap(found -> patch(
                                 found,
                                 null,
-                                ScheduleLabels.annotation(found, ScheduleLabels.REMOVING)
+                                ScheduleLabels.annotation(found, MetadataKeys.REMOVING_ANNOTATION)
                                         .filter(DELETE::equals)
                                         .orElse(RETAIN)))
                         .isPresent();
@@ -202,7 +204,7 @@ final class ScheduleClient {
         var metadata = new HashMap<String, Object>();
         metadata.put("uid", read.getMetadata().getUid());
         metadata.put("resourceVersion", read.getMetadata().getResourceVersion());
-        metadata.put("annotations", Collections.singletonMap(ScheduleLabels.REMOVING, previousPolicy));
+        metadata.put("annotations", Collections.singletonMap(MetadataKeys.REMOVING_ANNOTATION, previousPolicy));
         if (previousPolicy != null) {
             metadata.put("finalizers", finalizers);
         }

@@ -1,5 +1,7 @@
 package dev.rekindle.controller.schedule;
 
+import dev.rekindle.common.names.MetadataKeys;
+
 import dev.rekindle.api.backup.BackupAttempt;
 import dev.rekindle.api.backup.BackupPhase;
 import dev.rekindle.api.backup.CopyReport;
@@ -78,7 +80,7 @@ record ScheduledBackup(
                 new ObservedMetadata(
                         Objects.requireNonNullElse(backup.getMetadata().getUid(), ""),
                         Objects.requireNonNullElse(backup.getMetadata().getResourceVersion(), ""),
-                        ScheduleLabels.annotation(backup, ScheduleLabels.REMOVING)
+                        ScheduleLabels.annotation(backup, MetadataKeys.REMOVING_ANNOTATION)
                                 .isPresent(),
                         ScheduleLabels.takenBefore(backup).isPresent()),
                 run(backup),
@@ -178,8 +180,6 @@ record ScheduledBackup(
      * no owner reference, so deleting a schedule keeps its backups.
      */
     static final class ScheduleLabels {
-        /** Label: name of the schedule. */
-        static final String SCHEDULE = "rekindle.dev/schedule";
 
         /** Label: UID of the schedule, which distinguishes it from an earlier one with the same name. */
         static final String SCHEDULE_UID = "rekindle.dev/schedule-uid";
@@ -193,8 +193,6 @@ record ScheduledBackup(
          */
         static final String TAKEN_BEFORE = "rekindle.dev/taken-before";
 
-        /** Annotation while retention deletes the backup: its previous deletion policy. */
-        static final String REMOVING = "rekindle.dev/retention-removes";
 
         private static final DateTimeFormatter STAMP =
                 DateTimeFormatter.ofPattern("uuuuMMddHHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -207,20 +205,20 @@ record ScheduledBackup(
         }
 
         static Map<String, String> labels(ScheduleId schedule) {
-            return Map.of(SCHEDULE, schedule.name(), SCHEDULE_UID, schedule.uid());
+            return Map.of(MetadataKeys.SCHEDULE_LABEL, schedule.name(), SCHEDULE_UID, schedule.uid());
         }
 
         /** Returns whether this schedule created the backup. */
         static boolean belongsTo(EtcdBackup backup, ScheduleId schedule) {
             Map<String, String> labels =
                     Optional.ofNullable(backup.getMetadata().getLabels()).orElse(Map.of());
-            return schedule.name().equals(labels.get(SCHEDULE))
+            return schedule.name().equals(labels.get(MetadataKeys.SCHEDULE_LABEL))
                     && schedule.uid().equals(labels.get(SCHEDULE_UID));
         }
 
         /** Returns the name of the schedule that created the backup, if any. */
         static Optional<String> schedule(EtcdBackup backup) {
-            return Optional.ofNullable(backup.getMetadata().getLabels()).map(labels -> labels.get(SCHEDULE));
+            return Optional.ofNullable(backup.getMetadata().getLabels()).map(labels -> labels.get(MetadataKeys.SCHEDULE_LABEL));
         }
 
         /** Returns the UID of the schedule that created the backup, if any. */

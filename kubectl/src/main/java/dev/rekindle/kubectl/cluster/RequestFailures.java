@@ -1,7 +1,7 @@
 package dev.rekindle.kubectl.cluster;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import dev.rekindle.kubectl.failure.ExitCode;
+import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.kubectl.failure.PluginException;
 import java.net.ConnectException;
 import java.net.http.HttpTimeoutException;

@@ -1,5 +1,7 @@
 package dev.rekindle.kubectl.failure;
 
+import dev.rekindle.common.process.ExitCode;
+
 /** A failure with its cause and the next step. */
 public final class PluginException extends RuntimeException {
     private static final long serialVersionUID = 1;

@@ -1,8 +1,10 @@
 package dev.rekindle.kubectl.install;
 
+import dev.rekindle.common.text.ShellWord;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rekindle.kubectl.terminal.Text;
-import dev.rekindle.kubectl.failure.ExitCode;
+import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.kubectl.failure.PluginException;
 import dev.rekindle.kubectl.images.RegistryAddress;
 import java.util.Optional;
@@ -25,8 +27,8 @@ record ControllerDeployment(ApiObject object) {
                     ExitCode.TARGET,
                     "ManagedByHelm",
                     "Helm manages this install as the release " + release + ", so nothing was changed",
-                    next.apply("--namespace " + Text.shellWord(object.annotation("meta.helm.sh/release-namespace"))
-                            + " " + Text.shellWord(release)));
+                    next.apply("--namespace " + ShellWord.quote(object.annotation("meta.helm.sh/release-namespace"))
+                            + " " + ShellWord.quote(release)));
         }
     }
 

@@ -1,7 +1,7 @@
 package dev.rekindle.kubectl.install;
 
 import dev.rekindle.kubectl.terminal.Invocation;
-import dev.rekindle.kubectl.failure.ExitCode;
+import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.kubectl.failure.PluginException;
 import dev.rekindle.kubectl.images.ImageException;
 import dev.rekindle.kubectl.images.ImageName;

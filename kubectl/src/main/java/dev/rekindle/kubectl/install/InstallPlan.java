@@ -1,5 +1,7 @@
 package dev.rekindle.kubectl.install;
 
+import dev.rekindle.common.text.ShellWord;
+
 import dev.rekindle.kubectl.cluster.Cluster;
 import dev.rekindle.kubectl.terminal.Text;
 import dev.rekindle.kubectl.images.ImageName;
@@ -67,7 +69,7 @@ record InstallPlan(List<ApiObject> objects, Optional<RegistryAddress> registry, 
             if (!api.exists(ObjectKind.SECRET.named(Cluster.SYSTEM_NAMESPACE, pullSecret))) {
                 notes.add(
                         "warning: the pull secret does not exist yet; create it with: kubectl -n rekindle-system create secret docker-registry "
-                                + Text.shellWord(pullSecret) + " --from-file=.dockerconfigjson=FILE");
+                                + ShellWord.quote(pullSecret) + " --from-file=.dockerconfigjson=FILE");
             }
         }
         return notes;

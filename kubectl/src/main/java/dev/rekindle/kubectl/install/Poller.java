@@ -2,7 +2,7 @@ package dev.rekindle.kubectl.install;
 
 import dev.rekindle.kubectl.terminal.Console;
 import dev.rekindle.kubectl.terminal.Text;
-import dev.rekindle.kubectl.failure.ExitCode;
+import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.kubectl.failure.PluginException;
 import java.time.Duration;
 import java.time.Instant;

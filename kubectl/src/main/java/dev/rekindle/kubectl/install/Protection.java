@@ -1,6 +1,6 @@
 package dev.rekindle.kubectl.install;
 
-import dev.rekindle.kubectl.failure.ExitCode;
+import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.kubectl.failure.PluginException;
 import java.util.ArrayList;
 import java.util.List;

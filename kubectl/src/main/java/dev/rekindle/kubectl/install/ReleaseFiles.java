@@ -1,7 +1,7 @@
 package dev.rekindle.kubectl.install;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.rekindle.kubectl.failure.ExitCode;
+import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.kubectl.failure.PluginException;
 import dev.rekindle.kubectl.images.ImageName;
 import dev.rekindle.kubectl.images.RegistryAddress;

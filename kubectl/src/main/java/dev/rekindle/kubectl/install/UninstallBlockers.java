@@ -1,12 +1,13 @@
 package dev.rekindle.kubectl.install;
 
-import dev.rekindle.kubectl.failure.ExitCode;
+import dev.rekindle.common.names.MetadataKeys;
+
+import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.kubectl.failure.PluginException;
 import java.util.List;
 
 /** Refuses to uninstall while an etcd depends on the controller. */
 final class UninstallBlockers {
-    static final String FINAL_BACKUP = "rekindle.dev/final-backup";
 
     private UninstallBlockers() {}
 
@@ -33,15 +34,15 @@ final class UninstallBlockers {
 
     static ApiObject requireNoPendingFinalBackup(ApiObject cluster) {
         if (cluster.isDeleted()
-                && !cluster.annotation(FINAL_BACKUP).isEmpty()
-                && !cluster.withoutFinalizer(FINAL_BACKUP).equals(cluster)) {
+                && !cluster.annotation(MetadataKeys.FINAL_BACKUP_FINALIZER).isEmpty()
+                && !cluster.withoutFinalizer(MetadataKeys.FINAL_BACKUP_FINALIZER).equals(cluster)) {
             throw new PluginException(
                     ExitCode.TARGET,
                     "FinalBackupPending",
                     cluster.id() + " is being deleted and waits for its final backup",
                     "let the controller take it, or give it up: kubectl -n "
                             + cluster.id().namespace() + " annotate etcdclusters.operator.etcd.io " + cluster.name()
-                            + " " + FINAL_BACKUP + "-");
+                            + " " + MetadataKeys.FINAL_BACKUP_FINALIZER + "-");
         }
         return cluster;
     }

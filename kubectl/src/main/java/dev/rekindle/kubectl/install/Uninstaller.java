@@ -1,5 +1,7 @@
 package dev.rekindle.kubectl.install;
 
+import dev.rekindle.common.names.MetadataKeys;
+
 import dev.rekindle.kubectl.cluster.Cluster;
 import dev.rekindle.kubectl.terminal.Console;
 import dev.rekindle.kubectl.failure.PluginException;
@@ -14,7 +16,7 @@ import java.util.stream.Stream;
  * <p>Only the controller deletes stored backups. It has stopped before any finalizer or CRD is removed.
  */
 record Uninstaller(ApiObjects api, Console console, Poller poller) {
-    private static final String RESTORE = "rekindle.dev/restore";
+    
     private static final String MONITORING = "monitoring.coreos.com/v1";
     /** From config/clients, config/final-backup and config/prometheus, which no manifest of a release contains. */
     private static final List<ObjectId> OPTIONAL_OBJECTS = List.of(
@@ -35,7 +37,7 @@ record Uninstaller(ApiObjects api, Console console, Poller poller) {
         stopController();
         // Until it stopped, the controller could create backups and mark others for deletion.
         api.all(ObjectKind.BACKUP)
-                .forEach(backup -> api.edit(backup, live -> retained(live).withoutFinalizer("rekindle.dev/backup")));
+                .forEach(backup -> api.edit(backup, live -> retained(live).withoutFinalizer(MetadataKeys.BACKUP_FINALIZER)));
         detachStorage();
         removeFinalBackups();
         removeWorkloads();
@@ -60,7 +62,7 @@ record Uninstaller(ApiObjects api, Console console, Poller poller) {
     /** Also drops retention's annotation, with which a later controller would restore the previous policy. */
     private static ApiObject retained(ApiObject backup) {
         return backup.with(json -> json.withObject("/spec").put("deletionPolicy", "Retain"))
-                .withoutMetadata("annotations", "rekindle.dev/retention-removes");
+                .withoutMetadata("annotations", MetadataKeys.REMOVING_ANNOTATION);
     }
 
     private Optional<Poller.Pending> runningBackup() {
@@ -127,8 +129,8 @@ record Uninstaller(ApiObjects api, Console console, Poller poller) {
             if (api.edit(
                     cluster,
                     live -> UninstallBlockers.requireNoPendingFinalBackup(live)
-                            .withoutMetadata("annotations", UninstallBlockers.FINAL_BACKUP)
-                            .withoutFinalizer(UninstallBlockers.FINAL_BACKUP))) {
+                            .withoutMetadata("annotations", MetadataKeys.FINAL_BACKUP_FINALIZER)
+                            .withoutFinalizer(MetadataKeys.FINAL_BACKUP_FINALIZER))) {
                 console.progress(cluster.id() + " no longer gets a final backup");
             }
         }
@@ -147,7 +149,7 @@ record Uninstaller(ApiObjects api, Console console, Poller poller) {
     private void removeResources() {
         for (ObjectKind kind : List.of(ObjectKind.POLICY, ObjectKind.SCHEDULE, ObjectKind.RESTORE)) {
             for (ApiObject object : api.all(kind)) {
-                api.edit(object, live -> live.withoutFinalizer(RESTORE));
+                api.edit(object, live -> live.withoutFinalizer(MetadataKeys.RESTORE_FINALIZER));
                 api.delete(object.id());
                 console.progress("deleted " + object.id());
             }
@@ -156,7 +158,7 @@ record Uninstaller(ApiObjects api, Console console, Poller poller) {
 
     private void disableNamespaces() {
         api.all(ObjectKind.NAMESPACE)
-                .forEach(namespace -> api.edit(namespace, live -> live.withoutMetadata("labels", RESTORE)));
+                .forEach(namespace -> api.edit(namespace, live -> live.withoutMetadata("labels", MetadataKeys.RESTORE_LABEL)));
         // The garbage collector deletes each binding's ConfigMap of destinations.
         api.deleteAll(api.all(new ObjectKind(ObjectKind.RBAC, "RoleBinding")).stream()
                 .filter(binding -> binding.text("/roleRef/name").equals("rekindle-enabled-namespace")));

@@ -1,5 +1,7 @@
 package dev.rekindle.kubectl.operation;
 
+import dev.rekindle.common.names.MetadataKeys;
+
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.DeletionPolicy;
 import dev.rekindle.api.backup.EtcdBackup;
@@ -7,7 +9,7 @@ import dev.rekindle.api.backup.EtcdBackupStatus;
 import dev.rekindle.api.backup.StoredObjectReport;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.schedule.EtcdBackupSchedule;
-import dev.rekindle.kubectl.failure.ExitCode;
+import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.kubectl.failure.PluginException;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.LinkedHashSet;
@@ -22,7 +24,6 @@ import java.util.stream.Stream;
  * @param policy what happens to the stored snapshot of a backup
  */
 public record Deletion(HasMetadata resource, DeletionPolicy policy) {
-    private static final String BACKUP_FINALIZER = "rekindle.dev/backup";
 
     /** Plans a deletion, and fails if it would disturb a restore. Without a policy, the backup's own applies. */
     public static Deletion plan(NamespaceClient namespace, ResourceRef reference, Optional<DeletionPolicy> policy) {
@@ -50,7 +51,7 @@ public record Deletion(HasMetadata resource, DeletionPolicy policy) {
         return switch (resource) {
             case EtcdBackup backup -> consequenceFor(backup);
             case EtcdBackupSchedule schedule
-            when schedule.getMetadata().getLabels().containsKey("rekindle.dev/policy") ->
+            when schedule.getMetadata().getLabels().containsKey(MetadataKeys.POLICY_LABEL) ->
                 "its backups are kept. Its EtcdBackupPolicy recreates it, unless the etcd has the annotation rekindle.dev/backup=disabled";
             case EtcdBackupSchedule _ -> "it takes no more backups. Its existing backups are kept";
             default -> "only this record is deleted. etcd's data and the archived data are kept";
@@ -86,7 +87,7 @@ public record Deletion(HasMetadata resource, DeletionPolicy policy) {
             // The controller adds its finalizer only after it has seen the policy. That is too late, and the snapshot
             // would stay.
             if (policy == DeletionPolicy.DELETE && !backup.isMarkedForDeletion()) {
-                finalizers.add(BACKUP_FINALIZER);
+                finalizers.add(MetadataKeys.BACKUP_FINALIZER);
             }
             namespace.patch(
                     backup,

@@ -3,7 +3,7 @@ package dev.rekindle.kubectl.operation;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.destination.EtcdBackupDestination;
 import dev.rekindle.api.destination.NamespaceAccess;
-import dev.rekindle.kubectl.failure.ExitCode;
+import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.kubectl.failure.PluginException;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import java.util.List;

@@ -1,8 +1,10 @@
 package dev.rekindle.kubectl.operation;
 
+import dev.rekindle.common.names.MetadataKeys;
+
 import dev.rekindle.api.Reason;
 import dev.rekindle.kubectl.cluster.Cluster;
-import dev.rekindle.kubectl.failure.ExitCode;
+import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.kubectl.failure.PluginException;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
@@ -19,7 +21,7 @@ import java.util.Optional;
 /** Lets the controller work in a namespace, with the RoleBinding of config/namespace and the label for restores. */
 public final class NamespaceEnabling {
     private static final String CONTROLLER = "rekindle-controller";
-    private static final Map<String, String> RESTORE_LABEL = Map.of("rekindle.dev/restore", "enabled");
+    private static final Map<String, String> RESTORE_LABEL = Map.of(MetadataKeys.RESTORE_LABEL, "enabled");
 
     private NamespaceEnabling() {}
 

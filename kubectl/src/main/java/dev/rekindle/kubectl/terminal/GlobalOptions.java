@@ -1,5 +1,7 @@
 package dev.rekindle.kubectl.terminal;
 
+import dev.rekindle.common.text.ShellWord;
+
 import dev.rekindle.kubectl.cluster.ConnectionSettings;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -93,7 +95,7 @@ public final class GlobalOptions {
     }
 
     private static String flag(String name, @Nullable Object value) {
-        return value == null ? "" : " " + name + "=" + Text.shellWord(value.toString());
+        return value == null ? "" : " " + name + "=" + ShellWord.quote(value.toString());
     }
 
     ConnectionSettings connection() {

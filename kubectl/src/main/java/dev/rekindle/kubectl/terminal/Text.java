@@ -4,12 +4,11 @@ import java.time.Duration;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Formats values for a terminal or a shell. */
+/** Formats values for a terminal. */
 public final class Text {
     private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}&&[^\\n]]");
-    private static final Pattern SHELL_SAFE = Pattern.compile("[\\w@%+=:,./-]+");
-
-    private Text() {}
+    
+private Text() {}
 
     /** Escapes control and format characters except the line feed, so that text cannot command the terminal. */
     public static String printable(String text) {
@@ -17,11 +16,6 @@ public final class Text {
                 .matcher(text)
                 .replaceAll(match ->
                         match.group().chars().mapToObj("\\\\u%04x"::formatted).collect(Collectors.joining()));
-    }
-
-    /** Quotes a word for a POSIX shell, if it needs that. */
-    public static String shellWord(String word) {
-        return SHELL_SAFE.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 
     /** Formats a duration in one unit, such as {@code 90s} or {@code 3h}. A negative one is {@code 0s}. */

@@ -1,5 +1,7 @@
 package dev.rekindle.kubectl.view;
 
+import dev.rekindle.common.names.EtcdContainers;
+
 import dev.rekindle.kubectl.cluster.EtcdRef;
 import java.time.Instant;
 import java.util.Comparator;
@@ -53,13 +55,12 @@ final class EtcdIndex {
 
     private static boolean hasEtcdImage(Resource workload) {
         return workload.each("/spec/template/spec/containers")
-                .anyMatch(container -> container.text("/image").matches("(.*/)?etcd([:@][^/]*)?"));
+                .anyMatch(container -> EtcdContainers.isPlain(container.text("/image")));
     }
 
     private static boolean runsEtcd(Resource set) {
         return set.each("/spec/template/spec/containers")
-                        .anyMatch(container -> container.text("/name").equals("etcd"))
-                || hasEtcdImage(set)
+                        .anyMatch(container -> EtcdContainers.runsEtcd(container.text("/name"), container.text("/image")))
                 || Stream.of("app", "app.kubernetes.io~1name", "app.kubernetes.io~1component")
                         .anyMatch(label -> set.text("/metadata/labels/" + label).equals("etcd")
                                 || set.text("/spec/template/metadata/labels/" + label)

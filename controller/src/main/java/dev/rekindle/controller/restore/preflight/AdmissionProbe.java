@@ -1,5 +1,7 @@
 package dev.rekindle.controller.restore.preflight;
 
+import dev.rekindle.common.names.MetadataKeys;
+
 import static dev.rekindle.controller.restore.preflight.PreflightFindings.at;
 
 import dev.rekindle.api.Reason;
@@ -29,7 +31,6 @@ import java.util.stream.Stream;
  * <p>The injection itself is tested later, once the RestoreInjection exists.
  */
 final class AdmissionProbe {
-    private static final String LABEL = "rekindle.dev/restore";
     private static final String GATE_LABEL = "rekindle.dev/restore-gate";
     private static final String INJECTION_POLICY = "restore-injection.rekindle.dev";
 
@@ -73,16 +74,16 @@ final class AdmissionProbe {
                 .map(Namespace::getMetadata)
                 .flatMap(metadata -> Optional.ofNullable(metadata.getLabels()))
                 .orElseGet(Map::of);
-        String value = labels.getOrDefault(LABEL, "");
+        String value = labels.getOrDefault(MetadataKeys.RESTORE_LABEL, "");
         return value.equals("enabled")
                 ? Optional.empty()
                 : Optional.of(at(
                         "Namespace/" + name,
                         Reason.NAMESPACE_NOT_ENABLED,
                         "restores are not enabled in namespace " + name + "; run: kubectl label namespace " + name + " "
-                                + LABEL + "=enabled",
-                        LABEL + "=enabled",
-                        value.isEmpty() ? "no such label" : LABEL + "=" + value));
+                                + MetadataKeys.RESTORE_LABEL + "=enabled",
+                        MetadataKeys.RESTORE_LABEL + "=enabled",
+                        value.isEmpty() ? "no such label" : MetadataKeys.RESTORE_LABEL + "=" + value));
     }
 
     /** Checks the CRD. A policy whose parameter kind is not served would reject every pod of the namespace. */

@@ -1,5 +1,7 @@
 package dev.rekindle.controller.restore.source;
 
+import dev.rekindle.common.names.MetadataKeys;
+
 import static java.util.Objects.requireNonNullElse;
 
 import dev.rekindle.api.Condition;
@@ -48,8 +50,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Resolves a restore source to a stored object, through a namespace's EtcdBackups or a destination's catalogue. */
 final class SourceLookup {
-    /** The label with the schedule that created an EtcdBackup. */
-    private static final String SCHEDULE_LABEL = "rekindle.dev/schedule";
 
     private static final String OTHER_NAMESPACE_HINT =
             "; for a backup of another namespace, use latest.namespace or source.object";
@@ -251,7 +251,7 @@ final class SourceLookup {
         if (latest.schedule() != null) {
             return PagedList.of(client.resources(EtcdBackup.class)
                     .inNamespace(namespace)
-                    .withLabel(SCHEDULE_LABEL, latest.schedule()));
+                    .withLabel(MetadataKeys.SCHEDULE_LABEL, latest.schedule()));
         }
         return PagedList.of(client.resources(EtcdBackup.class).inNamespace(namespace))
                 .filter(backup -> backup.getStatus() != null

@@ -1,5 +1,7 @@
 package dev.rekindle.controller.restore.steps;
 
+import dev.rekindle.common.names.MetadataKeys;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rekindle.api.Reason;
@@ -86,7 +88,7 @@ class ReconcilerIT {
             fixture.simulate();
             return status.phase() == RestorePhase.COMPLETED;
         });
-        assertThat(fixture.restore().getMetadata().getFinalizers()).containsExactly(RestoreReconciler.FINALIZER);
+        assertThat(fixture.restore().getMetadata().getFinalizers()).containsExactly(MetadataKeys.RESTORE_FINALIZER);
         assertThat(fixture.status().token()).endsWith("-" + SingleMemberFixture.SET);
         assertThat(fixture.lock()).isEmpty();
 

@@ -1,5 +1,7 @@
 package dev.rekindle.kubectl.operation.cli;
 
+import dev.rekindle.common.text.ShellWord;
+
 import static java.util.Objects.requireNonNullElse;
 
 import dev.rekindle.api.schedule.BackupTemplate;
@@ -52,7 +54,7 @@ final class BackupOptions {
         DestinationChoice choice = DestinationChoice.read(namespace);
         String chosen = Optional.ofNullable(destination)
                 .or(() -> previous.map(PreviousSettings::destination))
-                .orElseGet(() -> choice.chooseDefault(name -> context.repeat("--to " + Text.shellWord(name))));
+                .orElseGet(() -> choice.chooseDefault(name -> context.repeat("--to " + ShellWord.quote(name))));
         if (check) {
             Stream.concat(Stream.of(chosen), copies.stream()).forEach(choice::check);
         }

@@ -1,10 +1,12 @@
 package dev.rekindle.kubectl.operation.cli;
 
+import dev.rekindle.common.text.ShellWord;
+
 import dev.rekindle.kubectl.cluster.Cluster;
 import dev.rekindle.kubectl.terminal.Console;
 import dev.rekindle.kubectl.terminal.Invocation;
 import dev.rekindle.kubectl.terminal.Text;
-import dev.rekindle.kubectl.failure.ExitCode;
+import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.kubectl.failure.PluginException;
 import dev.rekindle.kubectl.operation.NamespaceClient;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -44,7 +46,7 @@ record CommandContext(Console console, NamespaceClient namespace, CommandSpec sp
             }
         }
         return namespace.command(
-                (words.stream().map(Text::shellWord).collect(Collectors.joining(" ")) + " " + added).strip());
+                (words.stream().map(ShellWord::quote).collect(Collectors.joining(" ")) + " " + added).strip());
     }
 
     /** Prints a resource if {@code -o} asks for it. */

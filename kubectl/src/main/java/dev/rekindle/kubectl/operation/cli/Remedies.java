@@ -1,7 +1,7 @@
 package dev.rekindle.kubectl.operation.cli;
 
 import dev.rekindle.api.Reason;
-import dev.rekindle.kubectl.failure.ExitCode;
+import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.kubectl.failure.PluginException;
 import dev.rekindle.kubectl.operation.NamespaceClient;
 import io.fabric8.kubernetes.api.model.HasMetadata;

@@ -7,7 +7,7 @@ import dev.rekindle.kubectl.cluster.EtcdRef;
 import dev.rekindle.kubectl.terminal.Console;
 import dev.rekindle.kubectl.terminal.Invocation;
 import dev.rekindle.kubectl.terminal.Subcommand;
-import dev.rekindle.kubectl.failure.ExitCode;
+import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.kubectl.failure.PluginException;
 import dev.rekindle.kubectl.operation.BackupRequest;
 import dev.rekindle.kubectl.operation.NamespaceClient;

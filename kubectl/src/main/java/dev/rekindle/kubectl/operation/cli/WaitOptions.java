@@ -3,7 +3,7 @@ package dev.rekindle.kubectl.operation.cli;
 import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.RestoreTarget.EtcdClusterTarget;
 import dev.rekindle.kubectl.terminal.Text;
-import dev.rekindle.kubectl.failure.ExitCode;
+import dev.rekindle.common.process.ExitCode;
 import dev.rekindle.kubectl.failure.PluginException;
 import dev.rekindle.kubectl.operation.OperationState;
 import dev.rekindle.kubectl.operation.ResourceFollower;
