@@ -217,21 +217,4 @@ public final class ControllerMetrics implements AutoCloseable {
         }
     }
 
-    /** The cached resources at the time of a scrape. */
-    record CachedResources(
-            List<EtcdBackupSchedule> schedules,
-            List<EtcdBackup> backups,
-            List<EtcdRestore> restores,
-            List<EtcdBackupDestination> destinations,
-            List<EtcdBackupPolicy> policies) {
-
-        static CachedResources of(InformerCaches watches) {
-            return new CachedResources(
-                    watches.schedules().all(),
-                    watches.backups().all(),
-                    watches.restores().all(),
-                    watches.destinations().all(),
-                    watches.policies().all());
-        }
-    }
 }

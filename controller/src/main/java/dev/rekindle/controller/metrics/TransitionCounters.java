@@ -10,7 +10,6 @@ import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.api.restore.EtcdRestoreStatus;
 import dev.rekindle.api.restore.RestorePhase;
 import dev.rekindle.api.restore.RestoreTimings;
-import dev.rekindle.controller.metrics.ControllerMetrics.CachedResources;
 import dev.rekindle.controller.schedule.ScheduleStatistics;
 import dev.rekindle.controller.status.Conditions;
 import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;

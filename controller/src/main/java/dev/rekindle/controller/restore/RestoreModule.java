@@ -6,7 +6,7 @@ import dev.rekindle.api.restore.EtcdRestore;
 import dev.rekindle.controller.restore.preflight.Preflight.PreflightResult;
 import dev.rekindle.controller.restore.preflight.RunningEtcdProbe;
 import dev.rekindle.controller.restore.source.SnapshotSources;
-import dev.rekindle.controller.restore.source.SnapshotSources.IssuedTicket;
+import dev.rekindle.controller.restore.source.IssuedTicket;
 import dev.rekindle.controller.restore.injection.LocalizeContainer.LocalizeImages;
 import dev.rekindle.controller.restore.state.MemberConnector;
 import dev.rekindle.controller.restore.state.PodWatches;

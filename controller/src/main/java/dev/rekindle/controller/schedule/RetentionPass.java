@@ -9,7 +9,6 @@ import dev.rekindle.backup.catalogue.CatalogueEntry;
 import dev.rekindle.controller.destination.Destinations;
 import dev.rekindle.controller.destination.OpenDestination;
 import dev.rekindle.controller.schedule.RetentionDecisions.BackupsInUse;
-import dev.rekindle.controller.schedule.ScheduleClient.ScheduleId;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.controller.status.Problems;
 import dev.rekindle.controller.status.RecordedTime;

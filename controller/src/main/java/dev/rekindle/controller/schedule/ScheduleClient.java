@@ -222,19 +222,4 @@ final class ScheduleClient {
         }
     }
 
-    /** Identifies an EtcdBackupSchedule. The UID distinguishes it from others that had its name. */
-    record ScheduleId(String namespace, String name, String uid) {
-
-        static ScheduleId of(EtcdBackupSchedule schedule) {
-            return new ScheduleId(
-                    schedule.getMetadata().getNamespace(),
-                    schedule.getMetadata().getName(),
-                    schedule.getMetadata().getUid());
-        }
-
-        @Override
-        public String toString() {
-            return namespace + "/" + name;
-        }
-    }
 }

@@ -8,7 +8,6 @@ import dev.rekindle.api.schedule.EtcdBackupScheduleStatus;
 import dev.rekindle.api.schema.DurationText;
 import dev.rekindle.timetable.Timetable;
 import dev.rekindle.controller.destination.Destinations;
-import dev.rekindle.controller.schedule.ScheduleClient.ScheduleId;
 import dev.rekindle.controller.schedule.ScheduleDecision.ScheduleCursor;
 import dev.rekindle.controller.schedule.ScheduledBackup.ScheduleLabels;
 import dev.rekindle.controller.schedule.ScheduledBackups.CopySummary;

@@ -13,7 +13,6 @@ import dev.rekindle.api.schedule.MissedRun;
 import dev.rekindle.api.schedule.RetentionAction;
 import dev.rekindle.api.schedule.RetentionReport;
 import dev.rekindle.api.schedule.ScheduledRun;
-import dev.rekindle.controller.schedule.ScheduleClient.ScheduleId;
 import dev.rekindle.controller.schedule.ScheduledBackup.ScheduleLabels;
 import dev.rekindle.controller.schedule.ScheduledBackups.CopySummary;
 import java.time.Instant;

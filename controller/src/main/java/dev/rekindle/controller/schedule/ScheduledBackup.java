@@ -9,7 +9,6 @@ import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.backup.EtcdBackupStatus;
 import dev.rekindle.api.backup.StoredObjectReport;
 import dev.rekindle.api.schedule.ScheduledRun;
-import dev.rekindle.controller.schedule.ScheduleClient.ScheduleId;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;

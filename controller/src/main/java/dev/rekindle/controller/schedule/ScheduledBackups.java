@@ -2,7 +2,6 @@ package dev.rekindle.controller.schedule;
 
 import dev.rekindle.api.backup.EtcdBackupStatus;
 import dev.rekindle.api.schedule.CopyStanding;
-import dev.rekindle.controller.schedule.ScheduleClient.ScheduleId;
 import dev.rekindle.controller.schedule.ScheduledBackup.ScheduleLabels;
 import dev.rekindle.controller.schedule.ScheduledBackup.Stage;
 import dev.rekindle.controller.status.RecordedTime;

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rekindle.api.Condition;
 import dev.rekindle.api.schedule.ScheduledRun;
 import dev.rekindle.controller.ApiFixture;
-import dev.rekindle.controller.schedule.ScheduleClient.ScheduleId;
 import dev.rekindle.controller.schedule.ScheduledBackup.ScheduleLabels;
 import dev.rekindle.testing.Sampled;
 import dev.rekindle.testing.kubernetes.ApiServer;

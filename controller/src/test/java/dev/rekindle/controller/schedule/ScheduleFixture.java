@@ -12,7 +12,6 @@ import dev.rekindle.controller.backup.BackupSettings;
 import dev.rekindle.controller.destination.Destinations;
 import dev.rekindle.controller.kube.Install;
 import dev.rekindle.controller.restore.steps.InstalledApi;
-import dev.rekindle.controller.schedule.ScheduleClient.ScheduleId;
 import dev.rekindle.controller.schedule.ScheduledBackup.ScheduleLabels;
 import dev.rekindle.objectstore.net.AddressPolicy;
 import dev.rekindle.testing.LoopbackPort;

@@ -5,7 +5,7 @@ import dev.rekindle.controller.restore.state.RestoreContext;
 
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.restore.EtcdRestore;
-import dev.rekindle.controller.restore.source.SnapshotSources.IssuedTicket;
+import dev.rekindle.controller.restore.source.IssuedTicket;
 import dev.rekindle.controller.restore.state.RestoreContext.RestoreOwnership;
 import dev.rekindle.controller.restore.state.RestoreStep.StepResult;
 import dev.rekindle.controller.status.ProblemException;

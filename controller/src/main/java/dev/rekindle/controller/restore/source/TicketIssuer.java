@@ -17,7 +17,6 @@ import dev.rekindle.controller.kube.Secrets;
 import dev.rekindle.controller.kube.Secrets.SecretValues;
 import dev.rekindle.controller.restore.source.ChosenSnapshot.SnapshotReports;
 import dev.rekindle.controller.restore.source.SnapshotInspector.ChosenManifest;
-import dev.rekindle.controller.restore.source.SnapshotSources.IssuedTicket;
 import dev.rekindle.controller.status.ProblemException;
 import dev.rekindle.objectstore.ObjectKey;
 import dev.rekindle.objectstore.ObjectVersion;

@@ -16,7 +16,7 @@ import dev.rekindle.controller.restore.RestoreModule;
 import dev.rekindle.controller.restore.RestoreReconciler;
 import dev.rekindle.controller.restore.preflight.Preflight.PreflightResult;
 import dev.rekindle.controller.restore.source.ChosenSnapshot;
-import dev.rekindle.controller.restore.source.SnapshotSources.IssuedTicket;
+import dev.rekindle.controller.restore.source.IssuedTicket;
 import dev.rekindle.testing.Await;
 import dev.rekindle.testing.EtcdProcess;
 import dev.rekindle.testing.EtcdVersion;
