@@ -1,5 +1,7 @@
 package dev.rekindle.backup;
 
+import dev.rekindle.backup.verify.DeepScan;
+
 import dev.rekindle.backup.encoding.ObjectEncoding;
 import dev.rekindle.backup.etcd.StreamLimits;
 import dev.rekindle.backup.member.MemberDiscovery;
@@ -57,7 +59,7 @@ public record BackupOptions(
             Duration.ofMinutes(10),
             MemberScan.MAX_HASH_KV_BYTES,
             MemberDiscovery.ADVERTISED,
-            32L << 20,
+            DeepScan.ROW_BUDGET_BYTES,
             ObjectEncoding.PLAIN,
             Quorum.REQUIRED,
             Optional.empty());

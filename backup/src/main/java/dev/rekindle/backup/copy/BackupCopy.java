@@ -1,5 +1,7 @@
 package dev.rekindle.backup.copy;
 
+import dev.rekindle.backup.verify.DeepScan;
+
 import dev.rekindle.backup.BackupException;
 import dev.rekindle.backup.BackupKeys;
 import dev.rekindle.backup.ChunkBroadcaster;
@@ -37,8 +39,6 @@ import java.util.stream.Collectors;
  * last, with the new key and version and otherwise unchanged. A failure leaves nothing visible.
  */
 public final class BackupCopy {
-    /** Memory for the rows of HashKV. For a larger snapshot, only HashKV is not compared. */
-    private static final long ROW_BUDGET_BYTES = 32L << 20;
 
     private final ObjectStore from;
     private final ObjectStore to;
@@ -165,7 +165,7 @@ public final class BackupCopy {
     }
 
     private void copySnapshot(ReadableByteChannel in, Upload upload, Source source) throws IOException {
-        var scanner = new SnapshotScanner(ScanOptions.snapshot().collectingRows(ROW_BUDGET_BYTES));
+        var scanner = new SnapshotScanner(ScanOptions.snapshot().collectingRows(DeepScan.ROW_BUDGET_BYTES));
         try (var fan = new ChunkBroadcaster(List.of(
                 new Branch("copy-digest", scanner::updateDigest),
                 new Branch("copy-pages", scanner::updatePages),

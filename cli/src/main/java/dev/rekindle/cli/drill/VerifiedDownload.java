@@ -6,7 +6,7 @@ import dev.rekindle.backup.manifest.Manifest;
 import dev.rekindle.bbolt.SnapshotCorruptException;
 import dev.rekindle.cli.failure.CommandFailedException;
 import dev.rekindle.cli.failure.ErrorReports;
-import dev.rekindle.cli.store.DeepScan;
+import dev.rekindle.backup.verify.DeepScan;
 import dev.rekindle.objectstore.ObjectStore;
 import dev.rekindle.objectstore.StoredObject;
 import dev.rekindle.snapshot.SnapshotReport;

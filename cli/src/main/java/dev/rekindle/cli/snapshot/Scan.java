@@ -1,5 +1,7 @@
 package dev.rekindle.cli.snapshot;
 
+import dev.rekindle.backup.verify.DeepScan;
+
 import dev.rekindle.cli.terminal.Console;
 import dev.rekindle.cli.failure.ErrorReport;
 import dev.rekindle.common.process.ExitCode;
@@ -20,8 +22,6 @@ import java.util.OptionalLong;
 
 /** A verified snapshot's report and key counts, which may need a second pass over the file. */
 record Scan(SnapshotReport report, KeyCounts keys) {
-    /** Memory for rows, at 48 bytes each. Files that exceed it are read twice. */
-    private static final long ROW_BUDGET_BYTES = 32L << 20;
 
     private static final int BUFFER_BYTES = 256 << 10;
 
@@ -29,7 +29,7 @@ record Scan(SnapshotReport report, KeyCounts keys) {
     static Scan of(SnapshotFile file, Path path, TrailerPolicy trailer, Console console) throws IOException {
         try (var progress = console.progress("verifying " + path.getFileName())) {
             SnapshotReport report = file.scan(
-                    ScanOptions.snapshot().trailer(trailer).collectingRows(ROW_BUDGET_BYTES),
+                    ScanOptions.snapshot().trailer(trailer).collectingRows(DeepScan.ROW_BUDGET_BYTES),
                     (done, total) -> progress.update(done, OptionalLong.of(total)));
             Optional<Scan> counted = counted(report);
             if (counted.isPresent()) {

@@ -1,5 +1,7 @@
 package dev.rekindle.cli.store;
 
+import dev.rekindle.backup.verify.DeepScan;
+
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.rekindle.backup.catalogue.BackupState;
 import dev.rekindle.backup.catalogue.Catalogue;

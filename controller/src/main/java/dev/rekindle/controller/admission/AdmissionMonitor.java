@@ -1,5 +1,7 @@
 package dev.rekindle.controller.admission;
 
+import dev.rekindle.controller.kube.StatusWriter;
+
 import dev.rekindle.api.Condition;
 import dev.rekindle.api.ConditionStatus;
 import dev.rekindle.api.Reason;
@@ -76,10 +78,7 @@ public final class AdmissionMonitor implements AutoCloseable {
                             old.conditions().stream().filter(one -> !one.type().equals(Condition.POLICIES_ENFORCED)),
                             Stream.of(condition(live, defects)))
                     .toList();
-            live.setStatus(EtcdBackupDestinationStatusBuilder.builder(old)
-                    .conditions(conditions)
-                    .build());
-            client.resource(live).updateStatus();
+            StatusWriter.once(client, live, EtcdBackupDestinationStatusBuilder.builder(old).conditions(conditions).build());
         } catch (KubernetesClientException e) {
             LOG.debug(
                     "destination {} gets its condition at the next check: {}",

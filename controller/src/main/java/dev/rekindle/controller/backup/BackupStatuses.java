@@ -1,5 +1,7 @@
 package dev.rekindle.controller.backup;
 
+import dev.rekindle.controller.kube.StatusWriter;
+
 import dev.rekindle.common.names.MetadataKeys;
 
 import dev.rekindle.api.backup.EtcdBackup;
@@ -74,29 +76,7 @@ final class BackupStatuses {
      * @return the updated object; empty if it was deleted
      */
     Optional<EtcdBackup> write(BackupId id, UnaryOperator<EtcdBackup> change) {
-        for (int i = 1; ; i++) {
-            Optional<EtcdBackup> live = live(id);
-            if (live.isEmpty()) {
-                return Optional.empty();
-            }
-            Optional<EtcdBackupStatus> before = Optional.ofNullable(live.get().getStatus());
-            EtcdBackup changed = change.apply(live.get());
-            if (Optional.ofNullable(changed.getStatus()).equals(before)) {
-                return live;
-            }
-            try {
-                return Optional.of(
-                        client.resource(changed).inNamespace(id.namespace()).updateStatus());
-            } catch (KubernetesClientException e) {
-                if (e.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {
-                    return Optional.empty();
-                }
-                if (e.getCode() != HttpURLConnection.HTTP_CONFLICT || i == MAX_TRIES) {
-                    throw e;
-                }
-            }
-        }
-    }
+return StatusWriter.retrying(client, () -> live(id), change); }
 
     /**
      * Claims work by a status update. The resourceVersion ensures that only one controller succeeds.

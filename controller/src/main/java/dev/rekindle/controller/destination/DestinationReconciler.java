@@ -1,5 +1,7 @@
 package dev.rekindle.controller.destination;
 
+import dev.rekindle.controller.kube.StatusWriter;
+
 import dev.rekindle.api.Condition;
 import dev.rekindle.api.ConditionStatus;
 import dev.rekindle.api.Reason;
@@ -88,7 +90,7 @@ public final class DestinationReconciler implements Reconciler<EtcdBackupDestina
         }
         Optional<ProblemException> volumeServerProblem = volumeServerProblem(live);
         if (volumeServerProblem.isPresent()) {
-            write(live, new DestinationStatusTransitions(live, clock.instant()).notProbed(volumeServerProblem.get()));
+            StatusWriter.once(client, live, new DestinationStatusTransitions(live, clock.instant()).notProbed(volumeServerProblem.get()));
             return nothing.rescheduleAfter(volumePollInterval(live));
         }
         Duration untilNextProbe = untilNextProbe(live, probeInterval(live), clock.instant());
@@ -98,7 +100,7 @@ public final class DestinationReconciler implements Reconciler<EtcdBackupDestina
         var transitions = new DestinationStatusTransitions(live, clock.instant());
         EtcdBackupDestinationStatus status = runProbe(live, transitions);
         LOG.atInfo().addKeyValue("destination", live.getMetadata().getName()).log("probed: {}", status.message());
-        write(live, status);
+        StatusWriter.once(client, live, status);
         return nothing.rescheduleAfter(capForVolume(live, probeInterval(live)));
     }
 
@@ -142,13 +144,6 @@ public final class DestinationReconciler implements Reconciler<EtcdBackupDestina
                         .remaining(VOLUME_STARTUP_PERIOD, clock.instant())
                         .isPositive());
         return isNew ? VOLUME_STARTUP_PERIOD.dividedBy(VOLUME_STARTUP_POLLS) : VOLUME_STARTUP_PERIOD.dividedBy(4);
-    }
-
-    private void write(EtcdBackupDestination live, EtcdBackupDestinationStatus status) {
-        if (!status.equals(live.getStatus())) {
-            live.setStatus(status);
-            client.resource(live).updateStatus();
-        }
     }
 
     private EtcdBackupDestinationStatus runProbe(EtcdBackupDestination live, DestinationStatusTransitions transitions) {

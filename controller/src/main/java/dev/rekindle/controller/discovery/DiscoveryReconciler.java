@@ -1,5 +1,7 @@
 package dev.rekindle.controller.discovery;
 
+import dev.rekindle.controller.kube.StatusWriter;
+
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.destination.Discovery;
 import dev.rekindle.api.destination.DiscoveryReport;
@@ -50,7 +52,7 @@ public final class DiscoveryReconciler implements Reconciler<EtcdBackupDestinati
     /** Such early rescans take at most one sixtieth of the time, however large the bucket is. */
     private static final int RESCAN_FACTOR = 60;
 
-    private static final int MAX_TRIES = 5;
+    
 
     private final KubernetesClient client;
     private final Destinations destinations;
@@ -136,27 +138,11 @@ public final class DiscoveryReconciler implements Reconciler<EtcdBackupDestinati
 
     /** Writes the report and keeps the probe's part of the status. */
     private void write(EtcdBackupDestination scanned, DiscoveryReport report) {
-        for (int i = 1; ; i++) {
-            Optional<EtcdBackupDestination> live = live(scanned);
-            if (live.isEmpty()) {
-                return;
-            }
-            var status = live.map(EtcdBackupDestination::getStatus)
-                    .map(EtcdBackupDestinationStatusBuilder::builder)
-                    .orElseGet(EtcdBackupDestinationStatusBuilder::builder);
-            live.get().setStatus(status.discovery(report).build());
-            try {
-                client.resource(live.get()).updateStatus();
-                return;
-            } catch (KubernetesClientException e) {
-                if (e.getCode() != HttpURLConnection.HTTP_CONFLICT || i == MAX_TRIES) {
-                    throw e;
-                }
-            }
-        }
-    }
+        StatusWriter.retrying(client, () -> live(scanned), live -> {
+var status = Optional.ofNullable(live.getStatus()).map(EtcdBackupDestinationStatusBuilder::builder).orElseGet(EtcdBackupDestinationStatusBuilder::builder);
+live.setStatus(status.discovery(report).build()); return live; }); }
 
-    /** Returns the time until the next scan; zero if it is due. */
+/** Returns the time until the next scan; zero if it is due. */
     static Duration untilNextScan(EtcdBackupDestination live, Duration interval, Instant now) {
         Optional<DiscoveryReport> report = report(live);
         Optional<Duration> again = report.filter(

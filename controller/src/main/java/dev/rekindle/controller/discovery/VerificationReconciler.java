@@ -1,5 +1,8 @@
 package dev.rekindle.controller.discovery;
 
+import dev.rekindle.backup.verify.DeepScan;
+import dev.rekindle.controller.kube.StatusWriter;
+
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.EtcdBackup;
 import dev.rekindle.api.backup.EtcdBackupStatus;
@@ -58,7 +61,7 @@ public final class VerificationReconciler implements Reconciler<EtcdBackup> {
     /** Each verification needs about 40 MiB. */
     private static final int CONCURRENCY = 2;
 
-    private static final int MAX_TRIES = 5;
+    
 
     private final KubernetesClient client;
     private final ObjectVerifier verifier;
@@ -123,7 +126,7 @@ public final class VerificationReconciler implements Reconciler<EtcdBackup> {
                     .log("cannot be verified yet ({}): {}", problem.reason(), problem.userMessage());
             return false;
         }
-        return write(backup, request, verdict);
+        write(backup, request, verdict); return true;
     }
 
     private static boolean isTransient(ProblemException problem) {
@@ -134,38 +137,13 @@ public final class VerificationReconciler implements Reconciler<EtcdBackup> {
                 };
     }
 
-    private boolean write(EtcdBackup backup, String request, ObjectVerifier.Verdict verdict) {
-        for (int i = 1; ; i++) {
-            Optional<EtcdBackup> live = live(backup);
-            if (live.isEmpty()) {
-                return true;
-            }
-            var transitions = new DiscoveredStatusTransitions(live.get(), clock.instant());
-            EtcdBackup updated = switch (verdict) {
-                case ObjectVerifier.Verdict.Verified(var manifest, var report) ->
-                    transitions.verified(request, manifest, report);
-                case ObjectVerifier.Verdict.Invalid(var layer, var problem) ->
-                    transitions.verificationFailed(request, layer, problem);
-                case ObjectVerifier.Verdict.Unknown(var problem) -> transitions.unverifiable(request, problem);
-            };
-            try {
-                client.resource(updated).updateStatus();
-                LOG.atInfo()
-                        .addKeyValue("backup", name(backup))
-                        .log("verified: {}", updated.getStatus().message());
-                return true;
-            } catch (KubernetesClientException e) {
-                if (e.getCode() == HttpURLConnection.HTTP_NOT_FOUND) {
-                    return true;
-                }
-                if (e.getCode() != HttpURLConnection.HTTP_CONFLICT || i == MAX_TRIES) {
-                    throw e;
-                }
-            }
-        }
-    }
+    private void write(EtcdBackup backup, String request, ObjectVerifier.Verdict verdict) {
+StatusWriter.retrying(client, () -> live(backup), live -> {
+var transitions = new DiscoveredStatusTransitions(live, clock.instant());
+return switch (verdict) { case ObjectVerifier.Verdict.Verified(var manifest, var report) -> transitions.verified(request, manifest, report); case ObjectVerifier.Verdict.Invalid(var layer, var problem) -> transitions.verificationFailed(request, layer, problem); case ObjectVerifier.Verdict.Unknown(var problem) -> transitions.unverifiable(request, problem); };
+}).ifPresent(updated -> LOG.atInfo().addKeyValue("backup", name(backup)).log("verified: {}", updated.getStatus().message())); }
 
-    /** Reads the backup; empty if it is deleted, is being deleted or has no discovered object. */
+/** Reads the backup; empty if it is deleted, is being deleted or has no discovered object. */
     private Optional<EtcdBackup> live(EtcdBackup cached) {
         return Optional.ofNullable(client.resources(EtcdBackup.class)
                         .inNamespace(cached.getMetadata().getNamespace())
@@ -186,8 +164,7 @@ public final class VerificationReconciler implements Reconciler<EtcdBackup> {
 
     /** Reads a backup's whole object and compares it with its manifest. Thread-safe. */
     static final class ObjectVerifier {
-        private static final int BUFFER_BYTES = 1 << 20;
-        private static final long ROW_BUDGET_BYTES = 32L << 20;
+        
 
         private final Destinations destinations;
 
@@ -246,17 +223,8 @@ public final class VerificationReconciler implements Reconciler<EtcdBackup> {
 
         private static Verdict scan(ObjectStore store, StoredObject object, Manifest manifest, Optional<DataKey> key)
                 throws IOException {
-            var scanner = new SnapshotScanner(ScanOptions.snapshot().collectingRows(ROW_BUDGET_BYTES));
-            ByteBuffer buffer = AlignedBuffers.allocate(BUFFER_BYTES);
-            try (ReadableByteChannel stored = store.read(object.key(), object.version(), ByteRange.ALL);
-                    ReadableByteChannel channel = Decoding.open(stored, manifest, key)) {
-                while (channel.read(buffer) >= 0) {
-                    scanner.update(buffer.flip());
-                    buffer.clear();
-                }
-            }
-            SnapshotReport report = scanner.finish();
-            String differences =
+            SnapshotReport report = DeepScan.of(store, object, manifest, key, _ -> {});
+String differences =
                     manifest.verify(report).stream().map(Object::toString).collect(Collectors.joining("; "));
             return differences.isEmpty()
                     ? new Verdict.Verified(manifest, report)

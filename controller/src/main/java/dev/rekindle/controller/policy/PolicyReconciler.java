@@ -1,5 +1,7 @@
 package dev.rekindle.controller.policy;
 
+import dev.rekindle.controller.kube.StatusWriter;
+
 import dev.rekindle.api.Condition;
 import dev.rekindle.api.Reason;
 import dev.rekindle.api.backup.BackupSource;
@@ -189,12 +191,7 @@ public final class PolicyReconciler implements Reconciler<EtcdBackupPolicy> {
 
     /** Writes the status if it has changed. Returns false on a conflict. */
     private boolean tryWriteStatus(EtcdBackupPolicy live, EtcdBackupPolicyStatus status) {
-        if (status.equals(live.getStatus())) {
-            return true;
-        }
-        live.setStatus(status);
-        try {
-            client.resource(live).updateStatus();
+        try { StatusWriter.once(client, live, status);
             return true;
         } catch (KubernetesClientException e) {
             if (e.getCode() == HttpURLConnection.HTTP_CONFLICT) {

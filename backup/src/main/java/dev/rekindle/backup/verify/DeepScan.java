@@ -1,4 +1,4 @@
-package dev.rekindle.cli.store;
+package dev.rekindle.backup.verify;
 
 import dev.rekindle.backup.encoding.DataKey;
 import dev.rekindle.backup.encoding.Decoding;
@@ -20,8 +20,10 @@ import java.util.Optional;
  * manifest.
  */
 public final class DeepScan {
-    private static final int BUFFER_BYTES = 1 << 20;
-    private static final long ROW_BUDGET_BYTES = 32L << 20;
+    /** Memory for the rows of HashKV, which is not computed in one pass for a snapshot with more. */
+public static final long ROW_BUDGET_BYTES = 32L << 20;
+
+private static final int BUFFER_BYTES = 1 << 20;
 
     private DeepScan() {}
 
